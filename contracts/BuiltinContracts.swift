@@ -1,14 +1,18 @@
 public import LedgerModel
+internal import Wire
 
 /// The contracts that every chain runs: each is one line here, and one folder beside this file.
 public enum BuiltinContracts {
   /// Version 1, in the order of the documentation.
   public static let all: [Contract] = [
-    GovernanceContract.contract, RelayContract.contract, AuthorisationContract.contract,
-    InvoiceContract.contract,
-    SettlementContract.contract, PublicationContract.contract, ArchiveContract.contract,
+    GovernanceContract.contract, RelayContract.contract, AccountContract.contract,
+    AuthorisationContract.contract, InvoiceContract.contract, SettlementContract.contract,
+    PublicationContract.contract, ArchiveContract.contract,
     ClaimContract.contract,
   ]
+
+  /// The role whose members speak for names of each kind of register.
+  public static let recorders = all.flatMap(\.registers)
 
   /// Every version. The next one is a line here, which names the methods that differ:
   /// `.then(Contract("invoice", methods: [InvoiceContract.printOnce]))`.
@@ -22,7 +26,14 @@ public enum BuiltinContracts {
 
   /// What is kept in a namespace, and who may ask for it; `nil` if no contract declares it.
   public static func assets(in namespace: String) -> AssetKind? {
-    AssetID(namespace: namespace, key: "").isPublic ? .open(namespace) : kinds[namespace]
+    kinds[namespace]
+      ?? (AssetID(namespace: namespace, key: "").isPublic ? .open(namespace) : nil)
+  }
+
+  /// The record whose value this is; `nil` if none is kept in the namespace.
+  public static func record(_ value: [UInt8], in namespace: String) -> (any Recorded)? {
+    let type = assets(in: namespace)?.value as? any Recorded.Type
+    return try? type?.init(strict: value, limit: Limits.valueBytes)
   }
 
   private static let kinds = Dictionary(

@@ -148,6 +148,26 @@ paths:
         "431": {$ref: "#/components/responses/HeadTooLarge"}
         "500": {$ref: "#/components/responses/Failed"}
         "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/assets/{namespace}/{key}/contents/{digest}:
+    get:
+      operationId: document
+      summary: A document that a public record has now, byte for byte.
+      parameters:
+        - {$ref: "#/components/parameters/namespace"}
+        - {$ref: "#/components/parameters/key"}
+        - {$ref: "#/components/parameters/digest"}
+      responses:
+        "200":
+          description: The document. Its digest is in the record's proven value.
+          content:
+            application/octet-stream: {schema: {$ref: "#/components/schemas/Binary"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
   /v1/trails/{position}:
     get:
       operationId: trailPage
@@ -427,6 +447,12 @@ components:
       in: path
       required: true
       description: The transaction id.
+      schema: {type: string, pattern: "^[0-9a-fA-F]{64}$"}
+    digest:
+      name: digest
+      in: path
+      required: true
+      description: The digest of a content, as the record's value names it.
       schema: {type: string, pattern: "^[0-9a-fA-F]{64}$"}
     namespace:
       name: namespace

@@ -53,3 +53,12 @@ extension Words {
     "\(code): \(field) is '\(Words(finished: value))': \(Words(finished: remedy))"
   }
 }
+
+/// Finds the value that a word names.
+func choice<Value>(_ word: String, _ option: String, of values: [Value]) throws -> Value {
+  guard let value = values.first(where: { "\($0)" == word }) else {
+    throw Failure.usage(
+      "\(option) is '\(word)': use one of \(values.map { "\($0)" }.joined(separator: ", "))")
+  }
+  return value
+}

@@ -1,11 +1,10 @@
 internal import ArgumentParser
 internal import Cryptography
-internal import Dispatch
 internal import Foundation
-internal import Glibc
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
+internal import Synchronization
 internal import Wording
 
 struct KeeperCommand: ParsableCommand {
@@ -28,8 +27,6 @@ struct ServeKeeper: AsyncParsableCommand {
 
   /// Most contents of which it is remembered that they cannot be read.
   private static let leftMax = 100_000
-  private static let pauses = 1...60
-
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var opening: OpeningOptions
   @OptionGroup var readings: ReadingOptions
@@ -46,62 +43,25 @@ struct ServeKeeper: AsyncParsableCommand {
         opening: { (records) async throws(LedgerClientFault) in
           try await openable.open(records, because: reason, by: identity)
         }, nowMs: nowMs)
-      let file = connection.outbox?.folder.appending(
-        path: "keeper-\(identity.member)-\(ledger.genesis.chainID.hex.prefix(16))")
-      try await untilSignalled { try await Self.serve(keeper, cursor: file) }
-    }
-  }
-
-  /// - Throws: What does not end by itself: the member lacks the index key, or is suspended.
-  private static func serve(_ keeper: Keeper, cursor file: URL?) async throws {
-    var position =
-      file.flatMap { try? Files.read($0) }
-      .flatMap { UInt64(String(decoding: $0, as: UTF8.self)) } ?? 0
-    Terminal.print("started at position \(position) of the log")
-    var left: Set<[UInt8]> = []
-    var pause = pauses.lowerBound
-    while !Task.isCancelled {
-      do {
-        let (records, next) = try await keeper.news(from: position)
-        // What was begun is finished, whoever ends the program.
-        let known = left
-        let done = try await Task { try await keeper.attribute(records, except: known) }.value
-        if done.count > 0 { Terminal.print("said whom \(done.count) records concern") }
-        for record in done.left {
-          Terminal.error("\(record.record) is left: \(Words(finished: record.reason))")
+      let log = LogFollower("keeper", identity.member, connection, of: ledger)
+      let left = Mutex<Set<[UInt8]>>([])
+      try await untilSignalled {
+        try await log.run { position in
+          let (records, next) = try await keeper.news(from: position)
+          let known = left.withLock { $0 }
+          // What was begun is finished, whoever ends the program.
+          let done = try await Task { try await keeper.attribute(records, except: known) }.value
+          if done.count > 0 { Terminal.print("said whom \(done.count) records concern") }
+          for record in done.left {
+            Terminal.error("\(record.record) is left: \(Words(finished: record.reason))")
+          }
+          left.withLock { left in
+            if left.count > Self.leftMax { left = [] }
+            left.formUnion(done.left.map(\.content))
+          }
+          return next
         }
-        if left.count > leftMax { left = [] }
-        left.formUnion(done.left.map(\.content))
-        position = next
-        if let file { try Files.write(Array("\(position)".utf8), to: file) }
-        pause = pauses.lowerBound
-      } catch {
-        if case LedgerClientFault.refused(let code, _, _, _) = error, code.hasPrefix("registry.") {
-          throw error
-        }
-        guard !Task.isCancelled else { break }
-        Terminal.error("\(Failure(error).message): trying again in \(pause) s")
-        try? await Task.sleep(for: .seconds(pause))
-        pause = min(2 * pause, pauses.upperBound)
       }
     }
-    Terminal.print("stopped at position \(position) of the log")
   }
-}
-
-/// Runs a service until it ends, or the process is told to end; told again, it ends at once.
-func untilSignalled(_ service: @escaping @Sendable () async throws -> Void) async throws {
-  let task = Task(operation: service)
-  let sources = [SIGINT, SIGTERM].map { number in
-    signal(number, SIG_IGN)
-    let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
-    source.setEventHandler {
-      signal(number, SIG_DFL)
-      task.cancel()
-    }
-    source.resume()
-    return source
-  }
-  defer { for source in sources { source.cancel() } }
-  try await task.value
 }

@@ -7,7 +7,16 @@ internal import Wording
 struct KeyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "key", abstract: "Creates and shows the key files of nodes and members.",
-    subcommands: [Create.self, Show.self])
+    subcommands: [Create.self, Show.self, ChangePassphrase.self])
+
+  /// The passphrase in a file, which is made with a random one if it does not exist.
+  private static func passphrase(in path: String) throws -> SecretBytes {
+    let file = URL(filePath: path)
+    if !FileManager.default.fileExists(atPath: path) {
+      try Files.write(Array((randomBytes(24).hex + "\n").utf8), to: file, isSecret: true)
+    }
+    return SecretBytes(copying: try Files.passphrase(in: file))
+  }
 }
 
 extension KeyCommand {
@@ -35,23 +44,13 @@ extension KeyCommand {
         guard !FileManager.default.fileExists(atPath: out) else {
           throw LayoutFault.exists(path: out)
         }
-        let keys = KeyMaker(suiteID: suiteID, passphrase: try passphrase())
+        let keys = KeyMaker(
+          suiteID: suiteID, passphrase: try KeyCommand.passphrase(in: passphraseFile))
         let (signing, _) = try keys.pair(name, to: URL(filePath: out))
         Terminal.print("created \(out), signing key \(signing.publicKey.encoded.hex)")
       } catch {
         throw Failure(error)
       }
-    }
-
-    private func passphrase() throws -> SecretBytes {
-      let file = URL(filePath: passphraseFile)
-      if !FileManager.default.fileExists(atPath: passphraseFile) {
-        let passphrase = randomBytes(24).hex
-        try Files.write(Array((passphrase + "\n").utf8), to: file, isSecret: true)
-      }
-      var bytes = try Files.read(file)
-      if bytes.last == 0x0a { bytes.removeLast() }
-      return SecretBytes(copying: bytes)
     }
   }
 
@@ -84,6 +83,49 @@ extension KeyCommand {
           ["name", "\(view.name)"], ["suite", "\(view.suite)"],
           ["signing key", "\(view.signingKey)"], ["sealing key", "\(view.sealingKey)"],
         ])
+      } catch {
+        throw Failure(error)
+      }
+    }
+  }
+
+  struct ChangePassphrase: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+      commandName: "passphrase", abstract: "Encrypts key files with another passphrase.",
+      discussion: """
+        All files are opened before the first is replaced. The keys stay the same: nodes go on, \
+        and need the new passphrase when they start again.
+        """)
+
+    @Argument(help: "The key files.")
+    var files: [String]
+
+    @Option(help: "File with the passphrase that opens them.")
+    var passphraseFile: String
+
+    @Option(
+      help: "File with the new passphrase; created with a random one if it does not exist.")
+    var newPassphraseFile: String
+
+    func run() async throws {
+      do {
+        let old = SecretBytes(copying: try Files.passphrase(in: URL(filePath: passphraseFile)))
+        let keys = try files.map { file in
+          let text = String(decoding: try Files.read(URL(filePath: file)), as: UTF8.self)
+          do throws(CryptographyFault) {
+            return (URL(filePath: file), try KeyFile.decode(text, passphrase: old))
+          } catch {
+            throw Failure.refused("\(file) does not open: \(error)")
+          }
+        }
+        let new = try KeyCommand.passphrase(in: newPassphraseFile)
+        for (file, key) in keys {
+          let text = try KeyFile.encode(
+            name: key.identity.name, suite: key.identity.suite, signing: key.signing,
+            sealing: key.sealing, passphrase: new)
+          try Files.replace(key: Array(text.utf8), at: file)
+          Terminal.print("\(file.path) opens with the new passphrase")
+        }
       } catch {
         throw Failure(error)
       }

@@ -28,7 +28,12 @@ extension NodeCommand {
         let folder = URL(filePath: home, directoryHint: .isDirectory)
         var configuration = try NodeConfiguration(home: folder)
         let path = URL(filePath: to, directoryHint: .isDirectory).standardizedFileURL.path
-        if let archive = configuration.archive, archive.folder != path {
+        if let obstacle = obstacle(path, configuration) {
+          throw Failure.usage("--to is \(path), \(obstacle)")
+        }
+        if let archive = configuration.archive, archive.folder != path,
+          hasBegun(archive.folder, configuration)
+        {
           throw Failure.refused(
             "\(configuration.name) has an archive in \(archive.folder): stop the node, move that "
               + "folder, and change 'archive' in node.json")
@@ -50,5 +55,48 @@ extension NodeCommand {
         throw Failure(error)
       }
     }
+
+    /// Why a node cannot have its archive there; `nil` if it can.
+    private func obstacle(_ path: String, _ configuration: NodeConfiguration) -> Words? {
+      let archive = URL(filePath: path, directoryHint: .isDirectory)
+      let parent = archive.deletingLastPathComponent()
+      guard parent.isFolder else {
+        return "whose parent folder does not exist: create it, or mount its disk"
+      }
+      guard archive.isFolder || !FileManager.default.fileExists(atPath: path) else {
+        return "which is a file: name a folder"
+      }
+      let data = URL(
+        filePath: configuration.data, directoryHint: .isDirectory,
+        relativeTo: URL(filePath: home, directoryHint: .isDirectory))
+      return "\(archive.withoutLinks.path)/".hasPrefix("\(data.absoluteURL.withoutLinks.path)/")
+        ? "which is in the node's data directory: name a folder outside of it" : nil
+    }
+
+    /// Whether there is something in an archive; one that no node could begin can be given up.
+    private func hasBegun(_ folder: String, _ configuration: NodeConfiguration) -> Bool {
+      let archive = URL(
+        filePath: folder, directoryHint: .isDirectory,
+        relativeTo: URL(filePath: home, directoryHint: .isDirectory)
+      ).absoluteURL.standardizedFileURL
+      return obstacle(archive.path, configuration) == nil
+        && FileManager.default.fileExists(atPath: archive.appending(path: "CURRENT").path)
+    }
+  }
+}
+
+extension URL {
+  /// Whether it is a folder, or a link to one.
+  fileprivate var isFolder: Bool {
+    var isFolder: ObjCBool = false
+    return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
+      && isFolder.boolValue
+  }
+
+  /// The folder itself, which need not exist yet in its parent.
+  fileprivate var withoutLinks: URL {
+    isFolder
+      ? resolvingSymlinksInPath()
+      : deletingLastPathComponent().resolvingSymlinksInPath().appending(path: lastPathComponent)
   }
 }

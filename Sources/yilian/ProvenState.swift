@@ -1,4 +1,5 @@
 internal import Cryptography
+internal import Foundation
 internal import LedgerModel
 internal import Wording
 
@@ -23,4 +24,11 @@ extension ProvenState {
 extension BlockHeader {
   /// When something was so, for sentences.
   var stateInWords: Words { "height \(executed.height), \(TimeText.iso(timeMs))" }
+}
+
+/// Block times for people.
+enum TimeText {
+  static func iso(_ milliseconds: UInt64) -> String {
+    Date(timeIntervalSince1970: Double(milliseconds) / 1_000).ISO8601Format()
+  }
 }

@@ -52,17 +52,17 @@ struct ConnectionOptions: ParsableArguments {
 
   /// Opens the chain, through the first of its nodes that is ready.
   func ledger() async throws -> RemoteLedger {
+    // Who is named must be able to ask: nodes would only say that a stranger did.
+    let named = namesMember ? try identity() : nil
     if let dir {
-      let folder = NetworkFolder(dir)
-      if let member { try Self.check(member, in: folder) }
-      let asker = try member ?? folder.readManifest().asker
-      return try await folder.ledger(maxAge: maxAge).asked(
-        by: Asker(nowMs: nowMs) { try? identity(default: asker) })
+      let ledger = try await NetworkFolder(dir).ledger(
+        maxAge: maxAge, passphrase: passphraseFile.map { URL(filePath: $0) })
+      return named.map { named in ledger.asked(by: Asker(nowMs: nowMs) { named }) } ?? ledger
     }
     guard let genesis else { throw Failure.usage("name the chain with --dir") }
     return try await RemoteLedger.open(
       nodes.map { NodeAddress($0) }, genesis: URL(filePath: genesis), maxAge: maxAge
-    ).asked(by: Asker(nowMs: nowMs) { try? identity() })
+    ).asked(by: Asker(nowMs: nowMs) { named })
   }
 
   /// Where transactions are kept until their outcome is known: in the network's folder, or beside
@@ -121,17 +121,22 @@ struct ConnectionOptions: ParsableArguments {
 
 extension NetworkFolder {
   /// Opens the chain through the first of its nodes that is ready.
-  /// - Parameter maxAge: Most seconds since the newest block; `nil` for the usual bound.
-  func ledger(maxAge: UInt64? = nil) async throws -> RemoteLedger {
+  /// - Parameters:
+  ///   - maxAge: Most seconds since the newest block; `nil` for the usual bound.
+  ///   - passphrase: Of the members' keys, if it is not the folder's.
+  func ledger(maxAge: UInt64? = nil, passphrase: URL? = nil) async throws -> RemoteLedger {
     let (nodes, faults) = try firstNodes()
     if nodes.isEmpty, let fault = faults.first { throw fault }
-    let asker = try readManifest().asker
+    let manifest = try readManifest()
+    let askers = [manifest.asker].compactMap(\.self) + manifest.members
     return try await RemoteLedger.open(
       nodes.map(NodeAddress.init), genesis: genesis, maxAge: maxAge
     ).asked(
-      by: Asker(nowMs: nowMs) {
-        asker.flatMap { try? identity(of: $0, passphrase: passphrase) }
-      })
+      by: Asker(
+        nowMs: nowMs,
+        firstOf: askers.map { member in
+          { try? identity(of: member, passphrase: passphrase ?? self.passphrase) }
+        }))
   }
 }
 
@@ -230,8 +235,7 @@ extension Identity {
     _ use: (String, SecretBytes) throws(CryptographyFault) -> Value
   ) throws -> Value {
     let text = String(decoding: try Files.read(file), as: UTF8.self)
-    var passphrase = try Files.read(passphraseFile)
-    if passphrase.last == 0x0a { passphrase.removeLast() }
+    let passphrase = try Files.passphrase(in: passphraseFile)
     do {
       return try use(text, SecretBytes(copying: passphrase))
     } catch .wrongPassphrase {

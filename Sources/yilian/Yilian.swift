@@ -18,7 +18,9 @@ struct Yilian: AsyncParsableCommand {
       """,
     version: Release.version,
     subcommands: [
-      NetworkCommand.self, FoundCommand.self, InvoiceCommand.self, ReadCommand.self,
+      NetworkCommand.self, FoundCommand.self, InvoiceCommand.self,
+      SettlementCommand.self, AccountCommand.self,
+      ArchiveCommand.self, AuthorisationCommand.self, PublicationCommand.self, ReadCommand.self,
       GovernanceCommand.self, KeeperCommand.self,
       TransactionCommand.self, KeyCommand.self, NodeCommand.self, ChainCommand.self,
       ChannelCommand.self, PacketCommand.self, IdentityCommand.self, RouterCommand.self,

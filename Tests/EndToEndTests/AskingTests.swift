@@ -58,6 +58,26 @@ extension EndToEnd {
       }
     }
 
+    @Test("Where a folder's first key cannot ask, the next one does")
+    func nextKey() async throws {
+      let auditor = try network.identity("auditor")
+      for (askers, isAnswered) in [([nil, auditor], true), ([nil], false)] {
+        let ledger = RemoteLedger(
+          connection: try NodeConnection(url: network.url), genesis: network.genesis
+        ).asked(
+          by: Asker(
+            nowMs: { UInt64(Date().timeIntervalSince1970 * 1_000) },
+            firstOf: askers.map { identity in { identity } }))
+        do throws(LedgerClientFault) {
+          _ = try await ledger.value(of: invoice)
+          #expect(isAnswered)
+        } catch {
+          #expect(!isAnswered, "\(error)")
+        }
+        await ledger.connection.close()
+      }
+    }
+
     @Test("Whom an invoice concerns is shown to who can tell anyway")
     func closedParts() async throws {
       for (member, isShown) in [("insurance", true), ("auditor", true), ("insurer", false)] {

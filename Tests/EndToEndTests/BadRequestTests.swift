@@ -192,14 +192,19 @@ extension EndToEnd {
 
     @Test("The largest numbers in questions are refused, and the node lives on")
     func largestNumbers() async throws {
-      let connection = network.connection
-      await #expect(throws: ClientFault.self) { try await connection.events(from: .max) }
-      await #expect(throws: ClientFault.self) { try await connection.logRecord(at: .max) }
-      await #expect(throws: ClientFault.self) { try await connection.consistency(from: .max) }
-      await #expect(throws: ClientFault.self) {
-        try await connection.asset(namespace: "invoice", key: "none", atLeast: .max)
+      // Auditors may see what strangers may not, and are asked less.
+      let stranger = try NodeConnection(url: network.url)
+      for connection in [network.connection, stranger] {
+        await #expect(throws: ClientFault.self) { try await connection.events(from: .max) }
+        await #expect(throws: ClientFault.self) { try await connection.logRecord(at: .max) }
+        await #expect(throws: ClientFault.self) { try await connection.trailPage(endingAt: .max) }
+        await #expect(throws: ClientFault.self) { try await connection.consistency(from: .max) }
+        await #expect(throws: ClientFault.self) {
+          try await connection.asset(namespace: "invoice", key: "none", atLeast: .max)
+        }
+        #expect((try? await connection.headers(from: .max, limit: 1_000).headers) ?? [] == [])
       }
-      #expect((try? await connection.headers(from: .max, limit: 1_000).headers) ?? [] == [])
+      await stranger.close()
       try await expectUnchanged()
     }
 

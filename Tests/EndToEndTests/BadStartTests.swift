@@ -46,6 +46,41 @@ extension EndToEnd {
           #expect(outcome.error.contains(words), "\(words): \(outcome)")
         }
         try good.write(home: network.home)
+        let file = network.home.appending(path: NodeConfiguration.fileName)
+        let text = String(decoding: try Files.read(file), as: UTF8.self)
+        let misspelt = text.replacingOccurrences(of: "{\n", with: "{\n  \"archve\" : \"a\",\n")
+        try Files.write(Array(misspelt.utf8), to: file)
+        let outcome = try await Programs.run(Programs.node, ["run", "--home", network.home.path])
+        #expect(outcome.status == 1 && outcome.error.contains("no field 'archve'"), "\(outcome)")
+        try good.write(home: network.home)
+        try await network.start()
+      }
+    }
+
+    @Test("Keys open with their new passphrase alone, and a wrong old one changes none")
+    func passphrase() async throws {
+      try await TestNetwork.with { network in
+        let (old, new) = (network.folder.passphrase, network.folder.url.appending(path: "new"))
+        let keys = [
+          network.home.appending(path: "node.key"),
+          network.folder.keys.appending(path: "finance.key"),
+        ]
+        let before = try keys.map { try Files.read($0) }
+        func change(from file: URL) async throws -> Outcome {
+          try await Programs.run(
+            Programs.yilian,
+            ["key", "passphrase"] + keys.map(\.path) + [
+              "--passphrase-file", file.path, "--new-passphrase-file", new.path,
+            ])
+        }
+        let refused = try await change(from: network.folder.genesis)
+        #expect(refused.status == 1 && refused.error.contains("does not open"), "\(refused)")
+        #expect(try keys.map { try Files.read($0) } == before)
+        let changed = try await change(from: old)
+        #expect(changed.status == 0, "\(changed)")
+        let late = try await Programs.run(Programs.node, ["run", "--home", network.home.path])
+        #expect(late.status == 1, "\(late)")
+        try Files.write(try Files.read(new), to: old, isSecret: true)
         try await network.start()
       }
     }
@@ -63,6 +98,23 @@ extension EndToEnd {
         #expect(outcome.error.contains("may open 400 files and needs 576"), "\(outcome)")
         #expect(outcome.error.contains("LimitNOFILE"), "\(outcome)")
       }
+    }
+
+    @Test("The documentation names every field of node.json")
+    func fields() throws {
+      var configuration = NodeConfiguration(
+        name: "n", apiPort: 1, linkPort: 2, peers: [peer(3, key: "k")])
+      (configuration.tlsCertificate, configuration.tlsKey) = ("c", "k")
+      configuration.hostNames = []
+      configuration.snapshotDistance = 0
+      configuration.archive = NodeConfiguration.Archive(folder: "a", keepBlocks: 100)
+      let fields = JSON(
+        try JSONSerialization.jsonObject(with: JSONEncoder().encode(configuration)))
+      let root = Samples.fixtures.deletingLastPathComponent().deletingLastPathComponent()
+      let page = try String(
+        contentsOf: root.appending(path: "docs/spec/23-operation.md"), encoding: .utf8)
+      #expect(fields.keys.count == Mirror(reflecting: configuration).children.count)
+      for field in fields.keys { #expect(page.contains("`\(field)`"), "\(field)") }
     }
 
     private func peer(_ port: Int, key: String? = nil) -> NodeConfiguration.Peer {

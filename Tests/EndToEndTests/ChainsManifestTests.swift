@@ -113,7 +113,8 @@ struct ChainsManifestTests {
       (#""chains": ["a"]"#, #""chains": ["z"]"#, "channel at names chain 'z'"),
       (#""channel": "at""#, #""channel": "x""#, "gateway on channel 'x': name one of a"),
       (#""chain": "a", "member""#, #""chain": "b", "member""#, "gateway on channel 'at'"),
-      (#""gateways": [{"#, #""gateways": [], "others": [{"#, "has nothing to carry"),
+      (#"{"channel": "at", "url": "http://h:1", "systemKey": "k"}"#, "", "has nothing to carry"),
+      (#""systemKey""#, #""timeout": 1, "systemKey""#, "no field 'routers.gateways.timeout'"),
       (
         #""gateways": [{"#,
         #""gateways": [{"channel": "at", "url": "http://h:2", "systemKey": "k"}, {"#,

@@ -64,6 +64,29 @@ extension EndToEnd {
       }
     }
 
+    @Test("A network that cannot be created leaves nothing behind that is in the next one's way")
+    func refusedCreation() async throws {
+      let folder = FileManager.default.temporaryDirectory
+        .appending(path: "yilian-refused-\(UUID().uuidString)", directoryHint: .isDirectory)
+      defer { try? FileManager.default.removeItem(at: folder) }
+      for isThere in [false, true] {
+        if isThere {
+          try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        }
+        let refused = try await Programs.yilian(
+          "network", "create", "--dir", folder.path, "--nodes", "1", "--name", "省 链")
+        #expect(refused.status != 0, "\(refused)")
+        let left = try? FileManager.default.contentsOfDirectory(atPath: folder.path)
+        #expect(left == (isThere ? [] : nil))
+      }
+      let created = try await Programs.yilian(
+        "network", "create", "--dir", folder.path, "--nodes", "1", "--suite", "intl")
+      #expect(created.status == 0, "\(created)")
+      let again = try await Programs.yilian("network", "create", "--dir", folder.path)
+      #expect(again.status == 2 && FileManager.default.fileExists(atPath: folder.path), "\(again)")
+      #expect(FileManager.default.fileExists(atPath: folder.appending(path: "keys").path))
+    }
+
     @Test("A network is created once, started, stopped and started again")
     func lifeOfANetwork() async throws {
       try await TestNetwork.with(suite: "nist") { network in
@@ -99,6 +122,12 @@ extension EndToEnd {
           "invoice", "print", "1", "2", "--as", "finance", "--passphrase-file", wrong.path)
         #expect(outcome.status == 1, "\(outcome)")
         #expect(outcome.error.contains(wrong.path), "\(outcome)")
+        for question in ["show", "trail"] {
+          let asked = try await network.yilian(
+            "invoice", question, "1", "2", "--as", "finance", "--passphrase-file", wrong.path)
+          #expect(asked.status == 1, "\(asked)")
+          #expect(asked.error.contains("the passphrase in \(wrong.path) does not open"), "\(asked)")
+        }
         let nobody = try await network.yilian("invoice", "print", "1", "2", "--as", "nobody")
         #expect(nobody.status == 2, "\(nobody)")
         await network.stop()

@@ -112,6 +112,47 @@ extension EndToEnd {
       #expect(merged.error.contains("differs from what its founder signed"), "\(merged)")
     }
 
+    @Test("Founding overwrites neither another founder's part nor a chain that is there")
+    func overwriting() async throws {
+      let folder = FileManager.default.temporaryDirectory
+        .appending(path: "yilian-again-\(UUID().uuidString)", directoryHint: .isDirectory)
+      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+      defer { try? FileManager.default.removeItem(at: folder) }
+      func path(_ name: String) -> String { folder.appending(path: name).path }
+      try Files.write(Array(participants("finance").utf8), to: URL(filePath: path("in")))
+      func part(_ home: String) async throws -> Outcome {
+        try await Programs.yilian(
+          "found", "part", "--dir", path(home), "--participants", path("in"), "--out",
+          path("part"), "--host", "127.0.0.1", "--suite", "intl", "--base-port",
+          "\(try ValidatorNetwork.basePort())")
+      }
+      func merge(_ name: String) async throws -> Outcome {
+        try await Programs.yilian(
+          "found", "merge", path("part"), "--name", name, "--dir", path("a"))
+      }
+      let first = try await part("a")
+      try #require(first.status == 0, "\(first)")
+      let bytes = try Files.read(URL(filePath: path("part")))
+      let second = try await part("b")
+      #expect(second.status == 2, "\(second)")
+      #expect(try Files.read(URL(filePath: path("part"))) == bytes)
+
+      #expect(try await merge("joint").status == 0)
+      #expect(try await merge("joint").status == 0, "the same again does no harm")
+      let renamed = try await merge("other")
+      #expect(renamed.status == 1, "\(renamed)")
+      #expect(renamed.error.contains("is of another chain"), "\(renamed)")
+
+      let started = try await Programs.yilian("network", "start", "--dir", path("a"))
+      _ = try await Programs.yilian("network", "stop", "--dir", path("a"))
+      #expect(started.status == 0, "\(started)")
+      try FileManager.default.removeItem(atPath: path("a/genesis.json"))
+      let running = try await merge("other")
+      #expect(running.status == 1, "\(running)")
+      #expect(running.error.contains("has run already"), "\(running)")
+      #expect(!FileManager.default.fileExists(atPath: path("a/genesis.json")))
+    }
+
     @Test("No founder brings a governor or a range of invoices for another one's organisation")
     func foreign() async throws {
       let folder = FileManager.default.temporaryDirectory

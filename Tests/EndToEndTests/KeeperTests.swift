@@ -56,6 +56,49 @@ extension EndToEnd {
       }
     }
 
+    @Test("An import by a member without the index key says that no person's list has the invoices")
+    func withoutIndexKey() async throws {
+      let participants = """
+        {"organisations": [{"id": "clinic", "name": "Clinic", "region": ""}],
+         "members": [
+           {"id": "desk", "organisation": "clinic", "roles": ["issuer", "settler"], "region": "",
+            "indexKey": false},
+           {"id": "office", "organisation": "clinic", "roles": ["issuer"], "region": "",
+            "indexKey": true}]}
+        """
+      try await TestNetwork.with(participants: participants) { network in
+        try await network.start()
+        for (number, member) in [(1, "desk"), (2, "office")] {
+          let file = network.folder.url.appending(path: "\(number).xml")
+          try Files.write(Samples.blue(number: number).file, to: file)
+          let imported = try await network.yilian("invoice", "import", file.path, "--as", member)
+          #expect(imported.status == 0, "\(imported)")
+          let isTold = imported.error.contains("1 were recorded without saying whom they concern")
+          #expect(isTold == (member == "desk"), "\(imported)")
+          #expect(imported.error.contains("'yilian keeper serve'") == isTold, "\(imported)")
+        }
+        try await settlement(on: network)
+      }
+    }
+
+    /// Is in the person's list once a reader with the index key has said whom it concerns.
+    private func settlement(on network: TestNetwork) async throws {
+      let name = "460000:4600202509065721519345"
+      let file = Samples.invoices.deletingLastPathComponent()
+        .appending(path: "settlements/0009-4600202509065721519345.json")
+      let person = ["--person", "460107202101105065"]
+      for (arguments, answer) in [
+        (["import", file.path, "--as", "desk"], "1 recorded"),
+        (["add-reader", name, "--reader", "office", "--as", "desk"], "office may read"),
+        (["list", "--year", "2025", "--as", "office"] + person, "0 in force"),
+        (["attribute", name, "--as", "office"] + person, "named whom"),
+        (["list", "--year", "2025", "--as", "office"] + person, "1 in force"),
+      ] {
+        let outcome = try await network.run(["settlement"] + arguments)
+        #expect(outcome.status == 0 && outcome.output.contains(answer), "\(arguments): \(outcome)")
+      }
+    }
+
     /// Records that a service leaves to people, as its log says.
     private static func left(in log: URL) -> Int {
       let text = String(decoding: (try? Files.read(log)) ?? [], as: UTF8.self)
@@ -120,7 +163,8 @@ extension EndToEnd {
         Array(
           """
           {"changes": [{"replace_index_key": {"generation": 2,
-            "keepers": [{"member": "finance", "wrapped_index_key": "\(bytes(80))"}],
+            "keepers": [{"member": "finance", "wrapped_index_key": "\(bytes(80))"},
+              {"member": "insurance-review", "wrapped_index_key": "\(bytes(80))"}],
             "former": ["\(bytes(72))", "\(bytes(72))"]}}]}
           """.utf8), to: file)
       let proposed = try await network.yilian(

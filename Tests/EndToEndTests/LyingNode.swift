@@ -84,6 +84,14 @@ final class LyingNode: NodeService {
       })
   }
 
+  func document(
+    _ digest: Digest, of namespace: String, key: String
+  ) async throws(Problem) -> [UInt8] {
+    try await ask { () async throws(ClientFault) in
+      try await honest.document(digest, namespace: namespace, key: key)
+    }
+  }
+
   func trailPage(endingAt position: UInt64) async throws(Problem) -> WireTrailPage {
     try await ask { () async throws(ClientFault) in try await honest.trailPage(endingAt: position) }
   }

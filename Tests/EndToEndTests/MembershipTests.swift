@@ -79,6 +79,9 @@ extension EndToEnd {
       try await network.record("0011")
       let after = try await network.status(0).height
       #expect(after > before)
+      try await network.eventually("the node with the old key says that it needs the new one") {
+        try await node.connection.status().why.contains("Give it that one with 'yilian node key'")
+      }
       await network.stop(NewNode.number)
       let home = network.folder.home(NewNode.number)
       let changed = try await Programs.yilian(
@@ -118,7 +121,9 @@ extension EndToEnd {
     /// Who asks the node that left is told so, and a client that knows another goes there.
     private func isLeft(_ network: ValidatorNetwork, _ node: NewNode) async throws {
       try await network.eventually("the node says that nobody links it") {
-        try await node.connection.obstacle(within: .seconds(10)).contains("nobody links this node")
+        let why = try await node.connection.obstacle(within: .seconds(10))
+        return why.contains("nobody links this node")
+          && why.contains("Stop it if it was removed on purpose") && !why.contains("node key")
       }
       let blue = try Samples.invoice("0000")
       func print(through nodes: [String]) async throws -> Outcome {

@@ -41,6 +41,40 @@ extension EndToEnd {
       }
     }
 
+    @Test("No archive is put where a node could not start with it; one that was can be corrected")
+    func archivePlace() async throws {
+      try await TestNetwork.with { network in
+        func archive(in folder: URL) async throws -> Outcome {
+          try await Programs.yilian(
+            "node", "archive", "--home", network.home.path, "--to", folder.path)
+        }
+        let good = try NodeConfiguration(home: network.home)
+        let data = network.home.appending(path: good.data)
+        let wrong = [
+          network.folder.url.appending(path: "missing/old"), network.folder.genesis, data,
+          data.appending(path: "old"),
+        ]
+        for folder in wrong {
+          let refused = try await archive(in: folder)
+          #expect(refused.status == 2, "\(refused)")
+          #expect(try NodeConfiguration(home: network.home) == good)
+          // As somebody may have written it by hand.
+          var bad = good
+          bad.archive = NodeConfiguration.Archive(folder: folder.path, keepBlocks: 100)
+          try bad.write(home: network.home)
+          let corrected = try await archive(in: network.folder.url.appending(path: "old"))
+          #expect(corrected.status == 0, "\(corrected)")
+          try good.write(home: network.home)
+        }
+        let old = network.folder.url.appending(path: "old")
+        #expect(try await archive(in: old).status == 0)
+        try await network.start()
+        let moved = try await archive(in: network.folder.url.appending(path: "new"))
+        #expect(moved.status == 1, "\(moved)")
+        #expect(moved.error.contains("has an archive in"), "\(moved)")
+      }
+    }
+
     @Test("A running node's log can be emptied or moved away; SIGHUP opens it and ends nobody")
     func rotatedLog() async throws {
       try await TestNetwork.with { network in
@@ -94,6 +128,49 @@ extension EndToEnd {
         let started = try await network.yilian("network", "start")
         #expect(started.status == 3, "\(started)")
         #expect(started.error.contains("put back what 'yilian key create' made"), "\(started)")
+      }
+    }
+
+    @Test("A start names each node that did not start, and what those that are up wait for")
+    func severalReasons() async throws {
+      try await ValidatorNetwork.with(isolated: false) { network in
+        for node in [1, 2] {
+          var configuration = try NodeConfiguration(home: network.folder.home(node))
+          configuration.key = "../genesis.json"
+          try configuration.write(home: network.folder.home(node))
+        }
+        let malformed = network.folder.home(3).appending(path: NodeConfiguration.fileName)
+        try Files.write(Array("{".utf8), to: malformed)
+        let started = try await network.run(["network", "start"])
+        let stopped = try await network.run(["network", "stop"])
+        #expect(started.status == 2, "\(started)")
+        for node in [1, 2] {
+          #expect(started.error.contains("yilian: node-\(node) did not start"), "\(started)")
+        }
+        #expect(started.error.contains("yilian: \(malformed.path) is malformed"), "\(started)")
+        // It is up, and a chain of four needs two more.
+        #expect(started.output.contains("node-0 is up at \(network.urls[0]): "), "\(started)")
+        #expect(started.output.contains("(not linked)"), "\(started)")
+        #expect(stopped.output.contains("node-0 stopped"), "\(stopped)")
+      }
+    }
+
+    @Test("A start of a copied network says that nobody votes, and what people can do")
+    func copiedNetwork() async throws {
+      try await TestNetwork.with { network in
+        try await network.start()
+        try await network.yilian("invoice", "import", Samples.gbk.path).expectSuccess()
+        await network.stop()
+        let copy = network.folder.url.deletingLastPathComponent()
+          .appending(path: "yilian-copy-\(UUID().uuidString)", directoryHint: .isDirectory)
+        defer { try? FileManager.default.removeItem(at: copy) }
+        try FileManager.default.copyItem(at: network.folder.url, to: copy)
+        let started = try await Programs.yilian("network", "start", "--dir", copy.path)
+        _ = try await Programs.yilian("network", "stop", "--dir", copy.path)
+        #expect(started.status == 0, "\(started)")
+        #expect(
+          started.output.contains(": does not vote, as its data may be older"), "\(started)")
+        #expect(started.output.contains("never-voted in the home of node-0"), "\(started)")
       }
     }
 
@@ -155,6 +232,37 @@ extension EndToEnd {
         let view = try await network.yilian(
           "invoice", "show", invoice.code, invoice.number, "--json")
         #expect(try view.json()["prints"].number == 1, "\(view)")
+      }
+    }
+
+    @Test("An observer that is cut off says since when no block comes, and whom it cannot reach")
+    func cutOffObserver() async throws {
+      try await ValidatorNetwork.with(isolated: false, count: 1, observers: 1) { network in
+        try await network.start()
+        let home = network.folder.home(of: "observer-0")
+        let observer = try ChildProcess(
+          Programs.node, ["run", "--home", home.path], log: home.appending(path: "node.log"))
+        let connection = try NodeConnection(
+          url: NodeConfiguration(home: home).apiURL, timeout: .seconds(5))
+        var failure: (any Error)?
+        do {
+          try await network.eventually("the observer follows") {
+            try await connection.status().height > 0
+          }
+          await network.kill(0)
+          try await network.eventually("it says that it is cut off") {
+            try await connection.status().why.hasPrefix("no new block for ")
+          }
+          try await network.eventually("it is not ready, for the same reason") {
+            try await connection.obstacle(within: .seconds(5)).contains("no link to node-0")
+          }
+        } catch {
+          failure = error
+        }
+        observer.send(SIGTERM)
+        #expect(await observer.status == 0)
+        await connection.close()
+        if let failure { throw failure }
       }
     }
 

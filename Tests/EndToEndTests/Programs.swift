@@ -70,6 +70,7 @@ struct JSON {
     return items.indices.contains(index) ? items[index] : JSON(nil)
   }
 
+  var keys: [String] { (value as? [String: Any])?.keys.sorted() ?? [] }
   var all: [JSON] { (value as? [Any])?.map { JSON($0) } ?? [] }
   var text: String? { value as? String }
   var number: Int? { (value as? NSNumber)?.intValue }

@@ -12,6 +12,11 @@ extension EndToEnd {
       try await ValidatorNetwork.with(isolated: false) { network in
         try await network.start()
         let (code, number) = try await network.record("0000")
+        let document = network.folder.url.appending(path: "policy.txt")
+        try Files.write(Array("the policy".utf8), to: document)
+        try await network.yilian(
+          "publication", "publish", "460000:P1", "--sort", "policy", "--title", "P", "--from",
+          "20260101", "--file", document.path)
         // The newest 256 records stay, and the newest 100 blocks.
         try await network.yilian("bench", "--singles", "400", "--clients", "1", "--batched", "0")
         let home = network.folder.home(3)
@@ -35,6 +40,7 @@ extension EndToEnd {
         #expect(served.status == 0, "\(served)")
 
         await network.stop(3)
+        try await isMissed(network.folder.url.appending(path: "old"), by: home)
         var configuration = try NodeConfiguration(home: home)
         configuration.archive = nil
         try configuration.write(home: home)
@@ -45,7 +51,46 @@ extension EndToEnd {
         }
         let missed = try await Programs.run(Programs.yilian, trail)
         #expect(missed.error.contains("holds the ledger from height"), "\(missed)")
+        // The values are here; what they name is with other nodes.
+        let files = network.folder.url.appending(path: "files").path
+        for contents in [
+          ["invoice", "show", code, number, "--key", network.folder.key(of: "finance").path],
+          [
+            "publication", "show", "460000:P1", "--files", files, "--key",
+            network.folder.key(of: "insurance").path,
+          ],
+        ] {
+          let asked =
+            contents + [
+              "--genesis", network.folder.genesis.path, "--passphrase-file",
+              network.folder.passphrase.path, "--node", url,
+            ]
+          let alone = try await Programs.run(Programs.yilian, asked)
+          #expect(alone.error.contains("ledger.not_held: "), "\(alone)")
+          let together = try await Programs.run(
+            Programs.yilian, asked + ["--node", network.urls[0]])
+          #expect(together.status == 0, "\(together)")
+        }
       }
+    }
+
+    /// Where the archive's disk is not mounted, its folder is there and empty, or is not there.
+    private func isMissed(_ archive: URL, by home: URL) async throws {
+      let away = archive.appendingPathExtension("away")
+      try FileManager.default.moveItem(at: archive, to: away)
+      for isMountPoint in [false, true] {
+        if isMountPoint {
+          try FileManager.default.createDirectory(at: archive, withIntermediateDirectories: false)
+        }
+        let refused = try await Programs.run(Programs.node, ["run", "--home", home.path])
+        #expect(refused.status == 1, "\(refused)")
+        #expect(refused.error.contains("mount its disk, or take 'archive' out of"), "\(refused)")
+        #expect(!refused.error.contains("data directory"), "\(refused)")
+        let left = try? FileManager.default.contentsOfDirectory(atPath: archive.path)
+        #expect(left == (isMountPoint ? [] : nil), "an archive began where none should be")
+      }
+      try FileManager.default.removeItem(at: archive)
+      try FileManager.default.moveItem(at: away, to: archive)
     }
   }
 

@@ -1,6 +1,9 @@
+import BuiltinContracts
 import Foundation
 import LedgerClient
+import LedgerModel
 import NetworkLayout
+import SwiftProtobuf
 import Testing
 import Wire
 
@@ -37,6 +40,38 @@ extension EndToEnd {
           try await crowd.check()
         }
         #expect(network.dead.isEmpty)
+      }
+    }
+
+    @Test("Who follows the log of a validator can read at once what it tells of")
+    func newsIsReadable() async throws {
+      try await ValidatorNetwork.with(isolated: false) { network in
+        // Blocks are final and told some time before a header proves their state.
+        let wires = try await SlowWires(network)
+        try await network.start()
+        wires.delayMs = 50
+        let (ledger, identity) = (network.ledger(1), try network.identity("insurer"))
+        let organisation = try await ledger.member("insurer").organisation
+        for round in 0..<5 {
+          // It has seen nothing yet that would keep it from older states.
+          let follower = network.ledger(0)
+          let request = AuthorisationRequest.with {
+            $0.name = String(format: "%032x", round)
+            $0.facts.kinds = ["invoice"]
+            $0.facts.fromDate = 20_250_101
+            $0.facts.purpose = "理赔"
+            $0.facts.grantee = organisation
+            $0.facts.expiresMs = UInt64(Date().timeIntervalSince1970 * 1_000) + 86_400_000
+          }
+          let position = try await network.status(0).logSize
+          let call = ledger.prepare(AuthorisationContract.name, "request", request).call
+          async let receipts = ledger.submit([call], by: identity)
+          let news = try await follower.news(
+            from: position, in: [AuthorisationContract.name], most: 1)
+          let asset = try #require(news.assets.first)
+          #expect(try await follower.value(of: asset).fact != nil, "round \(round)")
+          _ = try await receipts
+        }
       }
     }
 
@@ -77,6 +112,8 @@ extension EndToEnd {
         return refused?.code == "node.cut_off" && refused?.value.contains("node-1") == true
       }
       #expect(try await network.connections[0].obstacle(within: .seconds(10)).contains("node-2"))
+      let shown = try await Programs.yilian("network", "status", "--dir", network.folder.url.path)
+      #expect(shown.status == 1 && shown.output.contains("not ready"), "\(shown)")
       #expect(try await network.status(0).executedHeight <= before + 1)
       waiting.cancel()
       _ = try? await waiting.value

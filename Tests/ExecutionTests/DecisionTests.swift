@@ -76,7 +76,8 @@ struct DecisionTests {
     let next = try chain.submit("patient", chain.print("1"))
 
     #expect(last.transactions.flatMap(\.receipts).map(\.isDone) == [true])
-    #expect(last.records.map(\.kind).prefix(2) == [1, 2], "the receipt is before the epoch's start")
+    #expect(
+      last.records.map(\.kind).prefix(2) == [1, 2], "the receipt is before the epoch's start")
     #expect(next.map(\.refused?.code) == ["registry.member_suspended"])
     #expect(next.map(\.refused?.value) == ["patient"])
   }

@@ -95,9 +95,10 @@ struct DecodingTests {
   func oversized() {
     let bytes = [UInt8](repeating: 0xff, count: Limits.transactionBytes + 1)
     #expect(
-      fault(bytes) == .wire(
-        .tooLarge(
-          message: Self.signedName, bytes: bytes.count, limit: Limits.transactionBytes)))
+      fault(bytes)
+        == .wire(
+          .tooLarge(
+            message: Self.signedName, bytes: bytes.count, limit: Limits.transactionBytes)))
   }
 
   @Test("No prefix of a transaction is a transaction", arguments: SuiteID.allCases)

@@ -15,22 +15,34 @@ struct GenesisTests {
       ("genesis.validators", { $0.validators += $0.validators }),
       ("genesis.validators.v1", { $0.validators[0].signingKey = [1].data }),
       ("genesis.observers", { $0.observers = $0.validators }),
-      ("genesis.observers.name", {
-        $0.observers = $0.validators
-        $0.observers[0].name = "two words"
-      }),
-      ("genesis.observers.o1", {
-        $0.observers = $0.validators
-        $0.observers[0].name = "o1"
-        $0.observers[0].signingKey = [1].data
-      }),
-      ("genesis.observers", {
-        $0.observers = $0.validators
-        $0.observers[0].name = "o1"
-      }),
-      ("genesis.observers", { genesis in
-        genesis.observers = Array(repeating: genesis.validators[0], count: 65)
-      }),
+      (
+        "genesis.observers.name",
+        {
+          $0.observers = $0.validators
+          $0.observers[0].name = "two words"
+        }
+      ),
+      (
+        "genesis.observers.o1",
+        {
+          $0.observers = $0.validators
+          $0.observers[0].name = "o1"
+          $0.observers[0].signingKey = [1].data
+        }
+      ),
+      (
+        "genesis.observers",
+        {
+          $0.observers = $0.validators
+          $0.observers[0].name = "o1"
+        }
+      ),
+      (
+        "genesis.observers",
+        { genesis in
+          genesis.observers = Array(repeating: genesis.validators[0], count: 65)
+        }
+      ),
       ("genesis.organisations", { $0.organisations += $0.organisations }),
       ("genesis.organisations.id", { $0.organisations[0].id = "医保" }),
       ("genesis.members", { $0.members += $0.members }),
@@ -54,8 +66,9 @@ struct GenesisTests {
     #expect(Self.field(of: Array(unknown.utf8)) == "genesis")
     #expect(Self.field(of: []) == "genesis")
     let large = [UInt8](repeating: 0x20, count: Limits.genesisBytes + 1)
-    #expect(throws: ModelFault.wire(
-      .tooLarge(message: "Genesis", bytes: large.count, limit: Limits.genesisBytes))
+    #expect(
+      throws: ModelFault.wire(
+        .tooLarge(message: "Genesis", bytes: large.count, limit: Limits.genesisBytes))
     ) { try Genesis(document: large) }
   }
 

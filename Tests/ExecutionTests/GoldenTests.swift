@@ -22,11 +22,11 @@ struct GoldenTests {
   func receipt() throws {
     let start =
       "0a20d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1d1100118ac"
-        + "02220466756e642a07696e766f6963653204706f7374"
+      + "02220466756e642a07696e766f6963653204706f7374"
     #expect(try Samples.receipt(.done(events: 2)).encoded.hex == start + "3a020802")
     let refused =
       "42360a0e696e766f6963652e6c6f636b65641206686f6c6465721a1c656d706c6f7965722075"
-        + "6e74696c2031373637323235363030303030"
+      + "6e74696c2031373637323235363030303030"
     #expect(try Samples.receipt(Samples.refusal).encoded.hex == start + refused)
   }
 
@@ -34,10 +34,10 @@ struct GoldenTests {
   func event() throws {
     let expected =
       "0a07696e766f696365120d34363036303232363a3030303118022220e1e1e1e1e1e1e1e1e1e1"
-        + "e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e12a04706f73743220e2e2e2e2e2e2e2e2"
-        + "e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e23a0466756e644220e3e3e3e3e3e3"
-        + "e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3480150ac025880d0eab6b733"
-        + "62020a01708101"
+      + "e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e1e12a04706f73743220e2e2e2e2e2e2e2e2"
+      + "e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e2e23a0466756e644220e3e3e3e3e3e3"
+      + "e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3e3480150ac025880d0eab6b733"
+      + "62020a01708101"
     #expect(try Samples.event().encoded.hex == expected)
   }
 
@@ -45,8 +45,8 @@ struct GoldenTests {
   func leaf() throws {
     let expected =
       "00000000000000020000000000000082f1f1f1f1f1f1f1f1f1f1f1f1f1f1f1f1f1f1f1f1f1f1"
-        + "f1f1f1f1f1f1f1f1f1f1f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2"
-        + "f2f2f2f2"
+      + "f1f1f1f1f1f1f1f1f1f1f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2"
+      + "f2f2f2f2"
     #expect(try Samples.leaf().encoded.hex == expected)
   }
 

@@ -127,8 +127,15 @@ extension TestChain {
 extension WireRegister {
   /// The organisation records all invoices whose name begins so, or takes them from a chain.
   static func invoices(_ prefix: String, _ organisation: String, chain: [UInt8] = []) -> Self {
+    names(InvoiceContract.name, prefix, organisation, chain: chain)
+  }
+
+  /// The organisation speaks for all names of a kind that begin so.
+  static func names(
+    _ kind: String, _ prefix: String, _ organisation: String, chain: [UInt8] = []
+  ) -> Self {
     var register = Self()
-    register.kind = InvoiceContract.name
+    register.kind = kind
     register.prefix = prefix
     register.organisation = organisation
     register.chain = chain.data

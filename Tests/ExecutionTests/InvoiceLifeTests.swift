@@ -144,8 +144,9 @@ struct InvoiceLifeTests {
     chain.timeMs = expiry + 5
 
     #expect(try chain.submit("fund", chain.post("1", 10_000)).map(\.isDone) == [true])
-    #expect(try chain.submit("employer", chain.lock("1", until: expiry + 99))
-      .map(\.refused?.code) == ["invoice.locked"])
+    #expect(
+      try chain.submit("employer", chain.lock("1", until: expiry + 99))
+        .map(\.refused?.code) == ["invoice.locked"])
   }
 
   @Test("Units post parts up to the last fen, and a part revoked can be posted by another unit")
@@ -154,8 +155,9 @@ struct InvoiceLifeTests {
     try chain.given("hospital", chain.blue("1", 100))
     try chain.given("fund", chain.post("1", 60))
     try chain.given("employer", chain.post("1", 39))
-    #expect(try chain.submit("employer", chain.post("1", 2, id: "V2"))
-      .map(\.refused?.code) == ["invoice.exceeds_remaining"])
+    #expect(
+      try chain.submit("employer", chain.post("1", 2, id: "V2"))
+        .map(\.refused?.code) == ["invoice.exceeds_remaining"])
     try chain.given("employer", chain.post("1", 1, id: "V2"))
 
     try chain.given("fund", chain.unpost("1"))

@@ -35,6 +35,6 @@ struct MemoryState: StateView {
   /// Puts a value in place without an event, for states that would take too many blocks to reach.
   mutating func forge(_ key: Digest, value: [UInt8]) {
     guard let before = assets[key] else { return }
-    assets[key] = AssetState(leaf: before.leaf, value: value)
+    assets[key] = AssetState(leaf: before.leaf, value: value, closed: before.closed)
   }
 }

@@ -4,10 +4,17 @@ import LedgerModel
 struct NaiveGovernance {
   /// What is proposed; keys are numbers.
   enum Change: Hashable {
-    case addValidator(String, key: Int), removeValidator(String), newKey(String, key: Int)
-    case addObserver(String, key: Int), removeObserver(String)
-    case addOrganisation(String), suspendOrganisation(String), reinstateOrganisation(String)
-    case addMember(String, of: String), suspendMember(String), reinstateMember(String)
+    case addValidator(String, key: Int)
+    case removeValidator(String)
+    case newKey(String, key: Int)
+    case addObserver(String, key: Int)
+    case removeObserver(String)
+    case addOrganisation(String)
+    case suspendOrganisation(String)
+    case reinstateOrganisation(String)
+    case addMember(String, of: String)
+    case suspendMember(String)
+    case reinstateMember(String)
 
     var isOfValidators: Bool {
       switch self {

@@ -46,7 +46,8 @@ struct RecordTests {
     #expect(try chain.operations(TestChain.asset("1")) == ["putBlue", "attribute", "post"])
   }
 
-  @Test("A wrong person is corrected by another member of who speaks for the invoice, not by rivals")
+  @Test(
+    "A wrong person is corrected by another member of who speaks for the invoice, not by rivals")
   func corrected() throws {
     var chain = try givenUnattributed()
     try chain.given("relative", attribute("1", to: 7))
@@ -113,8 +114,8 @@ struct RecordTests {
     let suite = SuiteID.intl.suite
     for kind in BuiltinContracts.all.flatMap(\.assets) {
       let asset = AssetID(namespace: kind.namespace, key: "k")
-      #expect(!kind.isPublic && !asset.isPublic, "\(kind.namespace)")
-      #expect(asset.indexKey(suite).bytes[0] >= 0x80)
+      #expect(kind.isPublic == asset.isPublic, "\(kind.namespace)")
+      #expect((asset.indexKey(suite).bytes[0] < 0x80) == kind.isPublic)
     }
     #expect(Member.asset("m").indexKey(suite).bytes[0] < 0x80)
     #expect(Submission(member: "m", idempotencyKey: [1]).indexKey(suite).bytes[0] >= 0x80)

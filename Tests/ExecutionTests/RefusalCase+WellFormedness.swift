@@ -9,7 +9,7 @@ extension RefusalCase {
   static let wellFormedness: [RefusalCase] = [
     broken("A blue invoice is not negative", "facts.amount_fen", "-1") { $0.facts.amountFen = -1 },
     broken("An amount has a bound", "facts.amount_fen", "1000000000001") {
-      $0.facts.amountFen = InvoiceContract.Limit.amount + 1
+      $0.facts.amountFen = Records.Limit.amountFen + 1
     },
     broken("The largest number is no amount", "facts.amount_fen", "\(Int64.max)") {
       $0.facts.amountFen = .max

@@ -29,5 +29,6 @@ struct RefusalCase: CustomTestStringConvertible, Sendable {
 
   static let all =
     recording + wellFormedness + reimbursement + authorisation + uses + status + governance
-    + changes + evidence
+    + changes + evidence + settlements
+    + publications + accounts + consents + archives
 }

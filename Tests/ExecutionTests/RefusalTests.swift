@@ -29,6 +29,9 @@ struct RefusalTests {
     let reached = Set(RefusalCase.all.map(\.code.name))
     let codes =
       InvoiceContract.codes + GovernanceContract.codes + AuthorisationContract.contract.codes
+      + SettlementContract.contract.codes.filter { !$0.name.hasSuffix("known") }
+      + PublicationContract.contract.codes + AccountContract.contract.codes
+      + ArchiveContract.contract.codes
     let missing = codes.map(\.name).filter { !reached.contains($0) }
     #expect(missing.isEmpty)
   }

@@ -9,8 +9,10 @@ import Wire
 /// Four validators, `v1` to `v4`. Five organisations, each with a governor named after it, as
 /// `g-fund`. Other members: `hospital` and `clinic` issue in 460100 and 460200; `fund` and its
 /// second desk `fund-2` (one unit), and `employer` reimburse; `patient` and `relative` have no
-/// role. `newcomer` and `former` issue, but from an hour after the start, and until an hour after
-/// it. `relative`, `employer` and `former` have the chain's index key.
+/// role. `centre` and its second desk `centre-2`, of the fund, settle treatments; `rival` would
+/// like to. `newcomer` and `former` issue, but from an hour after the start, and until an hour
+/// after it. `press` and `press-2`, of the fund, publish; `desk` and `desk-2` keep
+/// accounts. `relative`, `employer` and `former` have the chain's index key.
 struct TestChain: Sendable {
   /// 2026-01-01T00:00:00Z.
   static let start: UInt64 = 1_767_225_600_000
@@ -61,7 +63,14 @@ struct TestChain: Sendable {
       member.sealingKey = try suite.generateSealingKey().publicKey.encoded.data
       wire.members.append(member)
     }
-    wire.registers = [.invoices("", "hospital-1"), .invoices("4607", "hospital-2")]
+    wire.registers = [
+      .names("invoice", "", "hospital-1"), .names("invoice", "4607", "hospital-2"),
+      .names("settlement", "", "fund"), .names("settlement", "52", "employer"),
+      .names("publication", "", "fund"), .names("account", "46", "fund"),
+      .names("standing", "", "fund"), .names("standing", "filing:52", "employer"),
+      .names("archive", "", "fund"),
+      .names("institution", "hospital-1", "hospital-1"),
+    ]
     keys["stranger"] = try suite.generateSigningKey()
     genesis = try Genesis(document: Genesis.document(wire))
     self.suite = suite
@@ -82,6 +91,15 @@ struct TestChain: Sendable {
       member("clinic", of: "hospital-2", InvoiceContract.issuer, region: "460200"),
       member("fund", of: "fund", InvoiceContract.reimburser, region: "460000"),
       member("fund-2", of: "fund", InvoiceContract.reimburser, region: "460000"),
+      member("centre", of: "fund", SettlementContract.settler, region: "460000"),
+      member("centre-2", of: "fund", SettlementContract.settler, region: "460000"),
+      rival,
+      member("press", of: "fund", PublicationContract.publisher),
+      member("press-2", of: "fund", PublicationContract.publisher),
+      desk("desk", AccountContract.registrar, AccountContract.handler, ArchiveContract.archivist),
+      desk(
+        "desk-2", AccountContract.registrar, AccountContract.handler, AccountContract.reviewer,
+        ArchiveContract.archivist),
       member("employer", of: "employer", InvoiceContract.reimburser, isKeeper: true),
       member("patient", of: "people"),
       member("relative", of: "people", isKeeper: true),
@@ -89,6 +107,20 @@ struct TestChain: Sendable {
       member(
         "former", of: "hospital-1", InvoiceContract.issuer, until: start + hour, isKeeper: true),
     ]
+  }
+
+  /// Speaks for another province.
+  private static var rival: WireMemberRecord {
+    var rival = member("rival", of: "employer")
+    rival.roles = [SettlementContract.settler, AccountContract.handler]
+    return rival
+  }
+
+  /// A post of the fund that keeps accounts.
+  private static func desk(_ id: String, _ roles: String...) -> WireMemberRecord {
+    var desk = member(id, of: "fund", region: "460000")
+    desk.roles = roles
+    return desk
   }
 
   private static func member(

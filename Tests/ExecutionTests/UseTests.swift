@@ -20,7 +20,7 @@ struct UseTests {
       state.value,
       AssetKind.Opening(
         member: member, record: TestChain.asset(number), content: try #require(content),
-        timeMs: chain.timeMs + ms))
+        timeMs: chain.timeMs + ms, isReader: true))
   }
 
   @Test("An opening is an event of each record, with why and by whom, and names no other record")

@@ -55,6 +55,12 @@ struct ScriptedNode: NodeService {
     bundle(height) { $0.trail.current.namespace = namespace + "|" + key }
   }
 
+  func document(
+    _ digest: Digest, of namespace: String, key: String
+  ) async throws(Problem) -> [UInt8] {
+    []
+  }
+
   func trailPage(endingAt position: UInt64) async throws(Problem) -> WireTrailPage {
     var page = WireTrailPage()
     page.events = [[UInt8(clamping: position)].data]

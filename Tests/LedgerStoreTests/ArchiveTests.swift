@@ -97,10 +97,7 @@ struct ArchiveTests {
     let sample = try ledger(blocks: 700)
     _ = try archiveAll(sample.ledger, keeping: 100)
     let empty = try ArchivingStore(recent: recent, archive: MemoryStore())
-    #expect(
-      throws: LedgerFault.missing(
-        what: "archive", place: "the folder that the configuration names")
-    ) { try sample.reopened(on: empty) }
+    #expect(throws: LedgerFault.noArchive) { try sample.reopened(on: empty) }
   }
 
   @Test("What a lost store had moved to the archive is no part of the one that begins anew")

@@ -171,6 +171,21 @@ struct BadRequestTests {
     }
   }
 
+  @Test("Answers that nobody reads share a bounded memory, which is free again once they are read")
+  func answers() async throws {
+    var limits = APILimits()
+    limits.answerBytesInFlight = 300_000
+    for (count, status) in [(200_000, 200), (400_000, 503)] {
+      let genesis = [UInt8](repeating: 7, count: count)
+      try await withServer(StubNode(genesis: genesis), limits: limits) { port in
+        for _ in 0..<4 {
+          let reply = try await send("GET", "/v1/genesis", port: port)
+          #expect(reply.status == status)
+        }
+      }
+    }
+  }
+
   @Test("What is not HTTP, and heads that are too large, are answered with a problem and closed")
   func notHTTP() async throws {
     try await withServer(StubNode()) { port in

@@ -101,6 +101,12 @@ final class StubNode: NodeService {
     return bundle
   }
 
+  func document(
+    _ digest: Digest, of namespace: String, key: String
+  ) async throws(Problem) -> [UInt8] {
+    Array("\(namespace)/\(key)".utf8)
+  }
+
   func trailPage(endingAt position: UInt64) async throws(Problem) -> WireTrailPage {
     var page = WireTrailPage()
     page.events = [[UInt8(clamping: position)].data]

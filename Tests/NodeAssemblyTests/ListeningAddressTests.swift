@@ -9,8 +9,16 @@ import Testing
 struct ListeningAddressTests {
   private static let group = MultiThreadedEventLoopGroup.singleton
 
+  /// At a port below those that connections leave from: a client that happened to leave from the
+  /// port that it connects to would be connected with itself.
   private static func listener() async throws -> any Channel {
-    try await ServerBootstrap(group: group).bind(host: "127.0.0.1", port: 0).get()
+    for _ in 0..<100 {
+      let port = Int.random(in: 20_000..<31_000)
+      let listener = try? await ServerBootstrap(group: group).bind(host: "127.0.0.1", port: port)
+        .get()
+      if let listener { return listener }
+    }
+    return try await ServerBootstrap(group: group).bind(host: "127.0.0.1", port: 0).get()
   }
 
   @Test("Who connects while a starting node tries its port is not left without an answer")

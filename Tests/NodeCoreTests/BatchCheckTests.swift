@@ -107,6 +107,27 @@ struct BatchCheckTests {
     }
   }
 
+  @Test("Several transactions are a batch only with as many calls as a block may have")
+  func calls() throws {
+    func batch(_ counts: [Int]) throws -> [UInt8] {
+      BatchCheck.encode(
+        try counts.enumerated().map { key, count in
+          try chain.world.transaction(
+            Array(repeating: Notes.put("a", "1"), count: count), key: [UInt8(key)]
+          ).encoded()
+        })
+    }
+    let most = Limits.callsPerTransaction
+    for counts in [[most], [most, most], [most, most - 1, 1]] {
+      let bytes = try batch(counts)
+      #expect(try BatchCheck.decode(bytes, suite: chain.suite).transactions.count == counts.count)
+    }
+    let large = try batch([most, most, 1])
+    #expect(throws: BatchFault.calls(2 * most + 1)) {
+      try BatchCheck.decode(large, suite: chain.suite)
+    }
+  }
+
   @Test("A batch with one transaction twice is no batch")
   func repeated() throws {
     let twice = try [transaction(1), transaction(2), transaction(1)]

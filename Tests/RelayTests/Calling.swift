@@ -53,11 +53,11 @@ extension Calling {
 extension Calling {
   func call(
     _ method: String, _ arguments: [UInt8], _ id: String = "C1", to local: String = "fund",
-    lasting: UInt64 = 3_600_000
+    of contract: String = InvoiceContract.name, lasting: UInt64 = 3_600_000
   ) throws -> RelayPacket {
     var call = RelayMemberCall()
     call.id = id
-    call.contract = InvoiceContract.name
+    call.contract = contract
     call.method = method
     call.arguments = arguments.data
     call.key = try finance.signingKey(of: "sender").publicKey.encoded.data

@@ -272,9 +272,10 @@ extension Exchange {
     try settle(from: finance)
   }
 
-  static func call(_ method: String, _ arguments: some Message) -> RelayChain.Request {
-    RelayChain.Request(
-      contract: InvoiceContract.name, method: method, arguments: arguments.encoded)
+  static func call(
+    _ method: String, _ arguments: some Message, of contract: String = InvoiceContract.name
+  ) -> RelayChain.Request {
+    RelayChain.Request(contract: contract, method: method, arguments: arguments.encoded)
   }
 
   static func post(_ number: String, _ amountFen: Int64, _ id: String) -> RelayChain.Request {

@@ -92,7 +92,8 @@ struct IdentityGoldenTests {
     #expect(
       RelayContract.callable == [
         "invoice.print", "invoice.exchangePaper", "invoice.lock", "invoice.unlock", "invoice.post",
-        "invoice.unpost", "invoice.addReader", "invoice.removeReader",
+        "invoice.unpost", "invoice.addReader", "invoice.removeReader", "settlement.addReader",
+        "settlement.removeReader", "archive.addReader", "archive.removeReader",
       ])
   }
 }

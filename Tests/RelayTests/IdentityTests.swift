@@ -47,14 +47,15 @@ struct IdentityTests {
     arguments: RelayContract.callable)
   func callable(name: String) throws {
     try story.givenRecognised { $0.scope = RelayContract.callable }
-    let method = String(name.dropFirst("invoice.".count))
+    let parts = name.split(separator: ".").map(String.init)
+    let (contract, method) = (parts[0], parts[1])
     // Code and number, with which the arguments of each begin.
     var arguments = InvoicePrint()
     arguments.code = Exchange.code
     arguments.number = "2"
-    let own = try story.province.submit("fund", Exchange.call(method, arguments))
+    let own = try story.province.submit("fund", Exchange.call(method, arguments, of: contract))
 
-    let code = try story.outcome(of: story.call(method, arguments.encoded))
+    let code = try story.outcome(of: story.call(method, arguments.encoded, of: contract))
 
     #expect(code != nil && code == Expected(own)?.code)
   }

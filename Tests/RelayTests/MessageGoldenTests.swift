@@ -90,7 +90,7 @@ struct MessageGoldenTests {
 
   @Test("Public parts about settlements and documents have these bytes")
   func papers() {
-    var settlement = SettlementFacts()
+    var settlement = SettlementUpload()
     settlement.id = "i"
     settlement.unit = "u"
     settlement.code = "c"
@@ -134,7 +134,7 @@ struct MessageGoldenTests {
     answered.sequence = 3
     answered.answer.verdict = .differs
     #expect(answered.encoded.hex == "0a01a1" + "120163" + "1803" + "22020801")
-    var settlement = SettlementState()
+    var settlement = SettlementUploadState()
     settlement.facts.id = "i"
     settlement.origin = origin
     settlement.channel = "c"
@@ -267,7 +267,7 @@ struct MessageGoldenTests {
     for type in ["invoice.authorise", "invoice.revoke"] {
       #expect(key(type, grantee.encoded) == "c:n:g:4@c1c2c3c4d1d2d3d4")
     }
-    var settlement = SettlementFacts()
+    var settlement = SettlementUpload()
     settlement.id = "i"
     for type in ["settlement.upload", "settlement.revoke"] {
       #expect(key(type, settlement.encoded) == "i@c1c2c3c4d1d2d3d4")

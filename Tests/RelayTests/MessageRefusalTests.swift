@@ -222,20 +222,20 @@ struct MessageRefusalTests {
     var invoice = InvoiceState()
     invoice.head.origin.chain = packet.sourceChain
     invoice.facts.amountFen = 5
-    var settlement = SettlementFacts()
+    var settlement = SettlementUpload()
     settlement.id = "S1"
     settlement.code = "c"
     settlement.number = "n"
     #expect(
-      try refused(SettlementUpload.self, settlement, before: nil) == "record.not_found")
-    #expect(try refused(SettlementUpload.self, settlement, before: nil, invoice: invoice) == nil)
+      try refused(UploadMessage.self, settlement, before: nil) == "record.not_found")
+    #expect(try refused(UploadMessage.self, settlement, before: nil, invoice: invoice) == nil)
     #expect(
       try refused(
-        SettlementUpload.self, settlement, before: SettlementState(), invoice: invoice)
+        UploadMessage.self, settlement, before: SettlementUploadState(), invoice: invoice)
         == "settlement.known")
     invoice.status = .reversed
     #expect(
-      try refused(SettlementUpload.self, settlement, before: nil, invoice: invoice)
+      try refused(UploadMessage.self, settlement, before: nil, invoice: invoice)
         == "invoice.red_flushed")
   }
 
@@ -262,7 +262,7 @@ struct MessageRefusalTests {
     var grant = InvoiceGrantee()
     grant.code = "c"
     grant.number = "n"
-    var settlement = SettlementFacts()
+    var settlement = SettlementUpload()
     settlement.code = "c"
     settlement.number = "n"
     func codes(_ invoice: InvoiceState, _ share: RelaySentMessage?) throws -> [String?] {
@@ -274,7 +274,7 @@ struct MessageRefusalTests {
         try refused(AuthoriseMessage.self, grant, before: invoice, share: share),
         try refused(RevokeMessage.self, grant, before: invoice, share: share),
         try refused(
-          SettlementUpload.self, settlement, before: nil, invoice: invoice, share: share),
+          UploadMessage.self, settlement, before: nil, invoice: invoice, share: share),
       ]
     }
     let none = [String?](repeating: "message.not_shared", count: 7)

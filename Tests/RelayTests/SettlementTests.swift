@@ -15,9 +15,9 @@ struct SettlementTests {
 
   private func packet(
     _ type: String, lasting: UInt64 = 3_600_000,
-    _ change: (inout SettlementFacts) -> Void = { _ in }
+    _ change: (inout SettlementUpload) -> Void = { _ in }
   ) -> RelayPacket {
-    var settlement = SettlementFacts()
+    var settlement = SettlementUpload()
     settlement.id = "S1"
     settlement.unit = "office"
     settlement.code = Exchange.code
@@ -28,16 +28,16 @@ struct SettlementTests {
       type, settlement, by: "fund", from: story.province, to: "clerk", lasting: lasting)
   }
 
-  private func sent() throws -> SettlementState? {
+  private func sent() throws -> SettlementUploadState? {
     try story.province.value(
       of: AssetID(
         namespace: "settlement.sent", key: packet("settlement.upload").businessKey),
-      as: SettlementState.self)
+      as: SettlementUploadState.self)
   }
 
-  private func received() throws -> SettlementState? {
+  private func received() throws -> SettlementUploadState? {
     try story.finance.value(
-      of: AssetID(namespace: "settlement.received", key: "S1"), as: SettlementState.self)
+      of: AssetID(namespace: "settlement.received", key: "S1"), as: SettlementUploadState.self)
   }
 
   private func send(_ packet: RelayPacket) throws {

@@ -171,10 +171,10 @@ private enum Sample {
   ) -> any Message {
     switch type {
     case is InvoiceState.Type: return invoice(&random, underWay: true)
-    case is SettlementState.Type:
-      var state = SettlementState()
+    case is SettlementUploadState.Type:
+      var state = SettlementUploadState()
       state.facts.id = random.pick(["S1", "S2"])
-      state.status = random.pick(SettlementState.Status.allCases)
+      state.status = random.pick(SettlementUploadState.Status.allCases)
       state.failure = random.pick(RelayFailure.allCases)
       return state
     case is RelaySentNotice.Type:

@@ -17,10 +17,12 @@ struct SeedTests {
   }
 
   /// In the first four a validator voted before it took over a state, in the next two a peer
-  /// offered its state twice, in the last a leader was to build on a block below the state.
+  /// offered its state twice, then a leader was to build on a block below the state, and in the
+  /// last three a node went on with blocks while an offer was being judged.
   @Test(
     "Who takes over a state keeps its word, and blames nobody for a late answer",
-    arguments: [97, 154, 193, 348, 3_810, 3_945, 59_618] as [UInt64])
+    arguments: [97, 154, 193, 348, 3_810, 3_945, 59_618, 430_682, 431_040, 442_724]
+      as [UInt64])
   func joins(seed: UInt64) throws { try run(seed: seed) }
 
   @Test("A seed repeats a run to the last byte", arguments: [3, 11, 17, 29] as [UInt64])

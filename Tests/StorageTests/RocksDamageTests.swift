@@ -1,14 +1,16 @@
 import Foundation
-import RocksStorage
 import Storage
 import Testing
+
+@testable import RocksStorage
 
 @Suite("Damaged bytes are a fault, never wrong data")
 struct RocksDamageTests {
   private static let entryCount: UInt16 = 1_000
   private static let flips = 12
 
-  @Test("A flipped byte in the middle of a data file is reported as corrupt",
+  @Test(
+    "A flipped byte in the middle of a data file is reported as corrupt",
     arguments: [".sst", ".blob"])
   func flippedByteInTheMiddle(suffix: String) throws {
     try withTemporaryDirectory { path in
@@ -21,7 +23,8 @@ struct RocksDamageTests {
     }
   }
 
-  @Test("Wherever a byte of a file flips, reading gives a fault or the right data",
+  @Test(
+    "Wherever a byte of a file flips, reading gives a fault or the right data",
     arguments: [".sst", ".blob", "MANIFEST-", "CURRENT", ".log"])
   func flippedByteAnywhere(kind: String) throws {
     try withTemporaryDirectory { path in
@@ -45,7 +48,8 @@ struct RocksDamageTests {
     }
   }
 
-  @Test("No damaged length or type of a record is taken for what a crash cut short",
+  @Test(
+    "No damaged length or type of a record is taken for what a crash cut short",
     arguments: ["MANIFEST-", ".log"])
   func flippedBitInHeader(kind: String) throws {
     try withTemporaryDirectory { path in
@@ -95,7 +99,8 @@ struct RocksDamageTests {
     }
   }
 
-  @Test("Whatever is lost of a file's end, reading gives a fault or the store as it once was",
+  @Test(
+    "Whatever is lost of a file's end, reading gives a fault or the store as it once was",
     arguments: ["MANIFEST-", ".log", ".sst", ".blob", "CURRENT"])
   func lostEnd(kind: String) throws {
     try withTemporaryDirectory { path in
@@ -127,7 +132,8 @@ struct RocksDamageTests {
     }
   }
 
-  @Test("What a damaged file still holds is kept, the rest is absent, and nothing meets it again",
+  @Test(
+    "What a damaged file still holds is kept, the rest is absent, and nothing meets it again",
     arguments: [false, true])
   func givingUp(isMerged: Bool) throws {
     try withTemporaryDirectory { path in
@@ -169,6 +175,28 @@ struct RocksDamageTests {
       #expect(try store.keys(Tables.state) == (0..<19).map { [$0] })
       #expect(try store.keys(Tables.index) == (0..<19).map { [$0] })
     }
+  }
+
+  @Test("Zeros that a file system left behind a crash at the end of a log lose nothing")
+  func zeroTail() throws {
+    try withTemporaryDirectory { path in
+      do {
+        let store = try RocksStore(path: path, tables: Tables.all)
+        for number in 0..<UInt8(20) { try store.put(Tables.state, [number], [1], sync: true) }
+      }
+      let log = try file(in: path, ".log")
+      try (try Data(contentsOf: log) + Data(count: 70_000)).write(to: log)
+      let store = try RocksStore(path: path, tables: Tables.all)
+      #expect(try store.keys(Tables.state) == (0..<20).map { [$0] })
+    }
+  }
+
+  @Test("A data file that the disk cannot read is damaged, a full disk is not")
+  func unreadable() {
+    let words = "IO error: While pread offset 4096 len 4096: /n/data/000012.sst: Input/output error"
+    #expect(StorageFault(describedBy: words) == .corrupt(reason: words))
+    let full = "IO error: No space left on device: While appending to file: /n/data/000013.sst"
+    #expect(StorageFault(describedBy: full) == .full(reason: full))
   }
 
   @Test("A store that lost its CURRENT file is not replaced by an empty one")

@@ -62,6 +62,14 @@ import Testing
     }
   }
 
+  @Test("Names in a text are joined by marks, since no table has the words between them")
+  func lists() throws {
+    let paths = Self.programs + Self.libraries + Self.ofTheField + ["Sources/node/NodeCore"]
+    for (file, source) in try paths.flatMap(Self.sources) {
+      #expect(!source.contains(#"separator: " and"#), "\(file)")
+    }
+  }
+
   /// The lines of all texts for people in these folders and files.
   private static func texts(
     in paths: [String], declaring: Bool = false, hasPhrases: Bool = false

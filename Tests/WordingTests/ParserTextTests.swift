@@ -10,6 +10,10 @@ import Wording
       commandName: "lock", abstract: "Locks an invoice for reimbursement until an expiry.")
     @Argument(help: "The invoice's code (票据代码).") var code: String
     @Option(help: "Minutes until the lock expires, at block time.") var minutes = 60
+    @Option(help: "Port for links of other nodes.") var linkPort = 1
+    @Option(
+      help: "Why the sealed content is opened, for the invoice's trail. (default: the command)")
+    var purpose: String?
   }
 
   private func text(_ arguments: [String], _ language: Language) throws -> String {
@@ -25,6 +29,9 @@ import Wording
     let help = try text(["--help"], .chinese)
     #expect(help.hasPrefix("概述：锁定一张票据用于报销，到期自动解除\n\n用法：lock <code>"), "\(help)")
     #expect(help.contains("\n  --minutes <minutes>     锁定的分钟数，按区块时间计算（默认：60）\n"), "\(help)")
+    // A name that fills its column, and a text in the table of its area.
+    #expect(help.contains("\n  --link-port <link-port> 接受其他节点连接的端口（默认：1）\n"), "\(help)")
+    #expect(help.contains("\n  --purpose <purpose>     打开密封内容的用途"), "\(help)")
     #expect(try text(["--help"], .english).hasPrefix("OVERVIEW: Locks"))
   }
 

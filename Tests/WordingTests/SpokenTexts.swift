@@ -11,7 +11,8 @@ struct SpokenTexts {
   /// What libraries and nodes say in these properties and functions is shown to people.
   private static let speakers: Set = [
     "description", "words", "wordsForOperators", "why", "doing", "waitsFor", "votes", "names",
-    "seconds", "lastResort", "sharedKeys", "clockFault", "damageInWords", "replaceData", "overdue",
+    "seconds", "lastResort", "notRegistered", "standstill",
+    "sharedKeys", "clockFault", "damageInWords", "replaceData", "overdue",
   ]
 
   /// Names of arguments, properties and variables that are `Words`.

@@ -1,19 +1,88 @@
-/// Archives (档案): documents on file about persons, as chains tell each other.
+internal import LedgerModel
+internal import Wire
+
+/// Archives (电子档案): documents on file about persons and units.
+///
+/// Rules F1 to F4 are in docs/spec/30-archives.md; README.md lists methods, roles and codes.
 public enum ArchiveContract {
+  /// What calls name.
+  public static let name = "archive"
+  /// Files and keeps them.
+  public static let archivist = "archivist"
+
+  static let archives = RecordKind<ArchiveState>(
+    name: name, date: { $0.facts.date }, isInForce: { $0.status == .filed }, sums: [])
+
   public static let contract = Contract(
-    "archive",
-    messages: [DocumentMessage<ArchivePut>.self, DocumentMessage<ArchiveRevocation>.self])
+    name,
+    methods: [
+      archives.put(ArchivePut.self, by: archivist, to: .filed) { facts throws(Refusal) in
+        try facts.check()
+      },
+      archives.update(ArchivePut.self, by: archivist, in: [.filed]) { facts throws(Refusal) in
+        try facts.check()
+      },
+      check,
+      archives.step("revoke", by: archivist, [.filed], to: .revoked, needsAnother: true),
+      archives.annul(),
+    ] + archives.common,
+    codes: [category], assets: archives.assets, registers: [(name, archivist)],
+    messages: [DocumentMessage<ArchiveNews>.self, DocumentMessage<ArchiveRevocation>.self])
+
+  static let category = Refusal.Code(
+    "archive.category", "how a matter was handled is said of business archives, and only of these")
+
+  /// F3. The value has the latest check of each stage, the trail all.
+  static let check = Method(
+    "check", roles: [archivist], arguments: ArchiveCheckCall.self,
+    touches: { call in [archives.asset(call.record)] },
+    perform: { (call, scope) throws(Refusal) in
+      try scope.checkRegister(name, call.record, field: "record")
+      var (asset, archive) = try scope.record(call.record, of: archives)
+      guard archive.status == .filed else {
+        throw Refusal(Records.wrongStatus, field: "status", value: "\(archive.status)")
+      }
+      if case .UNRECOGNIZED(let number) = call.check.stage {
+        throw Refusal(Records.malformed, field: "check.stage", value: "\(number)")
+      }
+      guard call.check.problems.count <= 64 else {
+        throw Refusal(.tooLarge, field: "check.problems", value: "\(call.check.problems.count)")
+      }
+      for problem in call.check.problems { try problem.checkElement("check.problems") }
+      var next = call.check
+      next.version = archive.head.version
+      next.timeMs = scope.timeMs
+      archive.checks.removeAll { $0.stage == next.stage }
+      archive.checks.append(next)
+      try scope.write(archive, of: archives, at: asset, "check", details: call)
+    })
 }
 
-/// M01: an enrolment archive.
-enum ArchivePut: DocumentKind {
-  static let name = "archive.put"
-  static let kind = "archive"
-}
+extension ArchiveState.Status: RecordStatus {}
+extension ArchiveState: Recorded {}
+extension ArchivePut: Recording {}
 
-/// M02: the end of an enrolment archive.
-enum ArchiveRevocation: DocumentKind {
-  static let name = "archive.revoke"
-  static let kind = "archive"
-  static let act = DocumentAct.revoke
+extension ArchiveFacts {
+  /// F1.
+  fileprivate func check() throws(Refusal) {
+    if case .UNRECOGNIZED(let number) = category {
+      throw Refusal(Records.malformed, field: "facts.category", value: "\(number)")
+    }
+    try date.checkDate("facts.date")
+    try institution.checkText("facts.institution")
+    guard years <= 1_000 else {
+      throw Refusal(Records.malformed, field: "facts.years", value: "\(years)")
+    }
+    guard hasMatter == (category == .matter) else {
+      throw Refusal(ArchiveContract.category, field: "facts.matter", value: "\(category)")
+    }
+    for (text, field) in [
+      (matter.channel, "channel"), (matter.station, "station"), (matter.outcome, "outcome"),
+    ] where !text.isEmpty {
+      try text.checkText("facts.matter.\(field)")
+    }
+    guard matter.rating <= 3 else {
+      throw Refusal(Records.malformed, field: "facts.matter.rating", value: "\(matter.rating)")
+    }
+  }
 }

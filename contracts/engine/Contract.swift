@@ -15,6 +15,8 @@ public struct Contract: Sendable {
   let messages: [any MessageType.Type]
   /// What it keeps, so that nodes know who may ask for it.
   public let assets: [AssetKind]
+  /// The kinds of registers that it asks who speaks for a name, with the role of those who do.
+  public let registers: [(kind: String, role: String)]
 
   /// A contract that says nothing to other chains.
   public init(
@@ -25,8 +27,9 @@ public struct Contract: Sendable {
 
   init(
     _ name: String, methods: [Method] = [], codes: [Refusal.Code] = [], assets: [AssetKind] = [],
-    messages: [any MessageType.Type]
+    registers: [(kind: String, role: String)] = [], messages: [any MessageType.Type] = []
   ) {
+    self.registers = registers
     self.name = name
     self.methods = methods
     self.codes = codes
@@ -52,11 +55,14 @@ public struct Method: Sendable {
   public let isOpenAbroad: Bool
   /// The message that its arguments are.
   public let arguments: any Message.Type
+  /// What it does to a record's status; `nil` if that is not what it is for.
+  public let transition: Transition?
   private let decode: @Sendable ([UInt8]) throws(Refusal) -> DecodedCall
 
   /// Declares a method.
   /// - Parameters:
   ///   - isOpenAbroad: Whether members of other chains may call it as who they are here.
+  ///   - transition: What it does to a record's status, for people and tests.
   ///   - touches: Every asset that `perform` may read or append to, members included.
   ///   - derives: Assets beside these whose names follow from states of `touches`, as a counter's
   ///     next one does. They are known only when the call's turn comes.
@@ -64,6 +70,7 @@ public struct Method: Sendable {
   ///   - perform: Reads and appends through the scope, or refuses. It sees no clock, chance, disk.
   public init<Arguments: Message>(
     _ name: String, roles: [String] = [], isOpenAbroad: Bool = false, arguments: Arguments.Type,
+    transition: Transition? = nil,
     touches: @escaping @Sendable (Arguments) -> [AssetID],
     derives: (@Sendable (Arguments, _ state: (AssetID) -> AssetState?) -> [AssetID])? = nil,
     signatureChecks: @escaping @Sendable (Arguments) -> Int = { _ in 0 },
@@ -73,6 +80,7 @@ public struct Method: Sendable {
     self.roles = roles
     self.isOpenAbroad = isOpenAbroad
     self.arguments = arguments
+    self.transition = transition
     decode = { (bytes) throws(Refusal) -> DecodedCall in
       let decoded: Arguments
       do {
@@ -106,6 +114,15 @@ public struct Method: Sendable {
   public func prepare(_ arguments: [UInt8]) throws(Refusal) -> DecodedCall {
     try decode(arguments)
   }
+}
+
+/// How a method changes the status of a record.
+public struct Transition: Hashable, Sendable {
+  /// Names of the statuses in which it is possible; empty for what begins a record.
+  public let from: [String]
+  public let to: String
+  /// Whether another member must do it than those who worked on the record before.
+  public let needsAnother: Bool
 }
 
 /// A call with its arguments decoded and its assets known, before anything is read.

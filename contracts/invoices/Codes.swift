@@ -6,7 +6,7 @@ extension InvoiceContract {
     blueNotFound, notBlue, isRed, alreadyFlushed, redAmountDiffers, redInstitutionDiffers,
     redPayerDiffers, redOwnerDiffers, flushed, posted, postedInFull, exceedsRemaining,
     duplicatePosting, alreadyPosted, postingNotFound, locked, notLocked, lockExpiry, lockedLong,
-    alreadyExchanged,
+    alreadyExchanged, settlementEnded,
   ]
 
   /// I17, I18. Codes of invoices that more than one chain has.
@@ -55,6 +55,9 @@ extension InvoiceContract {
     "your organisation holds an invoice for 30 days in all: post it, or let others use it")
   static let alreadyExchanged = Refusal.Code(
     "invoice.already_exchanged", "the invoice was exchanged for the paper invoice named")
+  static let settlementEnded = Refusal.Code(
+    "invoice.settlement_ended",
+    "the settlement named was revoked or refunded: reverse the invoice, and issue a new one")
   static let underWay = Refusal.Code(
     "invoice.under_way", "wait until the packet named is acknowledged or compensated")
   static let otherOrigin = Refusal.Code(

@@ -12,11 +12,20 @@ extension InvoiceFacts {
     if case .UNRECOGNIZED(let number) = signed {
       throw Refusal(Records.malformed, field: "facts.signed", value: "\(number)")
     }
-    guard amountFen.magnitude <= InvoiceContract.Limit.amount.magnitude else {
-      throw Refusal(Records.malformed, field: "facts.amount_fen", value: "\(amountFen)")
-    }
+    try amountFen.checkAmount("facts.amount_fen")
+    if !institutionName.isEmpty { try institutionName.checkText("facts.institution_name") }
+    if hasSettled { try settled.check() }
   }
 
   /// The invoice's name among records.
   var name: String { "\(code):\(number)" }
+}
+
+extension InvoiceSettled {
+  fileprivate func check() throws(Refusal) {
+    if !id.isEmpty { try id.checkElement("facts.settled.id") }
+    if date != 0 { try date.checkDate("facts.settled.date") }
+    try pooledFen.checkAmount("facts.settled.pooled_fen")
+    try selfPaidFen.checkAmount("facts.settled.self_paid_fen")
+  }
 }

@@ -15,8 +15,6 @@ public enum InvoiceContract {
 
   /// Bounds, each far above what an invoice meets in its life.
   public enum Limit {
-    /// Fen: ten billion yuan.
-    public static let amount: Int64 = 1_000_000_000_000
     public static let postings = 256
     /// Times that its origin shares it anew with one chain.
     public static let repeats: UInt32 = 64
@@ -33,23 +31,27 @@ public enum InvoiceContract {
   /// In force are blue invoices that this chain recorded: what another one recorded counts there.
   static let invoices = RecordKind<InvoiceState>(
     name: name, askers: [reimburser], date: { $0.facts.issueDate },
-    sums: { invoice in
-      invoice.status == .recorded && !invoice.isRed && !invoice.head.hasOrigin
-        ? [invoice.facts.amountFen] : nil
-    },
-    isAnnulled: { $0.status == .annulled })
+    isInForce: { $0.status == .recorded && !$0.isRed && !$0.head.hasOrigin },
+    sums: [RecordSum("amountFen") { $0.amountFen }])
 
   public static let contract = Contract(
     name,
     methods: [
       putBlue, putRed, putDetail, print, exchangePaper, lock, unlock, post, unpost, annul,
     ] + invoices.common, codes: codes + relayedCodes,
-    assets: invoices.assets + messageAssets,
+    assets: invoices.assets + messageAssets, registers: [(name, issuer)],
     messages: [
       ShareMessage.self, RefuseMessage.self, StatusMessage.self, RequestMessage.self,
       CheckMessage.self, LockMessage.self, UnlockMessage.self, PostMessage.self, UnpostMessage.self,
       AuthoriseMessage.self, RevokeMessage.self, DocumentMessage<PostingFeedback>.self,
     ])
+
+  /// Whether a text names an invoice among records: its code, a colon, its number.
+  static func isName(_ text: String) -> Bool {
+    let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
+    return parts.count == 2
+      && parts.allSatisfy { part in (try? part.checkElement("invoice")) != nil }
+  }
 
   /// The asset of the invoice with this code and number.
   public static func asset(code: String, number: String) -> AssetID {

@@ -10,7 +10,7 @@ extension InvoiceContract {
     "putBlue", roles: [issuer], arguments: InvoicePutBlue.self,
     touches: { call in
       [invoices.asset(call.facts.name), Member.asset(call.owner)]
-        + invoices.lists(of: call.subjects, date: call.facts.issueDate)
+        + invoices.lists(of: call.subjects, call.facts)
     },
     perform: { (call, scope) throws(Refusal) in
       guard call.facts.amountFen >= 0 else {
@@ -30,13 +30,13 @@ extension InvoiceContract {
       [
         invoices.asset(call.facts.name), asset(code: call.blueCode, number: call.blueNumber),
         Member.asset(call.owner),
-      ] + invoices.lists(of: call.subjects, date: call.facts.issueDate)
+      ] + invoices.lists(of: call.subjects, call.facts)
     },
     derives: { call, state in
       // The blue one's payer is the red one's, and its sums change.
       let blue = state(asset(code: call.blueCode, number: call.blueNumber))
       return invoices.lists(of: blue)
-        + invoices.lists(of: blue.subjects, date: call.facts.issueDate)
+        + invoices.lists(of: blue.subjects, call.facts)
     },
     perform: { (call, scope) throws(Refusal) in
       guard call.facts.amountFen <= 0 else {
@@ -161,14 +161,6 @@ extension CallScope {
   ) throws(Refusal) {
     let asset = InvoiceContract.asset(code: red.relatedCode, number: red.relatedNumber)
     try write(blue, of: InvoiceContract.invoices, at: asset, "reverse", details: red.facts)
-  }
-}
-
-extension AssetState? {
-  /// Whom the record concerns, if there is one.
-  fileprivate var subjects: RecordSubjects {
-    self.flatMap { try? RecordSubjects(strict: $0.closed, limit: Limits.closedBytes) }
-      ?? RecordSubjects()
   }
 }
 

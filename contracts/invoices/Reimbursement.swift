@@ -79,7 +79,7 @@ extension CallScope {
       if hold.hasPassage { throw hold.passage.isUnderWay }
       invoice.endHold(atMs: timeMs)
     }
-    guard invoice.postedFen < invoice.facts.amountFen else {
+    guard invoice.remainingFen > 0 else {
       throw Refusal(
         InvoiceContract.postedInFull, field: "amount_fen", value: "\(invoice.facts.amountFen)")
     }
@@ -173,10 +173,12 @@ extension InvoiceState {
   }
 
   fileprivate func checkRemaining(_ amount: Int64) throws(Refusal) {
-    let remaining = facts.amountFen - postedFen
+    let remaining = remainingFen
     guard remaining > 0 else {
-      let units = postings.map { "\($0.party) \($0.amountFen)" }.joined(separator: ", ")
-      throw Refusal(InvoiceContract.postedInFull, field: "postings", value: units)
+      let fund = fundFen > 0 ? ["the pooled fund \(fundFen)"] : []
+      let units = fund + postings.map { "\($0.party) \($0.amountFen)" }
+      throw Refusal(
+        InvoiceContract.postedInFull, field: "postings", value: units.joined(separator: ", "))
     }
     guard amount <= remaining else {
       throw Refusal(

@@ -10,6 +10,8 @@ extension InvoicePosting {
   var party: Party { Party(chain: chain.octets, id: unit) }
 }
 
+extension InvoiceState.Status: RecordStatus {}
+
 extension InvoiceState: Recorded {
   /// Whether it reverses another invoice.
   public var isRed: Bool {
@@ -21,6 +23,17 @@ extension InvoiceState: Recorded {
   ///
   /// It cannot overflow: `post` keeps it within the amount, which is bounded.
   public var postedFen: Int64 { postings.reduce(0) { $0 + $1.amountFen } }
+
+  /// What the pooled fund paid when the treatment was settled: nobody reimburses that again. The
+  /// invoice states it, or else the settlement that it was linked to.
+  public var fundFen: Int64 {
+    let stated = facts.hasSettled && facts.settled.pooledFen != 0
+    let fen = stated ? facts.settled.pooledFen : link.pooledFen
+    return min(max(0, fen), max(0, facts.amountFen))
+  }
+
+  /// What can still be posted, by all units together.
+  public var remainingFen: Int64 { max(0, facts.amountFen - fundFen - postedFen) }
 
   /// The lock, if it has not expired at this block time. Of a suspended organisation it is none.
   public func hold(atMs time: UInt64) -> InvoiceHold? {
@@ -58,6 +71,10 @@ extension InvoiceState: Recorded {
     guard status != .reversed else {
       throw Refusal(
         InvoiceContract.flushed, field: "red", value: "\(relatedCode):\(relatedNumber)")
+    }
+    guard !link.ended else {
+      throw Refusal(
+        InvoiceContract.settlementEnded, field: "settlement", value: link.settlement)
     }
   }
 

@@ -1,27 +1,79 @@
-/// Publications (公布件): policies and catalogues, as chains tell each other.
+internal import LedgerModel
+internal import Wire
+
+/// Publications (公布件) of an authority, for everybody: policies, catalogues, codes, rules, styles.
+///
+/// Rules P1 to P5 are in docs/spec/28-publications.md; README.md lists methods, roles and codes.
 public enum PublicationContract {
+  /// What calls name.
+  public static let name = "publication"
+  /// Publishes for its authority.
+  public static let publisher = "publisher"
+
+  static let publications = RecordKind<PublicationState>(
+    name: name, isPublic: true, date: { $0.facts.fromDate }, isInForce: { $0.status == .inForce },
+    sums: [])
+
   public static let contract = Contract(
-    "publication",
+    name,
+    methods: [
+      publications.put(
+        PublicationPut.self, by: publisher, to: .inForce,
+        beginning: { $0.sort.isFixed ? .proposed : .inForce }, check: check),
+      publications.step(
+        "approve", by: publisher, [.proposed], to: .inForce, needsAnother: true),
+      publications.update(
+        PublicationPut.self, by: publisher, in: [.proposed, .inForce],
+        if: { publication, facts throws(Refusal) in
+          try publication.checkChangeable()
+          guard facts.sort == publication.facts.sort else {
+            throw Refusal(otherSort, field: "facts.sort", value: "\(publication.facts.sort)")
+          }
+        }, check: check),
+      setItems,
+      publications.step("withdraw", by: publisher, [.proposed, .inForce], to: .withdrawn),
+    ],
+    codes: [overlaps, fixed, otherSort],
+    assets: publications.assets + [.open(items, value: PublicationItemState.self)],
+    registers: [(name, publisher)],
     messages: [
       DocumentMessage<PolicyShare>.self, DocumentMessage<PolicyQuery>.self,
       DocumentMessage<CatalogueShare>.self, DocumentMessage<CatalogueQuery>.self,
     ])
+
+  static let overlaps = Refusal.Code(
+    "publication.overlaps", "a later term of the code begins within this one: end it before")
+  static let fixed = Refusal.Code(
+    "publication.fixed", "an approved rule or plan does not change: publish a new one")
+
+  static let otherSort = Refusal.Code(
+    "publication.other_sort", "a publication keeps the sort named: publish a new one")
+
+  /// P1. Title and days are well formed.
+  @Sendable private static func check(_ facts: PublicationFacts) throws(Refusal) {
+    if case .UNRECOGNIZED(let number) = facts.sort {
+      throw Refusal(Records.malformed, field: "facts.sort", value: "\(number)")
+    }
+    try facts.title.checkText("facts.title")
+    if !facts.document.isEmpty { try facts.document.checkText("facts.document") }
+    if facts.published != 0 { try facts.published.checkDate("facts.published") }
+    try facts.fromDate.checkPeriod(until: facts.untilDate, "facts")
+  }
 }
 
-/// C37: a benefit policy.
-enum PolicyShare: DocumentKind { static let name = "policy.share" }
+extension PublicationState.Status: RecordStatus {}
+extension PublicationState: Recorded {}
+extension PublicationPut: Recording {}
 
-/// C39: a policy of another place is asked for.
-enum PolicyQuery: DocumentKind {
-  static let name = "policy.query"
-  static let act = DocumentAct.ask
+extension PublicationFacts.Sort {
+  /// P3. Rules and plans are approved by another member, and then stay as they are.
+  fileprivate var isFixed: Bool { self == .rule || self == .plan }
 }
 
-/// C38: a catalogue of drugs, services and consumables.
-enum CatalogueShare: DocumentKind { static let name = "catalogue.share" }
-
-/// C40: a catalogue of another place is asked for.
-enum CatalogueQuery: DocumentKind {
-  static let name = "catalogue.query"
-  static let act = DocumentAct.ask
+extension PublicationState {
+  func checkChangeable() throws(Refusal) {
+    guard status == .proposed || !facts.sort.isFixed else {
+      throw Refusal(PublicationContract.fixed, field: "sort", value: "\(facts.sort)")
+    }
+  }
 }

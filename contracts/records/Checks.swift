@@ -4,27 +4,51 @@ internal import Wire
 
 // Checks of arguments that records of all kinds have.
 
+extension Records {
+  /// Whether a text can be the number in a record's name.
+  public static func isNumber(_ text: String) -> Bool { text.isElement(atMost: Limit.numberBytes) }
+}
+
 extension String {
   /// Text that people see: 1 to 200 bytes without control characters (C0, DEL, C1).
-  func checkText(_ field: String) throws(Refusal) {
+  func checkText(
+    _ field: String, atMost bytes: Int = Records.Limit.textBytes
+  ) throws(Refusal) {
     let isPlain = unicodeScalars.allSatisfy { $0.value >= 0x20 && !(0x7F...0x9F ~= $0.value) }
-    guard isPlain, 1...Records.Limit.textBytes ~= utf8.count else {
+    guard isPlain, 1...bytes ~= utf8.count else {
       throw Refusal(Records.malformed, field: field, value: "\(utf8.count) bytes")
     }
   }
 
   /// A code, number or id: 1 to 63 letters, digits, `-`, `_` or `.`.
-  func checkElement(_ field: String) throws(Refusal) {
-    let isAllowed = { (byte: UInt8) in
-      switch byte {
-      case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "-"), UInt8(ascii: "_"),
-        UInt8(ascii: "."):
-        true
-      default: false
-      }
+  func checkElement(
+    _ field: String, atMost bytes: Int = Records.Limit.elementBytes
+  ) throws(Refusal) {
+    guard isElement(atMost: bytes) else {
+      throw Refusal(Records.malformed, field: field, value: self)
     }
-    guard 1...Records.Limit.elementBytes ~= utf8.count, utf8.allSatisfy(isAllowed) else {
+  }
+
+  fileprivate func isElement(atMost bytes: Int) -> Bool {
+    1...bytes ~= utf8.count
+      && utf8.allSatisfy { byte in
+        switch byte {
+        case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
+          UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "-"), UInt8(ascii: "_"),
+          UInt8(ascii: "."):
+          true
+        default: false
+        }
+      }
+  }
+
+  /// The tag of a person or unit.
+  func checkTag(_ field: String) throws(Refusal) { try checkHex(field, bytes: Digest.byteCount) }
+
+  /// Bytes in hexadecimal digits of lower case.
+  func checkHex(_ field: String, bytes: Int) throws(Refusal) {
+    let isDigit = { (byte: UInt8) in 0x30...0x39 ~= byte || 0x61...0x66 ~= byte }
+    guard utf8.count == 2 * bytes, utf8.allSatisfy(isDigit) else {
       throw Refusal(Records.malformed, field: field, value: self)
     }
   }
@@ -45,12 +69,50 @@ extension UInt32 {
     }
   }
 
+  /// Days of the calendar, the last one not before the first; 0 is no last one.
+  func checkPeriod(until end: UInt32, _ field: String) throws(Refusal) {
+    try checkDate("\(field).from_date")
+    guard end != 0 else { return }
+    try end.checkDate("\(field).until_date")
+    guard end >= self else {
+      throw Refusal(Records.period, field: "\(field).until_date", value: "\(end)")
+    }
+  }
+
+  /// The day of a block's time where the chain's people live, in UTC+8.
+  init(dayAtMs time: UInt64) {
+    // The calendar repeats every 400 years, which begin here with a March, so that a leap day is
+    // the last day of its year.
+    let sinceMarch = (time / 1_000 + 8 * 3_600) / 86_400 + 719_468
+    let (era, day) = (sinceMarch / 146_097, sinceMarch % 146_097)
+    let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365
+    let dayOfYear = day - (365 * year + year / 4 - year / 100)
+    let month = (5 * dayOfYear + 2) / 153
+    let dayOfMonth = dayOfYear - (153 * month + 2) / 5 + 1
+    let isNextYear: UInt64 = month >= 10 ? 1 : 0
+    self = UInt32(
+      clamping: (era * 400 + year + isNextYear) * 10_000
+        + (month + 3 - 12 * isNextYear) * 100 + dayOfMonth)
+  }
+
+  /// The day before, for a day of the calendar.
+  var dayBefore: UInt32 {
+    let (year, month, day) = (self / 10_000, self / 100 % 100, self % 100)
+    if day > 1 { return self - 1 }
+    return month == 1
+      ? (year - 1) * 10_000 + 1_231
+      : year * 10_000 + (month - 1) * 100 + Self.days(of: month - 1, in: year)
+  }
+
   private var isCalendarDate: Bool {
     let (year, month, day) = (self / 10_000, self / 100 % 100, self % 100)
     guard 1_900...9_999 ~= year, 1...12 ~= month else { return false }
+    return 1...Self.days(of: month, in: year) ~= day
+  }
+
+  private static func days(of month: UInt32, in year: UInt32) -> UInt32 {
     let isLeap = year.isMultiple(of: 4) && !year.isMultiple(of: 100) || year.isMultiple(of: 400)
-    let days: [UInt32] = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
-    return 1...days[Int(month) - 1] ~= day
+    return [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][Int(month) - 1]
   }
 }
 
@@ -86,7 +148,56 @@ extension RecordSubjects {
   }
 }
 
+extension Int64 {
+  /// Fen: no amount of the field comes near ten billion yuan, and sums cannot overflow.
+  func checkAmount(_ field: String) throws(Refusal) {
+    guard magnitude <= Records.Limit.amountFen.magnitude else {
+      throw Refusal(Records.malformed, field: field, value: "\(self)")
+    }
+  }
+}
+
+extension AssetState? {
+  /// Whom the record concerns, if there is one.
+  var subjects: RecordSubjects {
+    self.flatMap { try? RecordSubjects(strict: $0.closed, limit: Limits.closedBytes) }
+      ?? RecordSubjects()
+  }
+}
+
 extension CallScope {
+  /// Contents travel with the call, in their order, and open with keys wrapped to their owner.
+  func check(_ contents: [RecordContent], owner: Member, field: String) throws(Refusal) {
+    try checkCount(of: contents, field: field)
+    for (index, content) in contents.enumerated() {
+      let field = "\(field)[\(index)]"
+      try check(content, is: attachments[index], field: field)
+      try check(content.ownerKey, recipient: owner, field: "\(field).owner_key")
+    }
+  }
+
+  /// Documents for everybody travel with the call, in their order, as they are.
+  func checkOpen(_ contents: [RecordContent], field: String) throws(Refusal) {
+    try checkCount(of: contents, field: field)
+    for (index, content) in contents.enumerated() {
+      var plain = RecordContent()
+      plain.attachment = attachments[index].bytes.data
+      plain.schema = content.schema
+      guard content == plain else {
+        throw Refusal(
+          Records.content, field: "\(field)[\(index)]",
+          value: content.attachment.octets.prefix(40).hex)
+      }
+    }
+  }
+
+  private func checkCount(of contents: [RecordContent], field: String) throws(Refusal) {
+    guard contents.count == attachments.count else {
+      throw Refusal(
+        Records.content, field: field, value: "\(contents.count), \(attachments.count) attached")
+    }
+  }
+
   /// The content travels with the call and opens with a key wrapped to its owner.
   func check(_ content: RecordContent, owner: Member, field: String) throws(Refusal) {
     try checkAttached(content, field: field)
@@ -95,7 +206,13 @@ extension CallScope {
 
   /// The part of it that needs no owner.
   func checkAttached(_ content: RecordContent, field: String) throws(Refusal) {
-    guard let digest = Digest(content.attachment.octets), attachments == [digest] else {
+    try check(content, is: attachments.count == 1 ? attachments[0] : nil, field: field)
+  }
+
+  private func check(
+    _ content: RecordContent, is attachment: Digest?, field: String
+  ) throws(Refusal) {
+    guard let attachment, content.attachment.octets == attachment.bytes else {
       throw Refusal(
         Records.content, field: "\(field).attachment",
         value: content.attachment.octets.prefix(40).hex)

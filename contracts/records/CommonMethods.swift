@@ -67,9 +67,8 @@ extension RecordKind {
       touches: { call in [asset(call.record)] },
       derives: { call, state in
         let known = state(asset(call.record))
-        guard let record = known.flatMap({ try? State(strict: $0.value, limit: Limits.valueBytes) })
-        else { return [] }
-        return lists(of: known) + lists(of: call.subjects, date: date(record))
+        guard let record = record(in: known) else { return [] }
+        return lists(of: known) + lists(of: call.subjects, record)
       },
       perform: { (call, scope) throws(Refusal) in
         try call.subjects.check("subjects")

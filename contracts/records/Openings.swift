@@ -14,13 +14,22 @@ extension CallScope {
   ) throws(Refusal) -> Digest? {
     guard let value = bytes(of: record),
       let content = BuiltinContracts.assets(in: record.namespace)?
-        .contents(of: value, readableBy: caller.id)?.first,
-      // The rest of the value is the kind's own, and is kept as unknown fields.
-      var common = try? RecordCommon(serializedBytes: value)
+        .contents(of: value, readableBy: caller.id)?.first
     else { return nil }
+    try countOpening(of: record, operation, details: details)
+    return content
+  }
+
+  /// Appends an opening to the trail of a record that is there.
+  mutating func countOpening(
+    of record: AssetID, _ operation: String, details: some Message
+  ) throws(Refusal) {
+    // The rest of the value is the kind's own, and is kept as unknown fields.
+    guard let value = bytes(of: record),
+      var common = try? RecordCommon(serializedBytes: value)
+    else { return }
     try common.head.countOpening(by: caller.organisation)
     try append(to: record, operation, value: common, details: details)
-    return content
   }
 }
 

@@ -7,7 +7,41 @@ internal import Wire
 ///
 /// - Source: docs/spec/25-records.md
 public protocol Recorded: Message, Sendable {
+  /// What rules and lists need of it.
+  associatedtype Facts: Message & Sendable
+  associatedtype Status: RecordStatus
+
   var head: RecordHead { get set }
+  var facts: Facts { get set }
+  var status: Status { get set }
+}
+
+/// Where a record is in its life.
+public protocol RecordStatus: SwiftProtobuf.Enum {
+  /// A joint decision ended it: its name is free, and for readers it is not there.
+  static var annulled: Self { get }
+}
+
+extension Recorded {
+  /// The status in the words of the schema, such as `confirmed`.
+  public var statusName: String { "\(status)" }
+
+  /// What forms call the status, such as 已确认; the same as `statusName` if they have no name.
+  public var statusLabel: String {
+    let label = Schema.label(ofStatus: statusName, of: Self.protoMessageName)
+    return label.isEmpty ? statusName : label
+  }
+
+  /// Whether a joint decision ended it: for readers it is not there.
+  public var isAnnulled: Bool { status == .annulled }
+}
+
+/// The arguments that record something, or a new version of it.
+public protocol Recording: Message, Sendable {
+  associatedtype Facts: Message & Sendable
+
+  var draft: RecordDraft { get set }
+  var facts: Facts { get set }
 }
 
 /// An organisation or member, of this chain or of another that tells of it by a packet.
@@ -64,6 +98,17 @@ extension RecordHead {
     return
       (reader(member).map { reader in zip(contents, reader.keys).map { ($0, $1, reader.by) } }
       ?? []).map { ReadableContent(content: $0, key: $1, wrapper: $2, packet: packet) }
+  }
+
+  /// The main content for a member who got its key for one use.
+  public func mainContent(
+    with key: RecordWrappedKey, wrappedBy wrapper: String
+  ) -> ReadableContent? {
+    contents.first.map { content in
+      ReadableContent(
+        content: content, key: key, wrapper: wrapper,
+        packet: hasOrigin ? (origin.channel, origin.sequence) : nil)
+    }
   }
 
   /// The main content is the one of this copy from now on.

@@ -6,24 +6,35 @@ internal import Wire
 /// One kind of record, declared once: where its records are, what lists say of them, who may ask,
 /// and the methods that all kinds have.
 struct RecordKind<State: Recorded>: Sendable {
-  /// Namespace of its records, and name of its registers and grounds.
+  /// What its registers and grounds call it.
   let name: String
+  /// Whether everybody may ask for its records, which then have no sealed contents.
+  var isPublic = false
+  var naming = RecordNaming<State>.number
   /// Roles whose members may ask for any record of it.
-  let askers: [String]
-  /// By whose year lists have the record, as yyyymmdd.
+  var askers: [String] = []
+  /// By whose year and day lists have the record, as yyyymmdd.
   let date: @Sendable (State) -> UInt32
-  /// What a record adds to the sums of its lists; `nil` if it is not in force here.
-  let sums: @Sendable (State) -> [Int64]?
-  /// Whether its name is free: for readers it is not there.
-  let isAnnulled: @Sendable (State) -> Bool
+  /// Whether lists count a record.
+  let isInForce: @Sendable (State) -> Bool
+  /// What lists add up of those that they count.
+  let sums: [RecordSum<State.Facts>]
+  /// Whether persons and units have lists of them.
+  var isListed = true
+  /// Lists beside those of persons and units.
+  var days: [DayList<State>] = []
 
-  func asset(_ record: String) -> AssetID { AssetID(namespace: name, key: record) }
+  /// Of its records.
+  var namespace: String { isPublic ? "public.\(name)" : name }
 
-  /// J6. The lists of persons and units that a record concerns; none of what `check` refuses, as
-  /// this is asked before anybody has checked the call.
-  func lists(of subjects: RecordSubjects, date: UInt32) -> [AssetID] {
-    guard subjects.isBounded else { return [] }
-    var lists: [AssetID] = []
+  func asset(_ record: String) -> AssetID { AssetID(namespace: namespace, key: record) }
+
+  /// J6. The lists that have a record: of the persons and units that it concerns, and of its day.
+  /// Whom `check` refuses has none, as this is asked before anybody has checked the call.
+  func lists(of subjects: RecordSubjects, _ record: State) -> [AssetID] {
+    guard isListed, subjects.isBounded else { return [] }
+    let date = date(record)
+    var lists = days.map { $0.asset(of: record, kind: name, date: date) }
     for subject in subjects.subjects {
       let list = Records.list(of: name, tag: subject.tag.octets, year: date / 10_000)
       // One person may be two parts of a record.
@@ -32,40 +43,132 @@ struct RecordKind<State: Recorded>: Sendable {
     return lists
   }
 
+  /// The same for a record that is about to be made.
+  func lists(of subjects: RecordSubjects, _ facts: State.Facts) -> [AssetID] {
+    lists(of: subjects, newRecord(facts))
+  }
+
   /// The lists that a record has now, for methods that change its sums.
   func lists(of state: AssetState?) -> [AssetID] {
-    guard let state, let record = try? State(strict: state.value, limit: Limits.valueBytes),
+    guard let record = record(in: state), let state,
       let subjects = try? RecordSubjects(strict: state.closed, limit: Limits.closedBytes)
     else { return [] }
-    return lists(of: subjects, date: date(record))
+    return lists(of: subjects, record)
+  }
+
+  /// What a record adds to the sums of its lists; `nil` if it is not in force here.
+  func amounts(_ record: State) -> [Int64]? {
+    isInForce(record) ? sums.map { $0.fen(record.facts) } : nil
+  }
+
+  func newRecord(_ facts: State.Facts) -> State {
+    var record = State()
+    record.facts = facts
+    return record
+  }
+
+  func record(in state: AssetState?) -> State? {
+    state.flatMap { try? State(strict: $0.value, limit: Limits.valueBytes) }
+  }
+
+  /// Whether the same lists have both, as far as these follow from the records.
+  fileprivate func areListedAlike(_ left: State, _ right: State) -> Bool {
+    date(left) == date(right) && days.allSatisfy { $0.group(left) == $0.group(right) }
   }
 
   /// What nodes know of its records and lists.
   var assets: [AssetKind] {
-    [
-      .restricted(
-        name, permits: { question in permits(question) },
+    guard !isPublic else { return [.open(namespace, value: State.self)] }
+    let records = [
+      AssetKind.restricted(
+        name, value: State.self, permits: { question in permits(question) },
         contents: { value, member in
           guard let head = Records.head(of: value) else { return nil }
           let contents = head.contents(readableBy: member)
           return contents.isEmpty
             ? nil : contents.compactMap { Digest($0.content.attachment.octets) }
-        }),
-      .restricted(Records.lists(of: name), permits: { $0.asker.isKeeper }),
+        },
+        date: { value in
+          (try? State(strict: value, limit: Limits.valueBytes)).map(date)
+        })
     ]
+    guard isListed else { return records }
+    return records + [
+      .restricted(
+        Records.lists(of: name), value: RecordTotals.self, sums: sums.map(\.field),
+        permits: { $0.asker.isKeeper })
+    ]
+      + days.map { list in
+        .restricted(
+          list.namespace(of: name), value: RecordTotals.self, sums: sums.map(\.field),
+          permits: { question in
+            question.asker.isKeeper
+              || question.standing.registers.speaks(
+                question.asker, for: question.asset.key.prefix { $0 != ":" }, of: list.name)
+          })
+      }
   }
 
   /// A record is shown to whom it names, to who speaks for its name, to keepers and to `askers`.
   private func permits(_ question: AssetKind.Question) -> Bool {
     let (asker, registers) = (question.asker, question.standing.registers)
     if asker.isKeeper || askers.contains(where: asker.roles.contains) { return true }
-    if let register = registers.register(name, for: question.asset.key), register.chain.isEmpty,
-      registers.speaks(asker.organisation, for: register.organisation)
-    {
+    if case .number = naming, registers.speaks(asker, for: question.asset.key[...], of: name) {
       return true
     }
-    guard let head = question.value.flatMap(Records.head(of:)) else { return false }
-    return head.owner == asker.id || !head.contents(readableBy: asker.id).isEmpty
+    guard let value = question.value, let head = Records.head(of: value) else { return false }
+    if head.owner == asker.id || !head.contents(readableBy: asker.id).isEmpty { return true }
+    guard !days.isEmpty, let record = try? State(strict: value, limit: Limits.valueBytes) else {
+      return false
+    }
+    return days.contains { registers.speaks(asker, for: $0.whom(record)[...], of: $0.name) }
+  }
+}
+
+/// How records of a kind are named, and who gives the names.
+enum RecordNaming<State>: Sendable {
+  /// `PLACE:NUMBER`, by who speaks for the name.
+  case number
+  /// The tag of a person or unit in hexadecimal, by who speaks for a place.
+  case tag(place: @Sendable (State) -> String)
+}
+
+/// An amount that lists add up.
+struct RecordSum<Facts>: Sendable {
+  /// The name of the fact in JSON, such as `totalFen`.
+  let field: String
+  let fen: @Sendable (Facts) -> Int64
+
+  init(_ field: String, _ fen: @escaping @Sendable (Facts) -> Int64) {
+    (self.field, self.fen) = (field, fen)
+  }
+}
+
+/// Lists of the records that are about the same party, each of one day.
+struct DayList<State>: Sendable {
+  /// What the party is, such as `institution`. Registers of this kind say who speaks for it.
+  let name: String
+  /// The party's code.
+  let whom: @Sendable (State) -> String
+  /// What else the records of a list are alike in.
+  let part: @Sendable (State) -> String
+
+  fileprivate func group(_ record: State) -> String { "\(whom(record)):\(part(record))" }
+
+  fileprivate func namespace(of kind: String) -> String { "\(kind).\(name)" }
+
+  fileprivate func asset(of record: State, kind: String, date: UInt32) -> AssetID {
+    AssetID(namespace: namespace(of: kind), key: "\(group(record)):\(date)")
+  }
+}
+
+extension Registers {
+  /// Whether a member's organisation speaks for a name on this chain.
+  fileprivate func speaks(_ member: Member, for name: Substring, of kind: String) -> Bool {
+    guard let register = register(kind, for: String(name)), register.chain.isEmpty else {
+      return false
+    }
+    return speaks(member.organisation, for: register.organisation)
   }
 }
 
@@ -95,7 +198,7 @@ extension CallScope {
     _ name: String, of kind: RecordKind<State>
   ) throws(Refusal) -> (AssetID, State) {
     let asset = kind.asset(name)
-    guard let record = value(of: asset, as: State.self), !kind.isAnnulled(record) else {
+    guard let record = value(of: asset, as: State.self), record.status != .annulled else {
       throw Refusal(Records.notFound, field: kind.name, value: name)
     }
     return (asset, record)
@@ -113,17 +216,18 @@ extension CallScope {
     details: some Message, subjects: RecordSubjects? = nil
   ) throws(Refusal) {
     let before = value(of: asset, as: State.self)
-    let (old, new) = (before.flatMap(kind.sums), kind.sums(record))
+    let (old, new) = (before.flatMap(kind.amounts), kind.amounts(record))
     // Most changes concern no list.
-    guard subjects != nil || old != new else {
+    let isListedAlike = before.map { kind.areListedAlike($0, record) } ?? true
+    guard subjects != nil || old != new || !isListedAlike else {
       return try append(to: asset, operation, value: record, details: details)
     }
     let known = self.subjects(of: asset)
     try append(
       to: asset, operation, value: record, closed: subjects ?? known, details: details)
-    let listed = before.flatMap { kind.isAnnulled($0) ? nil : $0 }
-    let left = listed.map { kind.lists(of: known, date: kind.date($0)) } ?? []
-    let joined = kind.lists(of: subjects ?? known, date: kind.date(record))
+    let listed = before.flatMap { $0.status == .annulled ? nil : $0 }
+    let left = listed.map { kind.lists(of: known, $0) } ?? []
+    let joined = kind.lists(of: subjects ?? known, record)
     for list in joined {
       try change(list, operation, asset, from: left.contains(list) ? old : nil, to: new)
     }

@@ -16,12 +16,21 @@ public enum Records {
     public static let textBytes = 200
     /// Bytes of a code or number: a record's key holds two and a colon.
     public static let elementBytes = (AssetID.byteLimit - 1) / 2
+    /// Bytes of a code from a national list.
+    public static let codeBytes = 16
+    /// Bytes of the number in a record's name: it fits wherever records are named.
+    public static let numberBytes = 50
+    /// Bytes of the reason for a step: half a page.
+    public static let reasonBytes = 1_000
+    /// Fen: ten billion yuan.
+    public static let amountFen: Int64 = 1_000_000_000_000
   }
 
   /// Codes that every kind refuses with. A code is never reused with another meaning.
   public static let codes: [Refusal.Code] = [
     malformed, duplicate, conflict, notFound, notOwner, ownerIsReader, alreadyReader, notReader,
-    wrappedKey, content, notKeeper, sameMember, noSubject,
+    wrappedKey, content, notKeeper, sameMember, noSubject, wrongStatus, newerVersion, otherSubject,
+    period,
   ]
 
   static let malformed = Refusal.Code(
@@ -50,7 +59,15 @@ public enum Records {
     "record.not_keeper",
     "only a member with the chain's index key who may read the record says whom it concerns")
   static let sameMember = Refusal.Code(
-    "record.same_member", "another member than the one named must correct whom the record concerns")
+    "record.same_member", "another member than the one named must do this")
+  static let wrongStatus = Refusal.Code(
+    "record.wrong_status", "the record has the status named, in which this cannot be done")
+  static let newerVersion = Refusal.Code(
+    "record.newer_version", "the record was changed since: look at it again, then decide")
+  static let period = Refusal.Code(
+    "record.period", "a period ends on the day on which it begins or later")
+  static let otherSubject = Refusal.Code(
+    "record.other_subject", "a new version concerns whom the record concerns: leave them out")
   static let noSubject = Refusal.Code(
     "record.no_subject",
     "a member with the chain's index key says first whom it concerns: 'yilian invoice attribute'")

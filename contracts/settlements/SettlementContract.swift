@@ -1,21 +1,106 @@
 internal import LedgerModel
+internal import Wire
 
-/// Settlements (结算): what fund and person each paid for a treatment, as chains tell each other.
+/// Settlements (结算): what the fund and the person each paid for a treatment.
+///
+/// Rules Z1 to Z5 are in docs/spec/27-settlements.md; README.md lists methods, roles and codes.
 public enum SettlementContract {
+  /// What calls name.
+  public static let name = "settlement"
+  /// The settlement centre (结算中心) records what it settled.
+  public static let settler = "settler"
+
+  static let valid: [SettlementState.Status] = [.settled, .confirmed]
+
+  static let settlements = RecordKind<SettlementState>(
+    name: name, date: { $0.facts.date }, isInForce: \.isInForce,
+    sums: [
+      RecordSum("totalFen") { $0.totalFen }, RecordSum("pooledFen") { $0.pooledFen },
+      RecordSum("accountFen") { $0.accountFen }, RecordSum("cashFen") { $0.cashFen },
+      RecordSum("otherFen") { $0.otherFen }, RecordSum("selfPaidFen") { $0.selfPaidFen },
+    ],
+    days: [
+      DayList(
+        name: "institution", whom: { $0.facts.institution }, part: { $0.facts.insurance })
+    ])
+
   public static let contract = Contract(
-    "settlement", codes: [known, unknown],
-    assets: ["settlement.sent", "settlement.received"].map { namespace in
-      .restricted(namespace, permits: { $0.asker.carriesPackets })
-    },
+    name,
+    methods: [
+      settlements.put(SettlementPut.self, by: settler, to: .settled) { facts throws(Refusal) in
+        try facts.check()
+      },
+      settlements.step("confirm", by: settler, [.settled], to: .confirmed),
+      end("void", [.settled], to: .void),
+      end("revoke", valid, to: .revoked),
+      end("refund", valid, to: .refunded),
+      link,
+      settlements.annul(besides: invoice, effect: freeInvoice),
+    ] + settlements.common,
+    codes: [sharesDiffer, otherInvoice, posted, known, unknown],
+    assets: settlements.assets
+      + ["settlement.sent", "settlement.received"].map { namespace in
+        .restricted(namespace, permits: { $0.asker.carriesPackets })
+      },
+    registers: [(name, settler)],
     messages: [
-      SettlementUpload.self, SettlementRevocation.self, DocumentMessage<VoucherReport>.self,
+      UploadMessage.self, UploadRevocation.self, DocumentMessage<VoucherReport>.self,
       DocumentMessage<VoucherQuery>.self, DocumentMessage<SettlementShare>.self,
     ])
 
+  /// Z3. Ends a settlement, and with it the use of its invoice.
+  private static func end(
+    _ step: String, _ statuses: [SettlementState.Status], to status: SettlementState.Status
+  ) -> Method {
+    settlements.step(
+      step, by: settler, statuses, to: status, besides: invoice, effect: endInvoice)
+  }
+
+  static let sharesDiffer = Refusal.Code(
+    "settlement.shares_differ",
+    "the shares of fund, account, cash and others do not make the total: correct the amounts")
+  static let otherInvoice = Refusal.Code(
+    "settlement.other_invoice",
+    "neither names the other, or the settlement has the invoice named: link what belongs together")
+  static let posted = Refusal.Code(
+    "settlement.posted",
+    "the unit named has reimbursed a part of its invoice: have it revoke the posting first")
   static let known = Refusal.Code(
     "settlement.known", "a settlement of this id was uploaded: upload the next one")
   static let unknown = Refusal.Code(
     "settlement.unknown", "no settlement of this id is uploaded and in force")
+}
+
+extension SettlementState.Status: RecordStatus {}
+extension SettlementState: Recorded {
+  /// Whether the fund's payment stands.
+  public var isInForce: Bool { SettlementContract.valid.contains(status) }
+}
+extension SettlementPut: Recording {}
+
+extension SettlementFacts {
+  /// Who paid the total: pooled fund, account, cash and others.
+  fileprivate var shares: [Int64] { [pooledFen, accountFen, cashFen, otherFen] }
+
+  /// Z1. Places, day, institution and insurance are well formed, and the shares make the total.
+  fileprivate func check() throws(Refusal) {
+    try carePlace.checkPlace("facts.care_place")
+    try enrolmentPlace.checkPlace("facts.enrolment_place")
+    try date.checkDate("facts.date")
+    try institution.checkElement("facts.institution")
+    try institutionName.checkText("facts.institution_name")
+    try insurance.checkElement("facts.insurance", atMost: Records.Limit.codeBytes)
+    for fen in shares + [totalFen, selfPaidFen] { try fen.checkAmount("facts") }
+    if !voucher.isEmpty { try voucher.checkElement("facts.voucher") }
+    if !invoice.isEmpty, !InvoiceContract.isName(invoice) {
+      throw Refusal(Records.malformed, field: "facts.invoice", value: invoice)
+    }
+    guard shares.reduce(0, +) == totalFen else {
+      throw Refusal(
+        SettlementContract.sharesDiffer, field: "facts.total_fen",
+        value: "\(totalFen), the shares make \(shares.reduce(0, +))")
+    }
+  }
 }
 
 /// C09: an electronic settlement voucher.

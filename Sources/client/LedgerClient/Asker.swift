@@ -9,18 +9,38 @@ internal import Wire
 /// - Source: docs/spec/14-api.md, "Who may ask"
 public final class Asker: Sendable {
   private let nowMs: @Sendable () -> UInt64
-  private let open: @Sendable () -> Identity?
-  /// Opened with the first question that needs it: that costs a moment.
-  private let identity = Mutex<Identity??>(nil)
+  private let identities: [@Sendable () -> Identity?]
+  private let state = Mutex<(turn: Int, identity: Identity??)>((0, nil))
 
   /// - Parameters:
   ///   - nowMs: Milliseconds since 1970, by a clock that is right to a minute.
-  ///   - identity: Called once; without an identity questions are a stranger's.
-  public init(
+  ///   - identity: Called with the first question that needs it, as opening a key costs a moment;
+  ///     without an identity questions are a stranger's.
+  public convenience init(
     nowMs: @escaping @Sendable () -> UInt64, identity: @escaping @Sendable () -> Identity?
   ) {
+    self.init(nowMs: nowMs, firstOf: [identity])
+  }
+
+  /// Asks as the first identity that has a say on the chain: members are suspended, and keys end.
+  public init(nowMs: @escaping @Sendable () -> UInt64, firstOf: [@Sendable () -> Identity?]) {
     self.nowMs = nowMs
-    open = identity
+    identities = firstOf
+  }
+
+  /// Whose turn it is to ask.
+  var turn: Int { state.withLock(\.turn) }
+
+  /// Leaves questions to the next identity. Several questions may find out at once that the chain
+  /// refuses the one of a turn.
+  /// - Returns: Whether there is another one.
+  func passOn(from turn: Int) -> Bool {
+    state.withLock { state in
+      guard state.turn == turn else { return true }
+      guard turn + 1 < identities.count else { return false }
+      state = (turn + 1, nil)
+      return true
+    }
   }
 
   /// The header that says who asks this, valid for a minute; `nil` for a stranger.
@@ -30,9 +50,9 @@ public final class Asker: Sendable {
   func header(
     _ target: String, body: [UInt8]?, genesis: Genesis
   ) -> (String, String)? {
-    let identity = identity.withLock { identity in
-      if identity == nil { identity = .some(open()) }
-      return identity ?? nil
+    let identity = state.withLock { state in
+      if state.identity == nil { state.identity = .some(identities[state.turn]()) }
+      return state.identity ?? nil
     }
     guard let identity else { return nil }
     let suite = genesis.suite
@@ -50,5 +70,16 @@ public final class Asker: Sendable {
     else { return nil }
     signed.signature = signature.bytes.data
     return ("authorization", "Yilian " + signed.encoded.data.base64EncodedString())
+  }
+}
+
+extension ClientFault {
+  /// Whether the node refuses who asks, and not the question.
+  var isOfAsker: Bool {
+    guard case .refused(let report) = self else { return false }
+    let codes: [Refusal.Code] = [
+      .unknownMember, .memberNotValid, .memberSuspended, .organisationSuspended, .wrongSignature,
+    ]
+    return report.code == "query.not_signed" || codes.contains { $0.name == report.code }
   }
 }

@@ -31,6 +31,16 @@ public struct BlindIndex: Sendable {
     tag(.blindPerson, [2] + Array(Self.normalised(code).utf8))
   }
 
+  /// The tag of a phone number: HMAC(key, domain ‖ 4 ‖ number), in any spelling.
+  public func phone(_ number: String) -> Digest {
+    tag(.blindPerson, [4] + Array(Self.normalised(number).utf8))
+  }
+
+  /// The tag of an insured person's code (参保人编码): HMAC(key, domain ‖ 5 ‖ code), in any spelling.
+  public func insuredPerson(_ code: String) -> Digest {
+    tag(.blindPerson, [5] + Array(Self.normalised(code).utf8))
+  }
+
   /// C7. An identity number of the first generation as the second writes it: with the century and a
   /// check digit.
   /// - Returns: `nil` unless it has 15 digits with a day of birth.

@@ -51,30 +51,12 @@ public struct Keeper: Sendable {
   }
 
   /// Records that something happened to, from a position of the log on, and where to go on.
-  ///
-  /// Waits for the first event, then takes what is there. Which these are is the node's word.
   public func news(
     from position: UInt64
   ) async throws(LedgerClientFault) -> (records: [AssetID], next: UInt64) {
-    let size = try await ledger.status().logSize
-    var records: [AssetID] = []
-    var known: Set<AssetID> = []
-    do throws(ClientFault) {
-      var items = try await ledger.connection.events(from: position).makeAsyncIterator()
-      while let item = try await items.next() {
-        if item.kind == .event, let event = try? AssetEvent(decoding: item.record.octets),
-          readings[event.asset.namespace] != nil, known.insert(event.asset).inserted
-        {
-          records.append(event.asset)
-        }
-        if item.position + 1 >= size || records.count == Self.roundCount {
-          return (records, item.position + 1)
-        }
-      }
-    } catch {
-      throw .node(error)
-    }
-    throw .node(.unreachable(url: ledger.connection.url, reason: "the node ended its events"))
+    let news = try await ledger.news(
+      from: position, in: Set(readings.keys), most: Self.roundCount)
+    return (news.assets, news.next)
   }
 
   /// Names whom these records concern, where nobody did and this member can open them.

@@ -59,6 +59,14 @@ extension NodeConnection {
       isPublic: namespace.isPublic)
   }
 
+  /// A document of a public record, byte for byte.
+  public func document(
+    _ digest: Digest, namespace: String, key: String
+  ) async throws(ClientFault) -> [UInt8] {
+    try await fetch(
+      "/v1/assets/\(namespace.pathSegment)/\(key.pathSegment)/contents/\(digest.hex)")
+  }
+
   /// The event at a position of the operation log and those before it in its asset's trail.
   public func trailPage(
     endingAt position: UInt64

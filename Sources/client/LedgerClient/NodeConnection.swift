@@ -139,13 +139,16 @@ public struct NodeConnection: Sendable {
     _ path: String, post body: [UInt8]? = nil, accepting: [UInt] = [200], isPublic: Bool = true
   ) async throws(ClientFault) -> [UInt8] {
     let deadline = NIODeadline.now() + TimeAmount(timeout)
+    let turn = asker?.asker.turn
     let response = try await open(path, post: body, isPublic: isPublic, deadline: deadline)
     let bytes = try await read(response, deadline: deadline)
     let isProblem = response.headers.first(name: "content-type") == Self.problemType
-    guard !isProblem, accepting.contains(response.status.code) else {
-      throw refusal(response, bytes)
+    if !isProblem, accepting.contains(response.status.code) { return bytes }
+    let fault = refusal(response, bytes)
+    if !isPublic, fault.isOfAsker, let turn, asker?.asker.passOn(from: turn) == true {
+      return try await fetch(path, post: body, accepting: accepting, isPublic: isPublic)
     }
-    return bytes
+    throw fault
   }
 
   /// Sends a request and waits for the head of its answer.

@@ -11,12 +11,36 @@ internal import Wire
 public struct PreparedCall: Sendable {
   public let call: Transaction.Call
   public let attachments: [[UInt8]]
+
+  public init(call: Transaction.Call, attachments: [[UInt8]]) {
+    (self.call, self.attachments) = (call, attachments)
+  }
 }
 
 extension ProvenValue {
   /// Whom the record concerns; `nil` if the node did not say so to this asker.
   public var subjects: RecordSubjects? {
     closed.flatMap { try? RecordSubjects(strict: $0, limit: Limits.closedBytes) }
+  }
+}
+
+/// Records that are in the same lists, proven to be all.
+public struct ListedRecords: Sendable {
+  public internal(set) var records: [ProvenValue] = []
+  /// Of those in force.
+  public internal(set) var totals = RecordTotals()
+  /// What proves the newest list; `nil` if no list was asked for.
+  public internal(set) var header: BlockHeader?
+}
+
+/// A content as it is before it is sealed.
+public struct PlainContent: Sendable {
+  /// What it is: docs/spec/10-sealing.md has the numbers.
+  public let schema: UInt32
+  public let bytes: [UInt8]
+
+  public init(schema: UInt32, _ bytes: [UInt8]) {
+    (self.schema, self.bytes) = (schema, bytes)
   }
 }
 
@@ -40,6 +64,83 @@ extension RemoteLedger {
       attachments: [])
   }
 
+  /// A document of a public record, as its value names it.
+  public func document(
+    _ content: RecordContent, of record: AssetID
+  ) async throws(LedgerClientFault) -> [UInt8] {
+    guard let digest = Digest(content.attachment.octets) else {
+      throw .notProven(.malformedPart("\(record) has no digest of its document"))
+    }
+    let bytes = try await asking { () async throws(ClientFault) in
+      try await connection.document(digest, namespace: record.namespace, key: record.key)
+    }
+    guard suite.hash(.attachment, bytes) == digest else {
+      throw .sealing(.otherContent(expected: digest))
+    }
+    return bytes
+  }
+
+  /// Prepares the call that publishes something, or a new version of it: its documents are for
+  /// everybody, as they are.
+  public func preparePublic(
+    _ method: String, of contract: String, _ call: some Recording, documents: [PlainContent]
+  ) -> PreparedCall {
+    var call = call
+    let digests = documents.map { suite.hash(.attachment, $0.bytes) }
+    call.draft.contents = zip(documents, digests).map { document, digest in
+      RecordContent.with {
+        $0.attachment = digest.bytes.data
+        $0.schema = document.schema
+      }
+    }
+    return PreparedCall(
+      call: Transaction.Call(
+        contract: contract, method: method, arguments: call.encoded, attachments: digests),
+      attachments: documents.map(\.bytes))
+  }
+
+  /// Seals contents and prepares the call that records something, or a new version of it.
+  /// - Parameters:
+  ///   - call: With everything but its contents and their owner.
+  ///   - owner: Who can open them, and lets others read.
+  public func prepare(
+    _ method: String, of contract: String, _ call: some Recording, sealing contents: [PlainContent],
+    owner: Member, by identity: Identity
+  ) throws(LedgerClientFault) -> PreparedCall {
+    var call = call
+    let record = AssetID(namespace: contract, key: call.draft.name)
+    var sealed: [SealedContent] = []
+    call.draft.owner = owner.id
+    for content in contents {
+      do {
+        let next = try SealedContent(
+          sealing: content.bytes, schema: content.schema, of: record, chainID: genesis.chainID,
+          by: identity, suite: suite)
+        call.draft.contents.append(try next.wire(owner: owner, suite: suite))
+        sealed.append(next)
+      } catch {
+        throw .cryptography(error)
+      }
+    }
+    return PreparedCall(
+      call: Transaction.Call(
+        contract: contract, method: method, arguments: call.encoded,
+        attachments: sealed.map(\.attachmentDigest)), attachments: sealed.map(\.attachment))
+  }
+
+  /// The record as the ledger has it now, or `nil` if it is proven not to be there.
+  public func record(
+    _ asset: AssetID
+  ) async throws(LedgerClientFault) -> (record: (any Recorded)?, answer: ProvenAnswer<ProvenValue>)
+  {
+    let answer = try await value(of: asset)
+    guard let value = answer.fact else { return (nil, answer) }
+    guard let record = BuiltinContracts.record(value.value, in: asset.namespace) else {
+      throw .notProven(.malformedPart("\(asset) is no record"))
+    }
+    return (record.isAnnulled ? nil : record, answer)
+  }
+
   /// Asks for a sealed content of a record and opens it with the member's own key.
   /// - Parameters:
   ///   - attachment: The content's digest; `nil` for the main one.
@@ -51,9 +152,11 @@ extension RemoteLedger {
     let (value, ciphertext) = try await sealed(
       record, attachment, under: use, by: identity, timeMs: timeMs)
     let head = try recordHead(value)
-    let readable = head.contents(readableBy: identity.member).first {
+    let own = head.contents(readableBy: identity.member).first {
       attachment == nil || $0.content.attachment.octets == attachment
     }
+    let readable =
+      if let own { own } else { try await releasedContent(of: record, head, under: use) }
     guard let readable else { throw .sealing(.noKey(member: identity.member)) }
     let key: SecretBytes
     do {
@@ -77,6 +180,15 @@ extension RemoteLedger {
     } catch {
       throw .sealing(error)
     }
+  }
+
+  /// The main content with the key that its owner released for a use.
+  private func releasedContent(
+    of record: AssetID, _ head: RecordHead, under use: AssetID
+  ) async throws(LedgerClientFault) -> ReadableContent? {
+    let state = try await message(AuthorisationUseState.self, of: use).message
+    guard let (key, wrapper) = state?.key(of: "\(record)") else { return nil }
+    return head.mainContent(with: key, wrappedBy: wrapper)
   }
 
   private func recordHead(_ value: ProvenValue) throws(LedgerClientFault) -> RecordHead {
@@ -146,17 +258,28 @@ extension RemoteLedger {
   ///   keeps the tag that it began with.
   public func records(
     of kind: String, in year: UInt32, concerning tags: [Digest]
-  ) async throws(LedgerClientFault) -> (
-    records: [ProvenValue], totals: RecordTotals, header: BlockHeader?
-  ) {
-    var (totals, header) = (RecordTotals(), BlockHeader?.none)
+  ) async throws(LedgerClientFault) -> ListedRecords {
+    var listed = try await records(
+      of: kind, in: tags.map { Records.list(of: kind, tag: $0.bytes, year: year) })
+    // Some were found to concern somebody else.
+    listed.records = listed.records.filter { value in
+      value.subjects?.subjects.contains { tags.map(\.bytes).contains($0.tag.octets) } ?? false
+    }
+    return listed
+  }
+
+  /// Records of a kind that are in these lists, each once, and the sums of those in force.
+  public func records(
+    of kind: String, in lists: [AssetID]
+  ) async throws(LedgerClientFault) -> ListedRecords {
+    var listed = ListedRecords()
     var names: [AssetID] = []
-    for tag in tags {
-      let answer = try await trail(of: Records.list(of: kind, tag: tag.bytes, year: year))
-      header = answer.header
+    for list in lists {
+      let answer = try await trail(of: list)
+      listed.header = answer.header
       guard let trail = answer.fact else { continue }
       do {
-        totals.add(try RecordTotals(strict: trail.current.value, limit: Limits.valueBytes))
+        listed.totals.add(try RecordTotals(strict: trail.current.value, limit: Limits.valueBytes))
         for event in trail.events {
           let listed = try RecordListed(strict: event.details, limit: Limits.valueBytes)
           names.append(AssetID(namespace: kind, key: listed.record))
@@ -168,16 +291,12 @@ extension RemoteLedger {
     // Each change of its sums lists a record again.
     var known: Set<AssetID> = []
     var rest = names.filter { known.insert($0).inserted }[...]
-    var records: [ProvenValue] = []
     while !rest.isEmpty {
       let values = try await values(of: Array(rest.prefix(Self.assetsAtOnce))).values
       rest = rest.dropFirst(values.count)
-      // Some were found to concern somebody else.
-      records += values.compactMap(\.self).filter { value in
-        value.subjects?.subjects.contains { tags.map(\.bytes).contains($0.tag.octets) } ?? false
-      }
+      listed.records += values.compactMap(\.self)
     }
-    return (records, totals, header)
+    return listed
   }
 
   /// Prepares the call that lets a member read a record: the owner's keys, wrapped anew.

@@ -40,6 +40,13 @@ public enum Files {
     }
   }
 
+  /// The passphrase in a file, without the end of its line.
+  public static func passphrase(in file: URL) throws(LayoutFault) -> [UInt8] {
+    var bytes = try read(file)
+    if bytes.last == 0x0a { bytes.removeLast() }
+    return bytes
+  }
+
   /// - Parameter isSecret: Only the owner may read it.
   public static func write(
     _ bytes: [UInt8], to file: URL, isSecret: Bool = false
@@ -77,23 +84,55 @@ public enum Files {
     let handle = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
     do {
       try handle.write(contentsOf: Data(bytes))
+      try handle.synchronize()
     } catch {
       throw .unwritable(path: file.path, reason: error.localizedDescription)
     }
   }
 
-  /// Reads a value from a file of JSON.
-  public static func decode<Value: Decodable>(
+  /// Replaces a key's file at once: whatever happens, the old one or the new one is there.
+  public static func replace(key bytes: [UInt8], at file: URL) throws(LayoutFault) {
+    let new = file.appendingPathExtension("new")
+    // Left by one that was broken off.
+    unsafe unlink(new.path)
+    try create(key: bytes, at: new)
+    guard unsafe rename(new.path, file.path) == 0 else {
+      throw .unwritable(path: file.path, reason: unsafe String(cString: strerror(errno)))
+    }
+  }
+
+  /// Reads a value from a file of JSON, which has no other fields than the value.
+  public static func decode<Value: Codable>(
     _ type: Value.Type, from file: URL
   ) throws(LayoutFault) -> Value {
-    let bytes = try read(file)
+    let bytes = Data(try read(file))
+    let (value, unknown): (Value, String?)
     do {
-      return try JSONDecoder().decode(type, from: Data(bytes))
+      value = try JSONDecoder().decode(type, from: bytes)
+      unknown = Self.unknownField(
+        in: try JSONSerialization.jsonObject(with: bytes),
+        knowing: try JSONSerialization.jsonObject(with: try JSONEncoder().encode(value)))
     } catch DecodingError.keyNotFound(let key, _) {
       throw .malformed(path: file.path, reason: "\(key.stringValue) is missing")
     } catch {
       throw .malformed(path: file.path, reason: "\(error)")
     }
+    guard let unknown else { return value }
+    throw .malformed(
+      path: file.path, reason: "it has no field '\(unknown)': correct its name, or remove it")
+  }
+
+  /// The first field that was not taken over: one of a wrong name would have no effect, unseen.
+  private static func unknownField(in document: Any, knowing known: Any) -> String? {
+    if let fields = document as? [String: Any], let known = known as? [String: Any] {
+      for (name, value) in fields.sorted(by: { $0.key < $1.key }) where !(value is NSNull) {
+        guard let known = known[name] else { return name }
+        if let inner = unknownField(in: value, knowing: known) { return "\(name).\(inner)" }
+      }
+    } else if let items = document as? [Any], let known = known as? [Any] {
+      return zip(items, known).lazy.compactMap { unknownField(in: $0, knowing: $1) }.first
+    }
+    return nil
   }
 
   /// Writes a value as JSON that people can read, in the order of its names.

@@ -7,6 +7,13 @@ public struct Participants: Codable, Hashable, Sendable {
     public var name: String
     /// Administrative division code, or empty for everywhere.
     public var region: String
+
+    /// How codes of places within the region begin: 46 in 460000.
+    fileprivate var regionPrefix: String {
+      var digits = region[...]
+      while digits.hasSuffix("00") { digits.removeLast(2) }
+      return String(digits)
+    }
   }
 
   public struct Member: Codable, Hashable, Sendable {
@@ -18,15 +25,20 @@ public struct Participants: Codable, Hashable, Sendable {
     public var indexKey: Bool
   }
 
-  /// An organisation that records all invoices whose `CODE:NUMBER` begins alike.
+  /// An organisation that records everything of a kind whose name begins alike.
   public struct Register: Codable, Hashable, Sendable {
+    /// What others leave out.
+    public static let usualKind = "invoice"
+
+    public var kind: String?
     public var prefix: String
     public var organisation: String
   }
 
   public var organisations: [Organisation]
   public var members: [Member]
-  /// Who records which invoices; without this, the organisation of the first issuer records all.
+  /// Who records what. Of a kind that is not named here, one organisation records all; an empty
+  /// list is of a chain on which nobody records anything.
   public var registers: [Register]?
 
   public init(organisations: [Organisation], members: [Member]) {
@@ -34,10 +46,19 @@ public struct Participants: Codable, Hashable, Sendable {
     self.members = members
   }
 
-  /// Who records which invoices from the start.
-  public var registersOrDefault: [Register] {
-    let issuer = members.first { $0.roles.contains("issuer") }
-    return registers ?? issuer.map { [Register(prefix: "", organisation: $0.organisation)] } ?? []
+  /// Who records what from the start.
+  /// - Parameter recorders: The role whose members record a kind. If no register names the kind,
+  ///   the organisation of the first such member gets it: all invoices, other names of its region.
+  public func registers(recorders: [(kind: String, role: String)]) -> [Register] {
+    recorders.flatMap { kind, role -> [Register] in
+      let named = (registers ?? []).filter { ($0.kind ?? Register.usualKind) == kind }
+      guard named.isEmpty, registers?.isEmpty != true,
+        let member = members.first(where: { $0.roles.contains(role) }),
+        let organisation = organisations.first(where: { $0.id == member.organisation })
+      else { return named }
+      let prefix = kind == Register.usualKind ? "" : organisation.regionPrefix
+      return [Register(kind: kind, prefix: prefix, organisation: organisation.id)]
+    }
   }
 
   /// Who may ask for most: an auditor, or a member that can look persons up.
@@ -74,8 +95,15 @@ public struct Participants: Codable, Hashable, Sendable {
         id: "finance", organisation: "finance-bureau", roles: ["issuer"], region: "",
         indexKey: true),
       Member(
-        id: "insurance", organisation: "insurance-bureau", roles: ["reimburser"], region: "",
+        id: "insurance", organisation: "insurance-bureau",
+        roles: ["reimburser", "settler", "publisher", "registrar", "handler", "archivist"],
+        region: "",
         indexKey: true),
+      // What needs four eyes needs a second post.
+      Member(
+        id: "insurance-review", organisation: "insurance-bureau",
+        roles: ["publisher", "handler", "reviewer", "archivist"],
+        region: "", indexKey: true),
       Member(
         id: "insurer", organisation: "commercial-insurer", roles: ["reimburser"], region: "",
         indexKey: false),

@@ -19,7 +19,11 @@ extension StorageFault {
   /// Sorts a message of the library: it has no error codes in C, only words.
   init(describedBy message: String) {
     let fullDevice = ["No space left", "Disk quota exceeded", "Max allowed space"]
-    if message.hasPrefix("Corruption") {
+    // What a disk cannot read of a data file is as lost as what it reads wrongly.
+    let isUnreadable =
+      message.contains("While pread") && message.contains("Input/output error")
+      && [".sst", ".blob"].contains { message.contains($0) }
+    if message.hasPrefix("Corruption") || isUnreadable {
       self = .corrupt(reason: message)
     } else if fullDevice.contains(where: { message.contains($0) }) {
       self = .full(reason: message)

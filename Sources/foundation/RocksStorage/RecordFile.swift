@@ -34,7 +34,11 @@ struct RecordFile {
       var rest = block[..<read]
       while rest.count >= Self.headerBytes {
         let fragment = Fragment(rest)
-        guard Self.types.contains(fragment.type) else { throw damage(offset + rest.startIndex) }
+        guard Self.types.contains(fragment.type) else {
+          // Some file systems grow a file before they write it: then a crash leaves zeros.
+          if try isZero(file, from: offset + rest.startIndex) { return }
+          throw damage(offset + rest.startIndex)
+        }
         guard let data = fragment.data else {
           // The newest write, cut short; unless it is whole with another length.
           guard read < block.count, !fragment.isWhole else {
@@ -47,6 +51,18 @@ struct RecordFile {
         if fragment.isLast { try visit(beginning) }
         rest = rest[data.endIndex...]
       }
+      offset += read
+    }
+  }
+
+  /// Whether the file has nothing but zeros from a place on.
+  private func isZero(_ file: CInt, from offset: Int) throws(StorageFault) -> Bool {
+    var block = [UInt8](repeating: 0, count: Self.blockBytes)
+    var offset = offset
+    while true {
+      let read = pread(file, &block, block.count, off_t(offset))
+      guard read > 0 else { return read == 0 }
+      guard block[..<read].allSatisfy({ $0 == 0 }) else { return false }
       offset += read
     }
   }

@@ -34,6 +34,12 @@ public final class RocksStore: KeyValueStore {
     directory.deleteEmptyLogs()
   }
 
+  /// Whether there is a store at `path`, damaged or not. Creates nothing.
+  public static func isPresent(at path: String) -> Bool {
+    guard let directory = StoreDirectory(existing: path) else { return false }
+    return (try? directory.holdsStore()) ?? true
+  }
+
   public func get(_ table: Table, _ key: [UInt8]) throws(StorageFault) -> [UInt8]? {
     let family = try database.family(table)
     let found = try checked { message in

@@ -19,6 +19,13 @@ struct StoreDirectory: Sendable {
     path = String(cString: resolved)
   }
 
+  /// - Returns: `nil` if there is none.
+  init?(existing given: String) {
+    guard let resolved = realpath(given, nil) else { return nil }
+    defer { free(resolved) }
+    path = String(cString: resolved)
+  }
+
   /// Whether there is a store to open, rather than one to create.
   ///
   /// The library would begin an empty store over the data of one that lost its `CURRENT` file.

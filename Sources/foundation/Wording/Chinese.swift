@@ -5,12 +5,13 @@
 public enum Chinese {
   /// Texts that come finished: from the parser of the command line, libraries and nodes.
   private static let finished = read([
-    foreign, usage, refusals, faults, nodes, documents,
+    foreign, usage, usageOfNetworks, usageOfInvoices, usageOfRecords, usageOfGovernance,
+    usageOfRelay, refusals, faults, nodes, documents,
   ])
 
   /// Every English text with its Chinese one, in the order of the tables.
   public static let pairs =
-    finished + read([common, invoices, networks, governance, relay])
+    finished + read([common, records, invoices, networks, governance, relay])
 
   /// English texts that no source here has.
   static let foreignTexts = read([foreign]).map(\.english)
@@ -40,6 +41,8 @@ public enum Chinese {
     if let chinese = finishedTexts[text] { return chinese }
     // What has no blank is a name or a number.
     guard text.contains(" ") else { return text }
+    // Help may stand in the table of its area.
+    if let chinese = texts[text] { return chinese }
     for (english, chinese) in patterns {
       guard let values = english.values(in: text) else { continue }
       return chinese.filled(with: values.map(translation(ofFinished:)))

@@ -26,6 +26,11 @@ public struct ArchivedPart: Hashable, Sendable {
     else { return nil }
     self.init(height: height, logSize: logSize)
   }
+
+  /// What the store of a ledger says was moved to an archive; `nil` if nothing was.
+  public static func noted(in store: any KeyValueStore) throws(StorageFault) -> ArchivedPart? {
+    try store.get(Tables.meta, Meta.archived).flatMap { ArchivedPart(decoding: $0) }
+  }
 }
 
 extension ArchivingStore {
@@ -33,7 +38,7 @@ extension ArchivingStore {
   public convenience init(
     recent: any KeyValueStore, archive: any KeyValueStore
   ) throws(StorageFault) {
-    let part = try recent.get(Tables.meta, Meta.archived).flatMap { ArchivedPart(decoding: $0) }
+    let part = try ArchivedPart.noted(in: recent)
     self.init(
       recent: recent, archive: archive, tables: Tables.archived,
       ends: [Tables.log: (part?.logSize ?? 0).bigEndianBytes])
@@ -47,7 +52,7 @@ extension Ledger {
   }
 
   /// What was moved to an archive that the store does not have now.
-  /// - Throws: `LedgerFault.missing` if it has one in which nothing is.
+  /// - Throws: `LedgerFault.noArchive` if it has one in which nothing is.
   func detachedPart() throws(LedgerFault) -> ArchivedPart? {
     guard let part = try archivedPart() else { return nil }
     guard store is ArchivingStore else { return part }
@@ -61,9 +66,7 @@ extension Ledger {
         return false
       }
     }
-    guard isThere else {
-      throw .missing(what: "archive", place: "the folder that the configuration names")
-    }
+    guard isThere else { throw .noArchive }
     return nil
   }
 

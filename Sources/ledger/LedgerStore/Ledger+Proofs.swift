@@ -83,7 +83,7 @@ extension Ledger {
     endingAt position: UInt64, most: Int = Limits.trailPageEvents
   ) throws(LedgerFault) -> WireTrailPage {
     guard position < executed.logSize,
-      case .event? = try records(position..<position + 1).first
+      case .event? = try record(at: position)
     else { throw .notAvailable(what: "an event at log position \(position)") }
     var page = WireTrailPage()
     page.events = try events(endingAt: position, most: most).map(\.data)
@@ -192,7 +192,7 @@ extension Ledger {
     var events: [[UInt8]] = []
     var (position, size) = (newest, 0)
     while events.isEmpty || events.count < most && size < Limits.trailPageBytes {
-      guard case .event(let bytes)? = try records(position..<position + 1).first else {
+      guard case .event(let bytes)? = try record(at: position) else {
         throw .missing(what: "event", place: "log position \(position)")
       }
       events.append(bytes)

@@ -11,9 +11,10 @@ extension Ledger: StateView {
       var states: [AssetState?] = []
       states.reserveCapacity(stored.count)
       for (key, bytes) in zip(indexKeys, stored) {
-        states.append(try bytes.map { (bytes) throws(LedgerFault) in
-          try AssetState(decodingStored: bytes, place: key.hex)
-        })
+        states.append(
+          try bytes.map { (bytes) throws(LedgerFault) in
+            try AssetState(decodingStored: bytes, place: key.hex)
+          })
       }
       return states
     } catch {
@@ -66,6 +67,12 @@ extension Ledger {
       throw .malformed(what: "receipts", place: id.hex, reason: "\(bytes.count) bytes")
     }
     return ReceiptPlace(height: height, position: position, count: Int(count))
+  }
+
+  /// The record at a position; `nil` if the log has none there yet.
+  public func record(at position: UInt64) throws(LedgerFault) -> LogRecord? {
+    let (next, isLast) = position.addingReportingOverflow(1)
+    return isLast ? nil : try records(position..<next).first
   }
 
   /// Records of the operation log, as many as there are in the range.

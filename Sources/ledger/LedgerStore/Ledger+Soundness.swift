@@ -125,7 +125,7 @@ extension Ledger {
   }
 
   private func checkEnd(of log: MerkleLog, at height: UInt64) throws(LedgerFault) {
-    if let beyond = try records(log.size..<log.size + 1).first {
+    if let beyond = try record(at: log.size) {
       throw .inconsistent(
         what: "end of the log", place: "height \(height)", expected: "nothing",
         found: "a record of kind \(beyond.kind)")

@@ -20,6 +20,8 @@ public enum LedgerFault: Error, Hashable, Sendable {
   case notAvailable(what: String)
   /// The ledger has it, but not here: this node holds blocks and log from the height `from` on.
   case notHeld(what: String, from: UInt64)
+  /// Content was moved to an archive, and the one that is there has none of it.
+  case noArchive
 }
 
 extension LedgerFault: CustomStringConvertible {
@@ -43,6 +45,7 @@ extension LedgerFault: CustomStringConvertible {
     case .notAvailable(let what): "\(what) is not available here"
     case .notHeld(let what, let height):
       "\(what) is not held here: this node holds the ledger from height \(height) on"
+    case .noArchive: "the archive with the content of old blocks is missing"
     }
   }
 }

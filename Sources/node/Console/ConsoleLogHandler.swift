@@ -11,10 +11,12 @@ struct ConsoleLogHandler: LogHandler {
   private let format: LogFormat
   /// The journal shows a line's level only if the line names it.
   private let isInJournal: Bool
+  private let nowMs: @Sendable () -> UInt64
 
-  init(_ program: String, _ format: LogFormat) {
+  init(_ program: String, _ format: LogFormat, nowMs: @escaping @Sendable () -> UInt64) {
     self.program = program
     self.format = format
+    self.nowMs = nowMs
     isInJournal = Self.isJournal(ProcessInfo.processInfo.environment["JOURNAL_STREAM"])
   }
 
@@ -26,8 +28,9 @@ struct ConsoleLogHandler: LogHandler {
   func log(event: LogEvent) {
     let facts = metadata.merging(metadataProvider?.get() ?? [:]) { $1 }
       .merging(event.metadata ?? [:]) { $1 }
+    let time = Date(timeIntervalSince1970: Double(nowMs()) / 1_000)
     let line = LogLine(
-      time: Date().formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true)),
+      time: time.formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true)),
       level: "\(event.level)", program: program, module: event.source,
       message: "\(event.message)", facts: facts.mapValues { "\($0)" })
     let prefix = isInJournal ? "<\(event.level.priority)>" : ""

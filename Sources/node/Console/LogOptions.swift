@@ -12,9 +12,12 @@ public struct LogOptions: ParsableArguments {
   public init() {}
 
   /// Sends all logs of the process to standard error. Call it once.
+  /// - Parameter nowMs: The time of a line, in milliseconds since 1970.
   /// - Returns: The program's logger.
-  public func start(_ program: String) -> Logger {
-    LoggingSystem.bootstrap { [logFormat] _ in ConsoleLogHandler(program, logFormat) }
+  public func start(_ program: String, nowMs: @escaping @Sendable () -> UInt64) -> Logger {
+    LoggingSystem.bootstrap { [logFormat] _ in
+      ConsoleLogHandler(program, logFormat, nowMs: nowMs)
+    }
     var logger = Logger(label: program)
     logger.logLevel = log
     return logger

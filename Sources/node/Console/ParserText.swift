@@ -17,9 +17,12 @@ extension ParsableArguments {
   }
 }
 
-/// A line of the parser's: texts in columns, with more than one blank between them.
+/// A line of the parser's: texts in columns, with more than one blank between them, or one after a
+/// name that fills its column.
 private struct ParserLine {
   private static let width = 80
+  /// Characters of the longest name that has its help beside it.
+  private static let nameCount = 23
 
   /// The translated line, in as many as it needs.
   private(set) var lines: [String]
@@ -29,20 +32,30 @@ private struct ParserLine {
     var column = 0
     var rest = english[...]
     while !rest.isEmpty {
-      column += rest.prefix { $0 == " " }.count
+      let blanks = rest.prefix { $0 == " " }.count
+      column += blanks
       rest = rest.drop { $0 == " " }
-      let text = rest.firstRange(of: "  ").map { rest[..<$0.lowerBound] } ?? rest
+      let text = nextText(in: rest, at: column)
       rest = rest[text.endIndex...]
       // Names of commands and options come before what they do.
       let isName = !rest.isEmpty && text != "Help:"
-      add(isName ? "\(text)" : Words(finished: String(text)), at: column)
+      add(isName ? "\(text)" : Words(finished: String(text)), at: column, after: min(2, blanks))
       column += text.count
     }
   }
 
-  private mutating func add(_ text: Words, at column: Int) {
+  private func nextText(in rest: Substring, at column: Int) -> Substring {
+    let name = rest.prefix(Self.nameCount)
+    // A longer name may have a blank there as well, before what stands for its value.
+    let isName = column == 2 && "-<".contains(name.first ?? " ") && !name.contains("  ")
+    if isName, rest.dropFirst(Self.nameCount).wholeMatch(of: #/ [^ <.].*/#) != nil { return name }
+    return rest.firstRange(of: "  ").map { rest[..<$0.lowerBound] } ?? rest
+  }
+
+  /// - Parameter blanks: The fewest that keep the text apart from the one before it.
+  private mutating func add(_ text: Words, at column: Int, after blanks: Int) {
     let line = lines[lines.count - 1]
-    let start = line.isEmpty ? column : max(column, line.columns + 2)
+    let start = line.isEmpty ? column : max(column, line.columns + blanks)
     let margin = String(repeating: " ", count: start)
     let wrapped = "\(text)".wrapped(to: Self.width - start)
     lines[lines.count - 1] = line + margin.dropFirst(line.columns) + (wrapped.first ?? "")

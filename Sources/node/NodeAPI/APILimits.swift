@@ -21,6 +21,9 @@ public struct APILimits: Hashable, Sendable {
   public var linger = Duration.seconds(2)
   /// Bytes of request bodies in memory, all connections together; an address has a quarter.
   public var bodyBytesInFlight = 512 * 1_024 * 1_024
+  /// Bytes of larger answers that are being written, of all clients together: who reads nothing
+  /// keeps its answers in memory.
+  public var answerBytesInFlight = 512 * 1_024 * 1_024
   /// Bytes of a submitted transaction.
   public var transactionBytes = Limits.transactionBytes
   /// Bytes of any body in JSON: decoding it takes many times its size.

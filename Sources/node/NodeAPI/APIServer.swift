@@ -45,7 +45,8 @@ public struct APIServer: Service {
     application = Application(
       // A certificate names the host: browsers let no page pass for another.
       responder: RouteTable(
-        routes: routes, hosts: configuration.tls == nil ? HostNames(configuration) : nil),
+        routes: routes, hosts: configuration.tls == nil ? HostNames(configuration) : nil,
+        answers: Quota(limits.answerBytesInFlight)),
       server: try Self.transport(tls: configuration.tls, limits: limits),
       configuration: ApplicationConfiguration(
         address: .hostname(configuration.host, port: configuration.port),

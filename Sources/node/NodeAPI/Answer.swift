@@ -8,7 +8,7 @@ internal import Wire
 /// Makes responses.
 enum Answer {
   /// Larger bodies are written in slices, so that the time to read each can be bounded.
-  private static let sliceBytes = 64 * 1_024
+  static let sliceBytes = 64 * 1_024
 
   /// A message in the form that the client asked for.
   static func message(

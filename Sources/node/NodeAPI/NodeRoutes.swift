@@ -32,6 +32,7 @@ struct NodeRoutes: Sendable {
       Route(.get, "/v1/assets/{namespace}/{key}", parameters: ["at_least"], handler: asset),
       Route(.post, "/v1/assets", handler: assets),
       Route(.get, "/v1/assets/{namespace}/{key}/trail", parameters: ["at_least"], handler: trail),
+      Route(.get, "/v1/assets/{namespace}/{key}/contents/{digest}", handler: document),
       Route(.get, "/v1/trails/{position}", handler: trailPage),
       Route(.post, "/v1/sealed", handler: sealed),
       Route(.post, "/v1/packets", handler: packets),
@@ -89,6 +90,12 @@ struct NodeRoutes: Sendable {
       try await service.answering(call.question()).trail(
         namespace: call.text(0, "namespace"), key: call.text(1, "key"),
         atLeast: call.query["at_least"] ?? 0), as: call.form)
+  }
+
+  @Sendable private func document(_ call: Call) async throws -> Response {
+    let bytes = try await service.document(
+      call.digest(2, "digest"), of: call.text(0, "namespace"), key: call.text(1, "key"))
+    return Answer.response(.ok, "application/octet-stream", ByteBuffer(bytes: bytes))
   }
 
   @Sendable private func trailPage(_ call: Call) async throws -> Response {

@@ -35,6 +35,10 @@ public protocol NodeService: Sendable {
   func trail(
     namespace: String, key: String, atLeast height: UInt64
   ) async throws(Problem) -> WireProofBundle
+  /// A document that a public record has as it is now.
+  func document(
+    _ digest: Digest, of namespace: String, key: String
+  ) async throws(Problem) -> [UInt8]
   /// The event at a position of the operation log and those before it in its asset's trail.
   func trailPage(endingAt position: UInt64) async throws(Problem) -> WireTrailPage
   /// One record of the operation log.

@@ -33,6 +33,9 @@ final class AllowedPeers: Sendable {
     keys.withLock { $0.named.contains(peer) || $0.registered.values.contains(peer) }
   }
 
+  /// Whether the chain registers a key for a node of this name.
+  func registers(_ name: String) -> Bool { keys.withLock { $0.registered[name] != nil } }
+
   /// Whom to dial now, and who must answer: the key that the operator names, unless the chain
   /// registers another under that name. Then the operator's word may be as old as this node's
   /// ledger, and any key that is allowed may answer.

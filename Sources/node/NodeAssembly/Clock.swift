@@ -2,6 +2,11 @@ internal import Foundation
 internal import Glibc
 internal import NodeCore
 
+extension Node {
+  /// Milliseconds since 1970, by the machine's clock.
+  @Sendable public static func nowMs() -> UInt64 { Clock.now().wallMs }
+}
+
 /// The only place of the node that reads clocks.
 enum Clock {
   @Sendable static func now() -> Moment {

@@ -127,10 +127,7 @@ extension LedgerService {
     if let error = failure.error {
       return error.isFullDevice ? "only reads are served: \(error)" : "stopping: \(error)"
     }
-    if !isRegistered() {
-      return "nobody links this node: its key is no node's in epoch \(ledger.epoch.number), give "
-        + "it the registered one with 'yilian node key'"
-    }
+    if !isRegistered() { return notRegistered }
     let ageSeconds = (max(clock(), newestMs) - newestMs) / 1_000
     if let overview = watch.overview {
       if !overview.joining.isEmpty { return overview.joining }
@@ -144,12 +141,48 @@ extension LedgerService {
         return "view \(overview.view) since \(overview.viewAgeMs / 1_000) s: waits for "
           + overview.waitsFor
       }
+      if overview.isCutOff || inTheWay == .chainStands {
+        // The time since genesis says nothing of a node that has no block yet.
+        return standstill(
+          overview, seconds: ledger.tip == nil ? overview.blockAgeMs / 1_000 : ageSeconds)
+      }
+      // Who does not vote is not idle: what it waits for comes next.
+      if count == 0, !overview.abstention.isEmpty { return "" }
     }
     if count > 0, ageSeconds >= 5 {
       return "\(count) transactions wait and no block was made for \(ageSeconds) s"
     }
     return count > 0
       ? "ordering \(count) transactions" : "idle: nothing waits, newest block \(ageSeconds) s ago"
+  }
+
+  /// That no new block comes, since when, and whom this node cannot reach.
+  private func standstill(_ overview: Overview, seconds: UInt64) -> String {
+    let missing = overview.unlinked.joined(separator: ", ")
+    if missing.isEmpty {
+      return "no new block for \(seconds) s, though all validators are linked: see what they say"
+    }
+    // Nobody tells an observer that it was removed: its links end with that decision.
+    return overview.validator == nil && overview.isCutOff
+      ? "no new block for \(seconds) s: no link to \(missing). If they run, the chain may have "
+        + "removed this node: see 'yilian governance nodes'"
+      : "no new block for \(seconds) s: no link to \(missing)"
+  }
+
+  /// That nobody links this node, and what to do: it may be new, have an old key, or be removed.
+  private var notRegistered: String {
+    let epoch = ledger.epoch.number
+    if allowed.registers(name) {
+      return "nobody links this node: epoch \(epoch) registers another key for \(name). Give it "
+        + "that one with 'yilian node key'"
+    }
+    // Who has blocks was linked before.
+    return ledger.tip == nil
+      ? "nobody links this node: epoch \(epoch) does not register it. Propose 'yilian governance "
+        + "propose ID --add-observer \(name) KEY', or check its 'peers' in node.json if that is "
+        + "decided already"
+      : "nobody links this node: epoch \(epoch) no longer registers it. Stop it if it was removed "
+        + "on purpose, or propose 'yilian governance propose ID --add-observer \(name) KEY'"
   }
 
   func metrics() async -> String {
@@ -161,45 +194,69 @@ extension LedgerService {
       ("executed_height", "gauge", "Newest executed block.", status.executedHeight),
       ("proven_height", "gauge", "Newest height a header commits to.", status.provenHeight),
       ("held_from_height", "gauge", "Oldest block whose content the node has.", status.heldFrom),
-      ("archived_height", "gauge", "Newest block whose content is in the archive.",
-        status.archivedTo),
+      (
+        "archived_height", "gauge", "Newest block whose content is in the archive.",
+        status.archivedTo
+      ),
       ("log_records", "gauge", "Records in the operation log.", status.logSize),
       ("pool_transactions", "gauge", "Transactions that wait.", status.poolTransactions),
       ("pool_bytes", "gauge", "Bytes that wait.", status.poolBytes),
       ("resident_bytes", "gauge", "Memory in use.", status.residentBytes),
       ("disk_bytes", "gauge", "Bytes of the database.", status.diskBytes),
-      ("disk_free_bytes", "gauge",
-        "Bytes free on its device; below 1 GiB nothing is written.", status.diskFreeBytes),
+      (
+        "disk_free_bytes", "gauge",
+        "Bytes free on its device; below 1 GiB nothing is written.", status.diskFreeBytes
+      ),
       ("open_files", "gauge", "Files and connections of the process.", status.openFiles),
       ("open_files_max", "gauge", "How many it may have.", status.openFilesMax),
       ("epoch", "gauge", "Period of office of the validators.", status.epoch),
-      ("rules_version", "gauge", "Version of the chain's rules that is in force.",
-        status.rulesVersion),
-      ("rules_known", "gauge", "Newest version of the rules that this program has.",
-        status.rulesKnown),
+      (
+        "rules_version", "gauge", "Version of the chain's rules that is in force.",
+        status.rulesVersion
+      ),
+      (
+        "rules_known", "gauge", "Newest version of the rules that this program has.",
+        status.rulesKnown
+      ),
       ("view", "gauge", "Current view of the epoch.", status.view),
       ("view_age_milliseconds", "gauge", "Time in the current view.", status.viewAgeMs),
-      ("validators_reachable", "gauge", "Validators linked, this one counted.",
-        UInt64(status.reachable)),
+      (
+        "validators_reachable", "gauge", "Validators linked, this one counted.",
+        UInt64(status.reachable)
+      ),
       ("quorum", "gauge", "Votes that make a certificate.", UInt64(status.quorum)),
       ("batches", "gauge", "Batches held and not ordered.", status.batches),
       ("batch_bytes", "gauge", "Their bytes.", status.batchBytes),
       ("evidence_total", "counter", "Lies of validators that were proven.", counts.evidence),
-      ("invalid_blocks_total", "counter", "Proposed blocks that were not valid.",
-        counts.invalidBlocks),
-      ("catch_up_requests_total", "counter", "Requests for final blocks of peers.",
-        counts.catchUps),
-      ("damaged_blocks_total", "counter", "Stored blocks that were found damaged.",
-        counts.damaged),
-      ("repaired_blocks_total", "counter", "Damaged blocks that were repaired.",
-        counts.repaired),
-      ("uninspected_height", "gauge",
+      (
+        "invalid_blocks_total", "counter", "Proposed blocks that were not valid.",
+        counts.invalidBlocks
+      ),
+      (
+        "catch_up_requests_total", "counter", "Requests for final blocks of peers.",
+        counts.catchUps
+      ),
+      (
+        "damaged_blocks_total", "counter", "Stored blocks that were found damaged.",
+        counts.damaged
+      ),
+      (
+        "repaired_blocks_total", "counter", "Damaged blocks that were repaired.",
+        counts.repaired
+      ),
+      (
+        "uninspected_height", "gauge",
         "The search for damage has still to look at blocks up to this one; 0 if at none.",
-        watch.overview?.uninspectedHeight ?? 0),
-      ("shared_keys", "gauge", "Peers whose key several processes use.",
-        UInt64(links.metrics.peers.values.count(where: \.isKeyShared))),
-      ("own_key_shared", "gauge", "Peers that say another process uses this node's key.",
-        UInt64(links.metrics.peers.values.count(where: \.saysOwnKeyIsShared))),
+        watch.overview?.uninspectedHeight ?? 0
+      ),
+      (
+        "shared_keys", "gauge", "Peers whose key several processes use.",
+        UInt64(links.metrics.peers.values.count(where: \.isKeyShared))
+      ),
+      (
+        "own_key_shared", "gauge", "Peers that say another process uses this node's key.",
+        UInt64(links.metrics.peers.values.count(where: \.saysOwnKeyIsShared))
+      ),
       ("cpu_milliseconds_total", "counter", "CPU time of the process.", status.cpuMs),
       ("records_total", "counter", "Calls executed since the start.", stages.records),
       ("transactions_total", "counter", "Transactions since the start.", stages.transactions),

@@ -32,6 +32,7 @@ struct LedgerService: NodeService {
   let stages: Stages
   let links: PeerLinks
   let proposedRules: ProposedRules
+  let allowed: AllowedPeers
   /// Whether this node's own key is one that others link.
   let isRegistered: @Sendable () -> Bool
   let name: String
@@ -150,6 +151,25 @@ struct LedgerService: NodeService {
     }
   }
 
+  func document(
+    _ digest: Digest, of namespace: String, key: String
+  ) async throws(Problem) -> [UInt8] {
+    let asset = try checked(namespace, key)
+    let content = try await read { () throws(LedgerFault) -> [UInt8]? in
+      guard BuiltinContracts.assets(in: namespace)?.isPublic ?? false,
+        let head = try ledger.asset(asset).flatMap({ Records.head(of: $0.value) }),
+        head.contents.contains(where: { $0.attachment.octets == digest.bytes })
+      else { return nil }
+      return try ledger.content(digest)
+    }
+    guard let content else {
+      throw Problem(
+        "query.unknown_attachment", status: 404, field: "digest", value: digest.hex,
+        remedy: "name a content of this record")
+    }
+    return content
+  }
+
   func assets(_ request: [UInt8]) async throws(Problem) -> WireProofBundle {
     let question: WireAssetsRequest
     do {
@@ -245,10 +265,7 @@ struct LedgerService: NodeService {
       response.bundle = anchor.bundle([
         try ledger.prove(question.asset, at: anchor, showsClosed: question.seesClosedPart)
       ])
-      guard let content = try ledger.attachment(question.attachment) else {
-        throw .missing(what: "attachment", place: question.attachment.hex)
-      }
-      response.ciphertext = content.data
+      response.ciphertext = try ledger.content(question.attachment).data
       return response
     }
   }
@@ -305,7 +322,7 @@ struct LedgerService: NodeService {
   private func check(recordAt position: UInt64) async throws(Problem) {
     guard !reader.isAuditor else { return }
     let record = try await read { () throws(LedgerFault) in
-      try ledger.records(position..<position + 1).first
+      try ledger.record(at: position)
     }
     // That there is none yet everybody may know.
     guard let record else { return }
@@ -385,5 +402,15 @@ struct LedgerService: NodeService {
       throw .stopping
     }
     return try result.get()
+  }
+}
+
+extension Ledger {
+  /// A content that a record or packet on the ledger names.
+  func content(_ digest: Digest) throws(LedgerFault) -> [UInt8] {
+    if let content = try attachment(digest) { return content }
+    // One from before a snapshot, or in an archive that was given up, is with other nodes.
+    throw heldFrom > 1
+      ? notHeld("content \(digest)") : .missing(what: "attachment", place: digest.hex)
   }
 }

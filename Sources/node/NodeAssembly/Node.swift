@@ -120,7 +120,11 @@ public struct Node: Service {
     } catch {
       throw .links("\(error)")
     }
-    let isRegistered = { @Sendable in allowed.contains(PeerKey(parts.id.key)) }
+    // The others know better than a node that is behind, and link nobody else.
+    let isRegistered = { @Sendable in
+      allowed.contains(PeerKey(parts.id.key))
+        || watch.overview?.peers.contains(where: \.isLinked) ?? false
+    }
     let settings = NodeCore.Settings(
       networkDelayMs: parts.configuration.networkDelayMs,
       batchBytes: 2 * parts.configuration.poolBytes,
@@ -151,7 +155,8 @@ public struct Node: Service {
           do {
             try allowed.refresh()
             links.setPeers(allowed.addresses)
-            if !isRegistered() {
+            let isBehind = watch.overview?.catchingUpTo != nil
+            if !isBehind, !allowed.contains(PeerKey(parts.id.key)) {
               logger.warning(
                 "no node of this epoch has this key: nobody links it",
                 metadata: ["key": "\(parts.id)", "epoch": "\(epoch.number)"])
@@ -166,7 +171,8 @@ public struct Node: Service {
     let service = LedgerService(
       ledger: ledger, store: parts.store, admission: admission, submissions: submissions,
       mailbox: mailbox, watch: watch, proven: proven, logged: logged, workers: workers,
-      stages: stages, links: links, proposedRules: proposedRules, isRegistered: isRegistered,
+      stages: stages, links: links, proposedRules: proposedRules, allowed: allowed,
+      isRegistered: isRegistered,
       name: parts.configuration.name, failure: failure,
       clock: { Clock.now().wallMs }, reader: Reader(stranger: ledger))
     do {

@@ -53,12 +53,13 @@ extension NodeFault {
       }
     let heights = [first, second].compactMap { $0?.subject.block }
       .compactMap { block($0, ledger)?.header.height }
-    let place = heights.min().map { "height \($0)" }
+    let place =
+      heights.min().map { "height \($0)" }
       ?? "a height above \(ledger.tip?.header.height ?? 0)"
     let signers = second.signers.filter { first?.signers.contains($0) ?? true }
     let validators = (try? ledger.epoch(second.subject.epoch))?.validators.validators ?? []
     let names = signers.map { validators.indices.contains($0) ? validators[$0].name : "\($0)" }
-    return "the chain has two histories: \(names.joined(separator: " and ")) signed both, at "
+    return "the chain has two histories: \(names.joined(separator: ", ")) signed both, at "
       + "\(place), in view \(second.subject.view) of epoch \(second.subject.epoch). An old copy of "
       + "their data was put back, or they lied. Keep the data directories of all validators. Let "
       + "their operators agree on one history ('yilian network status' shows each node's height); "

@@ -12,6 +12,8 @@ public enum NodeFault: Error, Sendable {
   case files(OpenFilesFault)
   case genesis(ModelFault)
   case ledger(LedgerFault)
+  /// The archive that has content of this node is not in its folder.
+  case archive(folder: String)
   /// The key file cannot be opened.
   case key(path: String, reason: String)
   /// The client API cannot be served as configured.
@@ -32,6 +34,9 @@ extension NodeFault: CustomStringConvertible {
     case .files(let fault): "\(fault)"
     case .genesis(let fault): "the genesis document is not usable: \(fault)"
     case .ledger(let fault): "\(fault)" + (fault.isDamage ? ". \(Self.replaceData)" : "")
+    case .archive(let folder):
+      "the content of old blocks is in an archive, and \(folder) holds none: mount its disk, or "
+        + "take 'archive' out of node.json, and the node starts without that content"
     case .key(let path, let reason): "cannot open the key file \(path): \(reason)"
     case .api(let reason): "the client API cannot be served: \(reason)"
     case .links(let reason): "links to other nodes cannot be served: \(reason)"
@@ -55,7 +60,7 @@ extension LedgerFault {
     switch self {
     case .inconsistent, .missing, .malformed: true
     case .storage(let fault): if case .corrupt(reason: _) = fault { true } else { false }
-    case .otherChain, .notNext, .notAvailable, .notHeld: false
+    case .otherChain, .notNext, .notAvailable, .notHeld, .noArchive: false
     }
   }
 }

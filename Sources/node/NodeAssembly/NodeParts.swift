@@ -51,7 +51,7 @@ struct NodeParts {
       throw .ledger(.storage(error))
     }
     let neverVoted = NeverVoted(home: home)
-    do {
+    do throws(LedgerFault) {
       ledger = try Ledger(
         store: try Self.archiving(store, configuration, home: home), genesis: genesis,
         genesisState: BlockExecutor.genesisState(genesis), opensDamaged: true)
@@ -59,6 +59,8 @@ struct NodeParts {
       try ledger.keepVotes(
         of: key.publicKey.encoded, isNew: neverVoted.isPresent,
         watermark: try Self.newestVote(home))
+    } catch .noArchive {
+      throw .archive(folder: configuration.archive?.folder ?? "")
     } catch {
       throw .ledger(error)
     }
@@ -70,14 +72,19 @@ struct NodeParts {
     _ store: RocksStore, _ configuration: NodeConfiguration, home: URL
   ) throws(LedgerFault) -> any KeyValueStore {
     guard let archive = configuration.archive else { return store }
-    do {
-      return try ArchivingStore(
-        recent: store,
-        archive: RocksStore(
-          path: file(archive.folder, in: home).path, tables: Tables.archived, options: .archive))
+    let folder = file(archive.folder, in: home).path
+    do throws(StorageFault) {
+      let part = try ArchivedPart.noted(in: store)
+      if part == nil || RocksStore.isPresent(at: folder) {
+        return try ArchivingStore(
+          recent: store,
+          archive: RocksStore(path: folder, tables: Tables.archived, options: .archive))
+      }
     } catch {
       throw .storage(error)
     }
+    // Its device is not mounted: a new archive would begin in the mount point.
+    throw .noArchive
   }
 
   /// The watermark of this node's votes, beside its key: outside the data directory, which may be
@@ -157,8 +164,7 @@ struct NodeParts {
     let path = file(configuration.key, in: home)
     let passphraseFile = file(configuration.passphrase, in: home)
     let text = String(decoding: try Files.read(path), as: UTF8.self)
-    var passphrase = try Files.read(passphraseFile)
-    if passphrase.last == 0x0a { passphrase.removeLast() }
+    let passphrase = try Files.passphrase(in: passphraseFile)
     let keys: KeyFile
     do throws(CryptographyFault) {
       keys = try KeyFile.decode(text, passphrase: SecretBytes(copying: passphrase))

@@ -45,4 +45,7 @@ enum Obstacle: String {
 extension Overview {
   /// Whether too few validators are linked to order anything. Who does not vote needs one of them.
   var isCutOff: Bool { reachable < (validator == nil ? 1 : quorum) }
+
+  /// The other validators without a link.
+  var unlinked: [String] { peers.filter { !$0.name.isEmpty && !$0.isLinked }.map(\.name) }
 }

@@ -44,9 +44,7 @@ struct PacketsQuery: Sendable {
     var size = 0
     for sequence in body.sequences {
       guard let digest = try attachment(sequence, ledger) else { continue }
-      guard let ciphertext = try ledger.attachment(digest) else {
-        throw .missing(what: "attachment", place: digest.hex)
-      }
+      let ciphertext = try ledger.content(digest)
       size += ciphertext.count
       guard answer.contents.isEmpty || size <= LedgerService.batchBytes else { break }
       var content = WirePacketContent()

@@ -34,7 +34,7 @@ struct QuorumWatch {
     guard isShort else {
       return .regained(reachable: overview.reachable, quorum: overview.quorum)
     }
-    let missing = overview.peers.filter { !$0.name.isEmpty && !$0.isLinked }.map(\.name)
-    return .lost(reachable: overview.reachable, quorum: overview.quorum, missing: missing)
+    return .lost(
+      reachable: overview.reachable, quorum: overview.quorum, missing: overview.unlinked)
   }
 }

@@ -41,7 +41,22 @@ struct SealedQuery: Sendable {
     else {
       throw Problem(Refusal(Records.notFound, field: "asset", value: "\(asset)"), status: 404)
     }
-    guard let contents = kind.contents(of: state.value, readableBy: member.id) else {
+    let use = AssetID(namespace: body.use.namespace, key: body.use.key)
+    let readable = kind.contents(of: state.value, readableBy: member.id)
+    // Who only has an authorisation gets the main content.
+    let main = Records.head(of: state.value)?.contents.first.flatMap {
+      Digest($0.attachment.octets)
+    }
+    guard let contents = readable ?? main.map({ [$0] }) else {
+      throw Problem(Refusal(Records.notReader, field: "member", value: member.id), status: 403)
+    }
+    let opening = AssetKind.Opening(
+      member: member.id, record: asset, content: contents.first ?? .zero, timeMs: nowMs,
+      isReader: readable != nil)
+    do throws(Problem) {
+      try Self.check(use, admission, ledger, for: opening)
+    } catch {
+      guard readable == nil else { throw error }
       // Who may not see the record does not learn that it is there.
       let reader = Reader(member, standing: admission.rules.standing, ledger: ledger)
       guard try admission.stored({ () throws(LedgerFault) in try reader.maySee(asset) }) else {
@@ -49,11 +64,6 @@ struct SealedQuery: Sendable {
       }
       throw Problem(Refusal(Records.notReader, field: "member", value: member.id), status: 403)
     }
-    let use = AssetID(namespace: body.use.namespace, key: body.use.key)
-    try Self.check(
-      use, admission, ledger,
-      for: AssetKind.Opening(
-        member: member.id, record: asset, content: contents.first ?? .zero, timeMs: nowMs))
     guard
       let attachment = body.attachment.isEmpty
         ? contents.first : contents.first(where: { $0.bytes == body.attachment.octets })
@@ -82,5 +92,7 @@ struct SealedQuery: Sendable {
         "query.other_use", status: 403, field: "use", value: use.key,
         remedy: "call 'authorisation.use' for this record: a use is one member's, for a day")
     }
+    guard let ground = kind.ground(of: state.value) else { return }
+    try check(ground, admission, ledger, for: opening)
   }
 }

@@ -91,7 +91,7 @@ struct Abstention {
     guard missing > 0 else { return nil }
     // Somebody who remembers had a part in every certificate.
     let isRemembered = names.count < epoch.validators.quorum
-    let homes = names.prefix(missing).joined(separator: " and of ")
+    let homes = names.prefix(missing).joined(separator: ", ")
     return "a file never-voted in the home of \(homes) and of no other, and a restart there, as no "
       + "quorum remembers its votes. Do that only if "
       + (isRemembered

@@ -50,6 +50,9 @@ public struct BatchCheck: Sendable {
   /// Signed transactions of one batch: their signatures are then checked within some 50 ms on one
   /// core, and many cores share the batches of a block.
   public static let transactionsMax = 128
+  /// Calls of a batch that has several transactions. What executing them takes is bounded by the
+  /// chain's settings, but a block with one batch always counts, whatever that has.
+  static let callsMax = 2 * Limits.callsPerTransaction
   /// Transactions that are looked up in the time in which one signature is checked.
   private static let lookupsPerCheck = 8
 
@@ -188,12 +191,16 @@ public struct BatchCheck: Sendable {
     }
     var transactions: [Transaction] = []
     transactions.reserveCapacity(wire.transactions.count)
+    var calls = 0
     for bytes in wire.transactions {
       do {
         transactions.append(try Transaction(decoding: bytes.octets, suite: suite))
       } catch {
         throw .malformed(error)
       }
+      // At once: the rest of a large one is not decoded.
+      calls += transactions[transactions.count - 1].calls.count
+      guard transactions.count == 1 || calls <= callsMax else { throw .calls(calls) }
     }
     var ids: Set<Digest> = []
     for transaction in transactions where !ids.insert(transaction.id).inserted {
@@ -208,6 +215,8 @@ public enum BatchFault: Error, Hashable, Sendable {
   case malformed(ModelFault)
   /// A batch has 1 to `BatchCheck.transactionsMax` transactions.
   case count(Int)
+  /// A batch of several transactions has at most `BatchCheck.callsMax` calls.
+  case calls(Int)
   /// A batch has each transaction once.
   case repeated(transaction: Digest)
   case otherChain(Digest)

@@ -32,6 +32,9 @@ struct Joining {
     Set(requests.values.filter { $0.isJudged || nowMs < $0.sinceMs + Self.patienceMs }.map(\.place))
   }
 
+  /// Whether an answer is being judged, and written if it is good.
+  var isJudging: Bool { requests.values.contains(where: \.isJudged) }
+
   /// After this time another peer is asked for the same.
   private static let patienceMs: UInt64 = 5_000
   /// After this time a peer counts as silent: a part has some 2 MB, and lines may be slow.
@@ -57,7 +60,7 @@ struct Joining {
   mutating func isExpected(isPart: Bool, from peer: PeerID) -> [UInt8]? {
     guard let request = requests[peer], !request.isJudged, isPart != request.place.isEmpty
     else { return nil }
-    if snapshot == nil, requests.values.contains(where: \.isJudged) {
+    if snapshot == nil, isJudging {
       // One state is enough.
       requests[peer] = nil
       return nil

@@ -13,7 +13,8 @@ extension NodeCore {
     guard !joining.isEnding else { return }
     let height = joining.snapshot?.executed.height ?? toldByMost(\.executedHeight)
     let peers = links.filter { $0.value.status.map { $0.executedHeight >= height } ?? false }
-    if !peers.isEmpty, joining.without.isSuperset(of: peers.keys) {
+    // What is being judged may be a state: once it is in the store, blocks are of no use.
+    if !peers.isEmpty, !joining.isJudging, joining.without.isSuperset(of: peers.keys) {
       if joining.snapshot == nil, !hasBegunJoining {
         // Nobody has a state to give: then blocks.
         joinsBySnapshot = false

@@ -20,7 +20,8 @@ extension NodeCore {
     waitingSinceMs = nil
     while true {
       let taken = intake.take(
-        BatchCheck.transactionsMax, Int(rules.blockCalls), Int(rules.blockBytes))
+        BatchCheck.transactionsMax, min(BatchCheck.callsMax, Int(rules.blockCalls)),
+        Int(rules.blockBytes))
       guard !taken.transactions.isEmpty else { return }
       // A client that asked again is answered once the batch is ordered that has it already.
       let transactions = taken.transactions.filter { !held.isOwn($0.id) }

@@ -338,7 +338,9 @@ public struct NodeCore {
     now = moment
     switch event {
     case .start:
-      lastBlockMs = now.steadyMs
+      // After a standstill nobody waits a heartbeat for the block that shows that the chain lives.
+      let age = now.wallMs - min(now.wallMs, finalised?.timeMs ?? now.wallMs)
+      lastBlockMs = now.steadyMs - min(now.steadyMs, age)
       viewSinceMs = now.steadyMs
       try tell(.start)
     case .message(let message, let peer): try receive(message, from: peer)

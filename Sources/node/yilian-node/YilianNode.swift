@@ -26,7 +26,7 @@ struct Run: AsyncParsableCommand {
   @OptionGroup var log: LogOptions
 
   func run() async throws {
-    let logger = log.start("yilian-node")
+    let logger = log.start("yilian-node", nowMs: Node.nowMs)
     let rotation = await LogRotation(logger)
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     do {

@@ -128,14 +128,12 @@ struct RouterParts {
   static func passphrase(
     _ configuration: RouterConfiguration, in home: URL
   ) throws(RouterHomeFault) -> SecretBytes {
-    var passphrase: [UInt8]
     do throws(LayoutFault) {
-      passphrase = try Files.read(Self.file(configuration.passphrase, in: home))
+      return SecretBytes(
+        copying: try Files.passphrase(in: Self.file(configuration.passphrase, in: home)))
     } catch {
       throw .layout(error)
     }
-    if passphrase.last == 0x0a { passphrase.removeLast() }
-    return SecretBytes(copying: passphrase)
   }
 
   /// The key file of a member of the chain.

@@ -26,7 +26,7 @@ struct Run: AsyncParsableCommand {
   @OptionGroup var log: LogOptions
 
   func run() async throws {
-    let logger = log.start("yilian-router")
+    let logger = log.start("yilian-router", nowMs: Router.nowMs)
     let rotation = await LogRotation(logger)
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     do {

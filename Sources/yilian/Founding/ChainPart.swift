@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 internal import Cryptography
 internal import Foundation
 internal import LedgerModel
@@ -77,7 +78,7 @@ extension ChainPart {
     let own = participants.organisations.map(\.id)
     let named =
       participants.members.map(\.organisation)
-      + participants.registersOrDefault.map(\.organisation)
+      + participants.startingRegisters.map(\.organisation)
     if let other = named.first(where: { !own.contains($0) }) {
       throw Failure.refused(
         "the part of \(own.joined(separator: ", ")) names \(other), which is not its own: each "
@@ -104,7 +105,7 @@ extension ChainPart {
     for part in sorted {
       try part.checkOrganisations()
       genesis.organisations += part.participants.organisations.map(\.wire)
-      genesis.registers += part.participants.registersOrDefault.map(\.wire)
+      genesis.registers += part.participants.startingRegisters.map(\.wire)
       genesis.validators += part.nodes.map { node in
         WireValidatorRecord.with {
           ($0.name, $0.signingKey) = (node.name, ([UInt8](hex: node.key) ?? []).data)
@@ -126,6 +127,11 @@ extension ChainPart {
   }
 }
 
+extension Participants {
+  /// Who records what from the start.
+  var startingRegisters: [Register] { registers(recorders: BuiltinContracts.recorders) }
+}
+
 extension Participants.Organisation {
   var wire: WireOrganisationRecord {
     WireOrganisationRecord.with { ($0.id, $0.name, $0.region) = (id, name, region) }
@@ -136,7 +142,7 @@ extension Participants.Register {
   var wire: WireRegister {
     WireRegister.with {
       ($0.kind, $0.prefix, $0.organisation) = (
-        RecordKinds.invoice, prefix, organisation
+        kind ?? Participants.Register.usualKind, prefix, organisation
       )
     }
   }

@@ -50,11 +50,17 @@ extension FoundCommand {
         guard let organisation = participants.organisations.first else {
           throw Failure.usage("\(self.participants) names no organisation: add the founder's own")
         }
+        // It may be another founder's part.
+        guard !FileManager.default.fileExists(atPath: out) else {
+          throw Failure.usage("\(out) already exists: choose another name or remove it")
+        }
         let creation = NetworkCreation(
           folder: NetworkFolder(dir), name: organisation.id, suite: suite, nodes: nodes,
           observers: 0, basePort: basePort, participants: participants)
-        let part = try creation.createPart(named: organisation.id, host: host)
-        try Files.encode(part, to: URL(filePath: out))
+        try NetworkCreation.whole(creation.folder.url) {
+          let part = try creation.createPart(named: organisation.id, host: host)
+          try Files.encode(part, to: URL(filePath: out))
+        }
         Terminal.print("created \(dir) and \(out)")
         Terminal.print("send \(out) to the other founders; it holds nothing secret")
       } catch {
@@ -82,7 +88,9 @@ extension FoundCommand {
         let document = try ChainPart.genesis(parts, name: name)
         let folder = NetworkFolder(dir)
         var manifest = try folder.readManifest()
+        try Self.check(folder, manifest, canGet: document)
         let all = parts.flatMap(\.nodes)
+        var configurations: [(home: URL, configuration: NodeConfiguration)] = []
         for node in manifest.nodes {
           let home = folder.home(of: node.home)
           var configuration = try NodeConfiguration(home: home)
@@ -98,8 +106,9 @@ extension FoundCommand {
           configuration.peers = all.filter { $0.name != node.name }.map {
             NodeConfiguration.Peer(name: $0.name, host: $0.host, port: $0.port)
           }
-          try configuration.write(home: home)
+          configurations.append((home, configuration))
         }
+        for (home, configuration) in configurations { try configuration.write(home: home) }
         try Files.write(document, to: folder.genesis)
         manifest.name = name
         try manifest.write(to: folder)
@@ -116,6 +125,23 @@ extension FoundCommand {
       } catch {
         throw Failure(error)
       }
+    }
+
+    /// Refuses a folder whose chain has begun, or is another one.
+    private static func check(
+      _ folder: NetworkFolder, _ manifest: NetworkManifest, canGet document: [UInt8]
+    ) throws {
+      for node in manifest.nodes where !NeverVoted(home: folder.home(of: node.home)).isPresent {
+        throw Failure.refused(
+          "\(node.name) has run already, and its chain stays as it is: found another one in a new "
+            + "folder. The addresses of other nodes are 'peers' in its node.json")
+      }
+      guard FileManager.default.fileExists(atPath: folder.genesis.path),
+        try Files.read(folder.genesis) != document
+      else { return }
+      throw Failure.refused(
+        "\(folder.genesis.path) is of another chain than these parts and this name: give those of "
+          + "that chain, or remove the file if the founders have agreed on these")
     }
   }
 }

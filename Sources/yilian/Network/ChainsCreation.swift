@@ -23,14 +23,14 @@ struct ChainsCreation {
     for router in manifest.routers {
       for gateway in router.gateways ?? [] { _ = try systemKey(gateway, of: router) }
     }
-    let existing = try? FileManager.default.contentsOfDirectory(atPath: folder.url.path)
-    guard existing?.isEmpty ?? true else { throw LayoutFault.exists(path: folder.url.path) }
-    for network in networks { try network.create() }
-    for (router, mechanism) in zip(manifest.routers, mechanisms) {
-      try create(router, mechanism)
+    try NetworkCreation.whole(folder.url) {
+      for network in networks { try network.create() }
+      for (router, mechanism) in zip(manifest.routers, mechanisms) {
+        try create(router, mechanism)
+      }
+      // Last: with it the folder is whole.
+      try folder.write(manifestInFolder)
     }
-    // Last: with it the folder is whole.
-    try folder.write(manifestInFolder)
   }
 
   /// One after the other, each on the ports after those of the chain before.

@@ -55,7 +55,8 @@ struct HomeProcess {
       let path = named
         ?? words.first(where: { $0.hasPrefix("--home=") }).map({ String($0.dropFirst(7)) })
     else { return false }
-    let current = URL(filePath: "/proc/\(pid)/cwd").resolvingSymlinksInPath()
+    let current = URL(filePath: "/proc/\(pid)/cwd", directoryHint: .isDirectory)
+      .resolvingSymlinksInPath().appending(path: "", directoryHint: .isDirectory)
     let folder = URL(filePath: path, directoryHint: .isDirectory, relativeTo: current)
     return folder.absoluteURL.resolvingSymlinksInPath().path
       == home.absoluteURL.resolvingSymlinksInPath().path

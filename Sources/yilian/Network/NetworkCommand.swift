@@ -79,8 +79,9 @@ extension NetworkCommand {
     static let configuration = CommandConfiguration(
       abstract: "Starts the nodes in the background; returns when the chain advances.",
       discussion: """
-        If the folder was created from a manifest, it starts all chains, links them, opens their \
-        channels and starts the routers. What is already done is skipped.
+        A node that waits for others is named after half a minute, with the reason. If the folder \
+        was created from a manifest, it starts all chains, links them, opens their channels and \
+        starts the routers. What is already done is skipped.
         """)
 
     @Option(help: "The network's folder.")

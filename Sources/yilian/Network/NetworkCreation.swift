@@ -38,14 +38,30 @@ struct NetworkCreation {
     guard 1...lastPort ~= basePort else {
       throw Failure.usage("\(called("base-port")) is \(basePort): use 1 to \(lastPort)")
     }
-    let existing = try? FileManager.default.contentsOfDirectory(atPath: folder.url.path)
-    guard existing?.isEmpty ?? true else { throw LayoutFault.exists(path: folder.url.path) }
     return suiteID
   }
 
-  /// - Returns: The folder.
-  @discardableResult
-  func create() throws -> NetworkFolder {
+  /// Makes all that is to be in a new or empty folder, or leaves it as it was: something half-made
+  /// would be in the way of the next try.
+  static func whole(_ folder: URL, _ make: () throws -> Void) throws {
+    let files = FileManager.default
+    let isNew = !files.fileExists(atPath: folder.path)
+    let existing = try? files.contentsOfDirectory(atPath: folder.path)
+    guard existing?.isEmpty ?? true else { throw LayoutFault.exists(path: folder.path) }
+    do {
+      try make()
+    } catch {
+      let made = (try? files.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)) ?? []
+      for file in isNew ? [folder] : made { try? files.removeItem(at: file) }
+      throw error
+    }
+  }
+
+  func create() throws {
+    try Self.whole(folder.url) { try createFiles() }
+  }
+
+  private func createFiles() throws {
     let keys = try keyMaker()
 
     var genesis = WireGenesis()
@@ -54,7 +70,7 @@ struct NetworkCreation {
     genesis.suite = suite
     genesis.timeMs = nowMs()
     genesis.organisations = participants.organisations.map(\.wire)
-    genesis.registers = participants.registersOrDefault.map(\.wire)
+    genesis.registers = participants.startingRegisters.map(\.wire)
     var manifest = NetworkManifest(
       name: name, suite: suite, nodes: [], participants: participants)
     for index in 0..<nodes + observers {
@@ -80,7 +96,6 @@ struct NetworkCreation {
     _ = try Genesis(document: document)
     try Files.write(document, to: folder.genesis)
     try manifest.write(to: folder)
-    return folder
   }
 
   /// Creates what one founder of a chain has, without the genesis document.

@@ -5,6 +5,8 @@ internal import Wording
 struct NetworkNodes {
   private let first: [NodeProcess]
   private let joined: [NodeProcess]
+  /// Why homes were left out.
+  private let faults: [LayoutFault]
   /// What stands before a node's name, where there are several chains.
   private let prefix: String
 
@@ -13,7 +15,8 @@ struct NetworkNodes {
     let (first, firstFaults) = try folder.firstNodes()
     if first.isEmpty, let fault = firstFaults.first { throw fault }
     let (joined, joinedFaults) = try folder.joinedNodes()
-    for fault in firstFaults + joinedFaults { Terminal.error("yilian: skipped: \(fault)") }
+    faults = firstFaults + joinedFaults
+    for fault in faults { Terminal.error("yilian: skipped: \(fault)") }
     self.first = first.map { NodeProcess(folder: folder, node: $0) }
     self.joined = joined.map { NodeProcess(folder: folder, node: $0) }
     self.prefix = prefix
@@ -26,20 +29,35 @@ struct NetworkNodes {
     for process in first + joined { try process.launchUnlessRunning() }
   }
 
-  /// Returns when all are up, and the first have a block.
+  /// The first nodes make up a chain, which may be waiting for those of other founders; one that
+  /// joined may not be registered yet.
+  private static let patience = (first: Duration.seconds(30), joined: Duration.seconds(5))
+
+  /// Returns when all are up, and says of each what it waits for.
+  /// - Throws: What is wrong with the last one that is not, after it has named the others.
   func waitUntilUp() async throws {
-    for process in first {
-      _ = try await process.waitUntilUp()
-      Terminal.print("\(prefix)\(process.node.name) is up at \(process.node.url)")
+    let waits =
+      first.map { process in
+        (process.node, Task { try await process.waitUntilUp(forOthers: Self.patience.first) })
+      }
+      + joined.map { process in
+        (process.node, Task { try await process.waitUntilUp(forOthers: Self.patience.joined) })
+      }
+    var failures: [Failure] = []
+    for (node, wait) in waits {
+      do {
+        if let why = try await wait.value {
+          Terminal.print("\(prefix)\(node.name) is up at \(node.url): \(why)")
+        } else {
+          Terminal.print("\(prefix)\(node.name) is up at \(node.url)")
+        }
+      } catch {
+        failures.append(Failure(error))
+      }
     }
-    for process in joined {
-      let hasBlock = try await process.waitUntilUp(needsBlock: false)
-      Terminal.print(
-        hasBlock
-          ? "\(prefix)\(process.node.name) is up at \(process.node.url)"
-          : "\(prefix)\(process.node.name) is up at \(process.node.url), without a block yet: "
-            + "see 'yilian network status --why'")
-    }
+    failures += faults.map { Failure($0) }
+    for failure in failures.dropLast() { Terminal.error("yilian: \(failure.message)") }
+    if let last = failures.last { throw last }
   }
 
   func stop() async throws {
@@ -50,5 +68,7 @@ struct NetworkNodes {
           ? "\(prefix)\(process.node.name) stopped"
           : "\(prefix)\(process.node.name) was not running")
     }
+    // Whether their nodes run is not known.
+    if let fault = faults.last { throw Failure(fault) }
   }
 }

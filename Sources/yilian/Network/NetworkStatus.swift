@@ -39,9 +39,7 @@ extension NetworkCommand {
         if let chains = try ChainsNetwork(ifIn: dir) {
           let view = try await chains.status()
           if json { try Terminal.json(view) } else { view.show(why: why) }
-          guard view.chains.contains(where: { $0.nodes.contains(where: \.up) }) else {
-            throw Failure.unreachable(noneIsUp(dir))
-          }
+          for chain in view.chains { try Self.check(chain.nodes, noneIsUp(dir)) }
         } else {
           try show(try await NodeStatus.all(in: NetworkFolder(dir)), noneIsUp(dir))
         }
@@ -56,7 +54,15 @@ extension NetworkCommand {
 
     private func show(_ rows: [NodeStatus], _ noneIsUp: Words) throws {
       if json { try Terminal.json(rows) } else { NodeStatus.show(rows, why: why) }
+      try Self.check(rows, noneIsUp)
+    }
+
+    /// Scripts and monitoring learn from the exit code whether the chain takes transactions.
+    private static func check(_ rows: [NodeStatus], _ noneIsUp: Words) throws {
       guard rows.contains(where: \.up) else { throw Failure.unreachable(noneIsUp) }
+      guard rows.contains(where: \.ready) else {
+        throw Failure.refused("no node accepts transactions: '--why' says what each waits for")
+      }
     }
   }
 }
@@ -66,6 +72,8 @@ struct NodeStatus: Encodable {
   var name: String
   var url: String
   var up: Bool
+  /// Whether it accepts transactions.
+  var ready = false
   var height: UInt64?
   var executedHeight: UInt64?
   var provenHeight: UInt64?
@@ -106,6 +114,7 @@ struct NodeStatus: Encodable {
       rulesVersion = status.rulesVersion
       rulesKnown = status.rulesKnown
       why = status.why
+      ready = try await connection.obstacle(within: .seconds(5)).isEmpty
     } catch {
       up = false
       why = "\(LedgerClientFault.node(error))"
@@ -121,7 +130,8 @@ struct NodeStatus: Encodable {
     let lines: [[Words]] = rows.map { row in
       let numbers: [Words] = [row.height, row.provenHeight, row.waiting].map(number)
       let sizes: [Words] = [row.residentBytes, row.diskBytes].map(megabytes)
-      return ["\(row.name)", row.up ? "up" : "down"] + numbers + sizes + [row.rules, "\(row.url)"]
+      let state: Words = row.up ? row.ready ? "up" : "not ready" : "down"
+      return ["\(row.name)", state] + numbers + sizes + [row.rules, "\(row.url)"]
     }
     Terminal.print(table: [header] + lines)
     if why {

@@ -25,30 +25,37 @@ struct NodeProcess {
   /// - Returns: Whether it ran.
   func stop() async throws -> Bool { try await process.stop(node.name) }
 
-  /// Returns when the node answers and its chain has a block.
-  /// - Parameter needsBlock: One that nobody links yet has none, and is up all the same.
-  /// - Returns: Whether it has a block.
-  func waitUntilUp(needsBlock: Bool = true) async throws -> Bool {
+  /// Returns when the node answers and takes part in a chain that has a block.
+  /// - Parameter patience: After this time it counts as up though it waits for other nodes.
+  /// - Returns: What it then waits for, in its own words.
+  func waitUntilUp(forOthers patience: Duration) async throws -> Words? {
     let chainID = try Genesis(document: Files.read(folder.genesis)).chainID
     let connection = try NodeAddress(node).connection(timeout: .seconds(2))
-    var isUp = false
-    var hasBlock = false
-    var isOther = false
+    var status: WireStatusResponse?
+    var answersSince: ContinuousClock.Instant?
     await process.wait {
-      if let status = try? await connection.status() {
-        isOther = status.chainID.octets != chainID.bytes
-        hasBlock = status.height > 0
-        isUp = !isOther && (hasBlock || !needsBlock)
+      status = try? await connection.status()
+      // It knows the quorum once it has looked at itself, a moment after its first answer.
+      guard let status, status.chainID.octets == chainID.bytes, status.quorum > 0 else {
+        return false
       }
-      return isUp
+      let since = answersSince ?? .now
+      answersSince = since
+      return status.takesPart || .now >= since + patience
     }
     await connection.close()
-    guard !isOther else {
+    guard let status else { throw process.notStarted(node.name) }
+    guard status.chainID.octets == chainID.bytes else {
       throw Failure.refused(
         "\(node.url) serves another chain: stop that node, or name another port in "
           + "\(node.home.appending(path: NodeConfiguration.fileName).path)")
     }
-    guard isUp else { throw process.notStarted(node.name) }
-    return hasBlock
+    return status.takesPart ? nil : Words(finished: status.why)
   }
+}
+
+extension WireStatusResponse {
+  /// Whether the node has a block, and votes if it is to. Who holds office and does not vote is in
+  /// view 0 (N8).
+  fileprivate var takesPart: Bool { height > 0 && (!isValidator || view > 0) }
 }

@@ -90,7 +90,7 @@ struct BadInput: CustomTestStringConvertible, Sendable {
       "</EInvoice>",
       "<Next><EInvoiceNumber>1</EInvoiceNumber></Next></EInvoice>", "invoice.several",
       "EInvoice/Next/EInvoiceNumber",
-      "\(main)/EInvoiceNumber and EInvoice/Next/EInvoiceNumber"),
+      "\(main)/EInvoiceNumber, EInvoice/Next/EInvoiceNumber"),
   ]
 
   private static let values = [

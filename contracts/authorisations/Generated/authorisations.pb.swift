@@ -27,6 +27,243 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
+/// What may be read, by whom and why.
+public nonisolated struct AuthorisationFacts: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 授权单位: an organisation
+  public var grantee: String = String()
+
+  /// 授权内容: kinds of records, e.g. invoice
+  public var kinds: [String] = []
+
+  /// 指定记录: only these, as NAMESPACE/KEY; none: all of the kinds and days
+  public var records: [String] = []
+
+  /// 记录起始日期
+  public var fromDate: UInt32 = 0
+
+  /// 记录截止日期
+  public var untilDate: UInt32 = 0
+
+  /// 用途
+  public var purpose: String = String()
+
+  /// 授权期限
+  public var expiresMs: UInt64 = 0
+
+  /// 调阅次数上限; 0: no limit
+  public var uses: UInt32 = 0
+
+  /// 渠道
+  public var outlet: AuthorisationFacts.Outlet = .counter
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated enum Outlet: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 窗口
+    case counter // = 0
+
+    /// 挂件
+    case widget // = 1
+
+    /// 二维码
+    case qrCode // = 2
+
+    /// 手机应用
+    case app // = 3
+
+    /// 自助机
+    case terminal // = 4
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .counter
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .counter
+      case 1: self = .widget
+      case 2: self = .qrCode
+      case 3: self = .app
+      case 4: self = .terminal
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .counter: return 0
+      case .widget: return 1
+      case .qrCode: return 2
+      case .app: return 3
+      case .terminal: return 4
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [AuthorisationFacts.Outlet] = [
+      .counter,
+      .widget,
+      .qrCode,
+      .app,
+      .terminal,
+    ]
+
+  }
+
+  public init() {}
+}
+
+public nonisolated struct AuthorisationRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 32 random hexadecimal digits, chosen by the caller
+  public var name: String = String()
+
+  public var facts: AuthorisationFacts {
+    get {_facts ?? AuthorisationFacts()}
+    set {_facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {self._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {self._facts = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _facts: AuthorisationFacts? = nil
+}
+
+/// The consent of a person or unit, whose registrar has checked who they are.
+public nonisolated struct AuthorisationAccept: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var name: String = String()
+
+  /// of who consents
+  public var account: String = String()
+
+  /// named instead of those that were asked for
+  public var records: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+public nonisolated struct AuthorisationRefuse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var name: String = String()
+
+  public var reason: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `authorisation`. Whose records they are is in its closed part.
+public nonisolated struct AuthorisationState: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var facts: AuthorisationFacts {
+    get {_facts ?? AuthorisationFacts()}
+    set {_facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {self._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {self._facts = nil}
+
+  public var status: AuthorisationState.Status = .requested
+
+  /// 申请人: the member that asked
+  public var by: String = String()
+
+  /// 登记机构: the organisation that registered the consent
+  public var registrar: String = String()
+
+  /// 已调阅次数
+  public var used: UInt32 = 0
+
+  /// 授权时间
+  public var grantedMs: UInt64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 待授权
+    case requested // = 0
+
+    /// 已授权
+    case granted // = 1
+
+    /// 已拒绝
+    case refused // = 2
+
+    /// 已撤销
+    case revoked // = 3
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .requested
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .requested
+      case 1: self = .granted
+      case 2: self = .refused
+      case 3: self = .revoked
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .requested: return 0
+      case .granted: return 1
+      case .refused: return 2
+      case .revoked: return 3
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [AuthorisationState.Status] = [
+      .requested,
+      .granted,
+      .refused,
+      .revoked,
+    ]
+
+  }
+
+  public init() {}
+
+  fileprivate var _facts: AuthorisationFacts? = nil
+}
+
 /// Who opens sealed contents, and why: the trail of each record keeps it.
 public nonisolated struct AuthorisationReason: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -64,11 +301,56 @@ public nonisolated struct AuthorisationUse: Sendable {
   /// Clears the value of `reason`. Subsequent reads from it will return its default value.
   public mutating func clearReason() {self._reason = nil}
 
+  /// 授权编号; empty for an owner or permanent reader
+  public var authorisation: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _reason: AuthorisationReason? = nil
+}
+
+/// The owners of the records release their keys to who asked.
+public nonisolated struct AuthorisationAnswer: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var name: String = String()
+
+  public var keys: [AuthorisationKey] = []
+
+  /// 拒绝理由: no key is released
+  public var denied: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+public nonisolated struct AuthorisationKey: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// of the main content
+  public var key: RecordWrappedKey {
+    get {_key ?? RecordWrappedKey()}
+    set {_key = newValue}
+  }
+  /// Returns true if `key` has been explicitly set.
+  public var hasKey: Bool {self._key != nil}
+  /// Clears the value of `key`. Subsequent reads from it will return its default value.
+  public mutating func clearKey() {self._key = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _key: RecordWrappedKey? = nil
 }
 
 /// The value of an asset in namespace `authorisation.use`.
@@ -90,20 +372,31 @@ public nonisolated struct AuthorisationUseState: Sendable {
 
   public var status: AuthorisationUseState.Status = .asked
 
-  /// since when it is answered
+  /// since when it has this status
   public var timeMs: UInt64 = 0
 
   /// digest of each record's main content at that time
   public var contents: [Data] = []
+
+  /// released by the owners so far
+  public var keys: [AuthorisationKey] = []
+
+  /// of each record, when it was asked for
+  public var owners: [String] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
     public typealias RawValue = Int
 
-    /// the records' owners have not released the keys yet
+    /// 待答复: the records' owners have not released all keys
     case asked // = 0
+
+    /// 已答复
     case answered // = 1
+
+    /// 已拒绝
+    case denied // = 2
     case UNRECOGNIZED(Int)
 
     public init() {
@@ -114,6 +407,7 @@ public nonisolated struct AuthorisationUseState: Sendable {
       switch rawValue {
       case 0: self = .asked
       case 1: self = .answered
+      case 2: self = .denied
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
@@ -122,6 +416,7 @@ public nonisolated struct AuthorisationUseState: Sendable {
       switch self {
       case .asked: return 0
       case .answered: return 1
+      case .denied: return 2
       case .UNRECOGNIZED(let i): return i
       }
     }
@@ -130,6 +425,7 @@ public nonisolated struct AuthorisationUseState: Sendable {
     public static let allCases: [AuthorisationUseState.Status] = [
       .asked,
       .answered,
+      .denied,
     ]
 
   }
@@ -142,6 +438,257 @@ public nonisolated struct AuthorisationUseState: Sendable {
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "yilian.authorisations.v1"
+
+nonisolated extension AuthorisationFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Facts"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}grantee\0\u{1}kinds\0\u{1}records\0\u{3}from_date\0\u{3}until_date\0\u{1}purpose\0\u{3}expires_ms\0\u{1}uses\0\u{1}outlet\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.grantee) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.kinds) }()
+      case 3: try { try decoder.decodeRepeatedStringField(value: &self.records) }()
+      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.fromDate) }()
+      case 5: try { try decoder.decodeSingularUInt32Field(value: &self.untilDate) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.purpose) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.expiresMs) }()
+      case 8: try { try decoder.decodeSingularUInt32Field(value: &self.uses) }()
+      case 9: try { try decoder.decodeSingularEnumField(value: &self.outlet) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.grantee.isEmpty {
+      try visitor.visitSingularStringField(value: self.grantee, fieldNumber: 1)
+    }
+    if !self.kinds.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.kinds, fieldNumber: 2)
+    }
+    if !self.records.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.records, fieldNumber: 3)
+    }
+    if self.fromDate != 0 {
+      try visitor.visitSingularUInt32Field(value: self.fromDate, fieldNumber: 4)
+    }
+    if self.untilDate != 0 {
+      try visitor.visitSingularUInt32Field(value: self.untilDate, fieldNumber: 5)
+    }
+    if !self.purpose.isEmpty {
+      try visitor.visitSingularStringField(value: self.purpose, fieldNumber: 6)
+    }
+    if self.expiresMs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.expiresMs, fieldNumber: 7)
+    }
+    if self.uses != 0 {
+      try visitor.visitSingularUInt32Field(value: self.uses, fieldNumber: 8)
+    }
+    if self.outlet != .counter {
+      try visitor.visitSingularEnumField(value: self.outlet, fieldNumber: 9)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationFacts, rhs: AuthorisationFacts) -> Bool {
+    if lhs.grantee != rhs.grantee {return false}
+    if lhs.kinds != rhs.kinds {return false}
+    if lhs.records != rhs.records {return false}
+    if lhs.fromDate != rhs.fromDate {return false}
+    if lhs.untilDate != rhs.untilDate {return false}
+    if lhs.purpose != rhs.purpose {return false}
+    if lhs.expiresMs != rhs.expiresMs {return false}
+    if lhs.uses != rhs.uses {return false}
+    if lhs.outlet != rhs.outlet {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationFacts.Outlet: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0COUNTER\0\u{1}WIDGET\0\u{1}QR_CODE\0\u{1}APP\0\u{1}TERMINAL\0")
+}
+
+nonisolated extension AuthorisationRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Request"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}facts\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    try { if let v = self._facts {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationRequest, rhs: AuthorisationRequest) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs._facts != rhs._facts {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Accept"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0\u{1}records\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      case 3: try { try decoder.decodeRepeatedStringField(value: &self.records) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 2)
+    }
+    if !self.records.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.records, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationAccept, rhs: AuthorisationAccept) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.records != rhs.records {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationRefuse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Refuse"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}reason\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationRefuse, rhs: AuthorisationRefuse) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".State"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}status\0\u{1}by\0\u{1}registrar\0\u{1}used\0\u{3}granted_ms\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.status) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.by) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.registrar) }()
+      case 5: try { try decoder.decodeSingularUInt32Field(value: &self.used) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.grantedMs) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._facts {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if self.status != .requested {
+      try visitor.visitSingularEnumField(value: self.status, fieldNumber: 2)
+    }
+    if !self.by.isEmpty {
+      try visitor.visitSingularStringField(value: self.by, fieldNumber: 3)
+    }
+    if !self.registrar.isEmpty {
+      try visitor.visitSingularStringField(value: self.registrar, fieldNumber: 4)
+    }
+    if self.used != 0 {
+      try visitor.visitSingularUInt32Field(value: self.used, fieldNumber: 5)
+    }
+    if self.grantedMs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.grantedMs, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationState, rhs: AuthorisationState) -> Bool {
+    if lhs._facts != rhs._facts {return false}
+    if lhs.status != rhs.status {return false}
+    if lhs.by != rhs.by {return false}
+    if lhs.registrar != rhs.registrar {return false}
+    if lhs.used != rhs.used {return false}
+    if lhs.grantedMs != rhs.grantedMs {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationState.Status: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0REQUESTED\0\u{1}GRANTED\0\u{1}REFUSED\0\u{1}REVOKED\0")
+}
 
 nonisolated extension AuthorisationReason: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Reason"
@@ -180,7 +727,7 @@ nonisolated extension AuthorisationReason: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension AuthorisationUse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Use"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}records\0\u{1}reason\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}records\0\u{1}reason\0\u{1}authorisation\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -191,6 +738,7 @@ nonisolated extension AuthorisationUse: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeRepeatedStringField(value: &self.records) }()
       case 3: try { try decoder.decodeSingularMessageField(value: &self._reason) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.authorisation) }()
       default: break
       }
     }
@@ -210,6 +758,9 @@ nonisolated extension AuthorisationUse: SwiftProtobuf.Message, SwiftProtobuf._Me
     try { if let v = self._reason {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
     } }()
+    if !self.authorisation.isEmpty {
+      try visitor.visitSingularStringField(value: self.authorisation, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -217,6 +768,86 @@ nonisolated extension AuthorisationUse: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.name != rhs.name {return false}
     if lhs.records != rhs.records {return false}
     if lhs._reason != rhs._reason {return false}
+    if lhs.authorisation != rhs.authorisation {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationAnswer: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Answer"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}keys\0\u{1}denied\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.keys) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.denied) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.keys.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.keys, fieldNumber: 2)
+    }
+    if !self.denied.isEmpty {
+      try visitor.visitSingularStringField(value: self.denied, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationAnswer, rhs: AuthorisationAnswer) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.keys != rhs.keys {return false}
+    if lhs.denied != rhs.denied {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationKey: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Key"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}key\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._key) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    try { if let v = self._key {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationKey, rhs: AuthorisationKey) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs._key != rhs._key {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -224,7 +855,7 @@ nonisolated extension AuthorisationUse: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension AuthorisationUseState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".UseState"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}use\0\u{1}member\0\u{1}status\0\u{3}time_ms\0\u{1}contents\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}use\0\u{1}member\0\u{1}status\0\u{3}time_ms\0\u{1}contents\0\u{1}keys\0\u{1}owners\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -237,6 +868,8 @@ nonisolated extension AuthorisationUseState: SwiftProtobuf.Message, SwiftProtobu
       case 3: try { try decoder.decodeSingularEnumField(value: &self.status) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.timeMs) }()
       case 5: try { try decoder.decodeRepeatedBytesField(value: &self.contents) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.keys) }()
+      case 7: try { try decoder.decodeRepeatedStringField(value: &self.owners) }()
       default: break
       }
     }
@@ -262,6 +895,12 @@ nonisolated extension AuthorisationUseState: SwiftProtobuf.Message, SwiftProtobu
     if !self.contents.isEmpty {
       try visitor.visitRepeatedBytesField(value: self.contents, fieldNumber: 5)
     }
+    if !self.keys.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.keys, fieldNumber: 6)
+    }
+    if !self.owners.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.owners, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -271,11 +910,13 @@ nonisolated extension AuthorisationUseState: SwiftProtobuf.Message, SwiftProtobu
     if lhs.status != rhs.status {return false}
     if lhs.timeMs != rhs.timeMs {return false}
     if lhs.contents != rhs.contents {return false}
+    if lhs.keys != rhs.keys {return false}
+    if lhs.owners != rhs.owners {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
 }
 
 nonisolated extension AuthorisationUseState.Status: SwiftProtobuf._ProtoNameProviding {
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ASKED\0\u{1}ANSWERED\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ASKED\0\u{1}ANSWERED\0\u{1}DENIED\0")
 }

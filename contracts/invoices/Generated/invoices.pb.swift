@@ -54,6 +54,19 @@ public nonisolated struct InvoiceFacts: Sendable {
   /// what the recorder found of the file's signatures
   public var signed: InvoiceFacts.Signed = .notChecked
 
+  /// name of the issuing party
+  public var institutionName: String = String()
+
+  /// 医保结算; absent if the invoice says nothing of it
+  public var settled: InvoiceSettled {
+    get {_settled ?? InvoiceSettled()}
+    set {_settled = newValue}
+  }
+  /// Returns true if `settled` has been explicitly set.
+  public var hasSettled: Bool {self._settled != nil}
+  /// Clears the value of `settled`. Subsequent reads from it will return its default value.
+  public mutating func clearSettled() {self._settled = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Signed: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -101,6 +114,31 @@ public nonisolated struct InvoiceFacts: Sendable {
     ]
 
   }
+
+  public init() {}
+
+  fileprivate var _settled: InvoiceSettled? = nil
+}
+
+/// What an invoice states of the settlement that paid a part of it.
+public nonisolated struct InvoiceSettled: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 结算ID, if the invoice has it
+  public var id: String = String()
+
+  /// 结算日期; 0 if it has none
+  public var date: UInt32 = 0
+
+  /// 统筹基金支付金额
+  public var pooledFen: Int64 = 0
+
+  /// 个人自付金额
+  public var selfPaidFen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 }
@@ -412,6 +450,16 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
   /// Clears the value of `use`. Subsequent reads from it will return its default value.
   public mutating func clearUse() {_uniqueStorage()._use = nil}
 
+  /// 票据关联: to the settlement that paid a part of it
+  public var link: InvoiceLink {
+    get {_storage._link ?? InvoiceLink()}
+    set {_uniqueStorage()._link = newValue}
+  }
+  /// Returns true if `link` has been explicitly set.
+  public var hasLink: Bool {_storage._link != nil}
+  /// Clears the value of `link`. Subsequent reads from it will return its default value.
+  public mutating func clearLink() {_uniqueStorage()._link = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -459,6 +507,28 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// How an invoice and its settlement were compared (票实核对).
+public nonisolated struct InvoiceLink: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var settlement: String = String()
+
+  /// fields that do not agree, as JSON names them
+  public var differing: [String] = []
+
+  /// what the pooled fund paid, as the settlement has it
+  public var pooledFen: Int64 = 0
+
+  /// the settlement was revoked, refunded or voided since
+  public var ended: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 /// How often a unit has printed, locked and posted an invoice, and for how long it locked it.
@@ -615,7 +685,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.invoices.v1"
 
 nonisolated extension InvoiceFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Facts"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}number\0\u{3}amount_fen\0\u{3}issue_date\0\u{1}institution\0\u{1}region\0\u{1}signed\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}number\0\u{3}amount_fen\0\u{3}issue_date\0\u{1}institution\0\u{1}region\0\u{1}signed\0\u{3}institution_name\0\u{1}settled\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -630,12 +700,18 @@ nonisolated extension InvoiceFacts: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 5: try { try decoder.decodeSingularStringField(value: &self.institution) }()
       case 6: try { try decoder.decodeSingularStringField(value: &self.region) }()
       case 7: try { try decoder.decodeSingularEnumField(value: &self.signed) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self.institutionName) }()
+      case 9: try { try decoder.decodeSingularMessageField(value: &self._settled) }()
       default: break
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.code.isEmpty {
       try visitor.visitSingularStringField(value: self.code, fieldNumber: 1)
     }
@@ -657,6 +733,12 @@ nonisolated extension InvoiceFacts: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.signed != .notChecked {
       try visitor.visitSingularEnumField(value: self.signed, fieldNumber: 7)
     }
+    if !self.institutionName.isEmpty {
+      try visitor.visitSingularStringField(value: self.institutionName, fieldNumber: 8)
+    }
+    try { if let v = self._settled {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -668,6 +750,8 @@ nonisolated extension InvoiceFacts: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.institution != rhs.institution {return false}
     if lhs.region != rhs.region {return false}
     if lhs.signed != rhs.signed {return false}
+    if lhs.institutionName != rhs.institutionName {return false}
+    if lhs._settled != rhs._settled {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -675,6 +759,51 @@ nonisolated extension InvoiceFacts: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension InvoiceFacts.Signed: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0NOT_CHECKED\0\u{1}NOT_SIGNED\0\u{1}NOT_CHECKABLE\0\u{1}VERIFIED\0")
+}
+
+nonisolated extension InvoiceSettled: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Settled"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}date\0\u{3}pooled_fen\0\u{3}self_paid_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.id) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.date) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.pooledFen) }()
+      case 4: try { try decoder.decodeSingularSInt64Field(value: &self.selfPaidFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.id.isEmpty {
+      try visitor.visitSingularStringField(value: self.id, fieldNumber: 1)
+    }
+    if self.date != 0 {
+      try visitor.visitSingularUInt32Field(value: self.date, fieldNumber: 2)
+    }
+    if self.pooledFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.pooledFen, fieldNumber: 3)
+    }
+    if self.selfPaidFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.selfPaidFen, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceSettled, rhs: InvoiceSettled) -> Bool {
+    if lhs.id != rhs.id {return false}
+    if lhs.date != rhs.date {return false}
+    if lhs.pooledFen != rhs.pooledFen {return false}
+    if lhs.selfPaidFen != rhs.selfPaidFen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension InvoicePutBlue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -1164,7 +1293,7 @@ nonisolated extension InvoiceUnpost: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1178,6 +1307,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _postings: [InvoicePosting] = []
     var _turns: [InvoiceTurn] = []
     var _use: InvoiceUse? = nil
+    var _link: InvoiceLink? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1199,6 +1329,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _postings = source._postings
       _turns = source._turns
       _use = source._use
+      _link = source._link
     }
   }
 
@@ -1228,6 +1359,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._postings) }()
         case 10: try { try decoder.decodeRepeatedMessageField(value: &_storage._turns) }()
         case 11: try { try decoder.decodeSingularMessageField(value: &_storage._use) }()
+        case 12: try { try decoder.decodeSingularMessageField(value: &_storage._link) }()
         default: break
         }
       }
@@ -1273,6 +1405,9 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       try { if let v = _storage._use {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
       } }()
+      try { if let v = _storage._link {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1293,6 +1428,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._postings != rhs_storage._postings {return false}
         if _storage._turns != rhs_storage._turns {return false}
         if _storage._use != rhs_storage._use {return false}
+        if _storage._link != rhs_storage._link {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1304,6 +1440,51 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension InvoiceState.Status: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0RECORDED\0\u{1}REVERSED\0\u{1}ANNULLED\0")
+}
+
+nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Link"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}differing\0\u{3}pooled_fen\0\u{1}ended\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.settlement) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.differing) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.pooledFen) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.ended) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.settlement.isEmpty {
+      try visitor.visitSingularStringField(value: self.settlement, fieldNumber: 1)
+    }
+    if !self.differing.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.differing, fieldNumber: 2)
+    }
+    if self.pooledFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.pooledFen, fieldNumber: 3)
+    }
+    if self.ended != false {
+      try visitor.visitSingularBoolField(value: self.ended, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceLink, rhs: InvoiceLink) -> Bool {
+    if lhs.settlement != rhs.settlement {return false}
+    if lhs.differing != rhs.differing {return false}
+    if lhs.pooledFen != rhs.pooledFen {return false}
+    if lhs.ended != rhs.ended {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension InvoiceTurn: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

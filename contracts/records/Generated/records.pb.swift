@@ -58,6 +58,12 @@ public nonisolated struct RecordHead: Sendable {
   /// 调阅
   public var openings: [RecordOpenings] = []
 
+  /// 1 at first, one more with each update and step; 0 of an invoice
+  public var version: UInt32 = 0
+
+  /// 经办: who put or updated it last, and who took a step since
+  public var hands: [String] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -399,13 +405,72 @@ public nonisolated struct RecordAnnul: Sendable {
   public init() {}
 }
 
+/// What a call says of a new record, or of a new version, beside its facts.
+public nonisolated struct RecordDraft: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// PLACE:NUMBER
+  public var name: String = String()
+
+  /// of the record that is updated; 0 for a new one
+  public var version: UInt32 = 0
+
+  /// empty: the caller
+  public var owner: String = String()
+
+  /// the main one first
+  public var contents: [RecordContent] = []
+
+  /// of a new record
+  public var subjects: RecordSubjects {
+    get {_subjects ?? RecordSubjects()}
+    set {_subjects = newValue}
+  }
+  /// Returns true if `subjects` has been explicitly set.
+  public var hasSubjects: Bool {self._subjects != nil}
+  /// Clears the value of `subjects`. Subsequent reads from it will return its default value.
+  public mutating func clearSubjects() {self._subjects = nil}
+
+  /// 经办人: a staff number or a desk, not a person's name
+  public var `operator`: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _subjects: RecordSubjects? = nil
+}
+
+/// The arguments of a step that needs nothing else.
+public nonisolated struct RecordStep: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// on which the decision is based
+  public var version: UInt32 = 0
+
+  /// 审批意见
+  public var reason: String = String()
+
+  public var `operator`: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "yilian.records.v1"
 
 nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Head"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}contents\0\u{1}readers\0\u{1}origin\0\u{1}copies\0\u{1}openings\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}contents\0\u{1}readers\0\u{1}origin\0\u{1}copies\0\u{1}openings\0\u{1}version\0\u{1}hands\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -419,6 +484,8 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       case 4: try { try decoder.decodeSingularMessageField(value: &self._origin) }()
       case 5: try { try decoder.decodeRepeatedMessageField(value: &self.copies) }()
       case 6: try { try decoder.decodeRepeatedMessageField(value: &self.openings) }()
+      case 7: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
+      case 8: try { try decoder.decodeRepeatedStringField(value: &self.hands) }()
       default: break
       }
     }
@@ -447,6 +514,12 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if !self.openings.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.openings, fieldNumber: 6)
     }
+    if self.version != 0 {
+      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 7)
+    }
+    if !self.hands.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.hands, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -457,6 +530,8 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if lhs._origin != rhs._origin {return false}
     if lhs.copies != rhs.copies {return false}
     if lhs.openings != rhs.openings {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.hands != rhs.hands {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1042,6 +1117,110 @@ nonisolated extension RecordAnnul: SwiftProtobuf.Message, SwiftProtobuf._Message
 
   public static func ==(lhs: RecordAnnul, rhs: RecordAnnul) -> Bool {
     if lhs.record != rhs.record {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension RecordDraft: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Draft"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}version\0\u{1}owner\0\u{1}contents\0\u{1}subjects\0\u{1}operator\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.owner) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.contents) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._subjects) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 2)
+    }
+    if !self.owner.isEmpty {
+      try visitor.visitSingularStringField(value: self.owner, fieldNumber: 3)
+    }
+    if !self.contents.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.contents, fieldNumber: 4)
+    }
+    try { if let v = self._subjects {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RecordDraft, rhs: RecordDraft) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.owner != rhs.owner {return false}
+    if lhs.contents != rhs.contents {return false}
+    if lhs._subjects != rhs._subjects {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension RecordStep: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Step"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 2)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 3)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RecordStep, rhs: RecordStep) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

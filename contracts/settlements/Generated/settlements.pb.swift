@@ -8,13 +8,8 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// Settlements (结算) as two chains keep them. Rules: docs/spec/20-relay.md, M10.
+/// Settlements (结算): arguments and values. Rules: docs/spec/27-settlements.md.
 
-#if canImport(FoundationEssentials)
-public import FoundationEssentials
-#else
-public import Foundation
-#endif
 public import SwiftProtobuf
 
 // If the compiler emits an error on this type, it is because this file
@@ -27,111 +22,208 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// Of a settlement that is uploaded, and of one that is revoked.
+/// What rules and lists need of a settlement; everything else is sealed.
 public nonisolated struct SettlementFacts: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  public var id: String = String()
+  /// 就医地
+  public var carePlace: String = String()
 
-  /// the sender's
-  public var unit: String = String()
+  /// 参保地
+  public var enrolmentPlace: String = String()
 
-  /// of the invoice
-  public var code: String = String()
+  /// 结算日期, yyyymmdd
+  public var date: UInt32 = 0
 
-  public var number: String = String()
+  /// 医疗机构代码
+  public var institution: String = String()
 
-  public var amountFen: Int64 = 0
+  /// 医疗机构名称
+  public var institutionName: String = String()
+
+  /// 险种, national code, e.g. 310
+  public var insurance: String = String()
+
+  /// 总金额: the sum of the next four
+  public var totalFen: Int64 = 0
+
+  /// 统筹基金支付
+  public var pooledFen: Int64 = 0
+
+  /// 个人账户支付
+  public var accountFen: Int64 = 0
+
+  /// 个人现金支付
+  public var cashFen: Int64 = 0
+
+  /// 其他支付
+  public var otherFen: Int64 = 0
+
+  /// 个人自付; overlaps the shares
+  public var selfPaidFen: Int64 = 0
+
+  /// 电子结算凭证号, if it has one
+  public var voucher: String = String()
+
+  /// 票据代码:票据号码, if the settlement names its invoice
+  public var invoice: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 }
 
-/// The value of an asset in namespaces `settlement.sent` and `settlement.received`.
-public nonisolated struct SettlementState: Sendable {
+public nonisolated struct SettlementPut: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  public var draft: RecordDraft {
+    get {_storage._draft ?? RecordDraft()}
+    set {_uniqueStorage()._draft = newValue}
+  }
+  /// Returns true if `draft` has been explicitly set.
+  public var hasDraft: Bool {_storage._draft != nil}
+  /// Clears the value of `draft`. Subsequent reads from it will return its default value.
+  public mutating func clearDraft() {_uniqueStorage()._draft = nil}
+
   public var facts: SettlementFacts {
-    get {_facts ?? SettlementFacts()}
-    set {_facts = newValue}
+    get {_storage._facts ?? SettlementFacts()}
+    set {_uniqueStorage()._facts = newValue}
   }
   /// Returns true if `facts` has been explicitly set.
-  public var hasFacts: Bool {self._facts != nil}
+  public var hasFacts: Bool {_storage._facts != nil}
   /// Clears the value of `facts`. Subsequent reads from it will return its default value.
-  public mutating func clearFacts() {self._facts = nil}
+  public mutating func clearFacts() {_uniqueStorage()._facts = nil}
 
-  /// chain id; absent at the source
-  public var origin: Data = Data()
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// of the newest packet about it
-  public var channel: String = String()
+  public init() {}
 
-  public var sequence: UInt64 = 0
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
 
-  /// of the content that it was uploaded with
-  public var commitment: Data = Data()
+/// An invoice and the settlement that paid a part of it.
+public nonisolated struct SettlementLink: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
 
-  public var status: SettlementState.Status = .underWay
+  /// the settlement
+  public var record: String = String()
 
-  /// why it is undelivered
-  public var failure: RelayFailure = .none
+  /// CODE:NUMBER
+  public var invoice: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `settlement`.
+public nonisolated struct SettlementState: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var head: RecordHead {
+    get {_storage._head ?? RecordHead()}
+    set {_uniqueStorage()._head = newValue}
+  }
+  /// Returns true if `head` has been explicitly set.
+  public var hasHead: Bool {_storage._head != nil}
+  /// Clears the value of `head`. Subsequent reads from it will return its default value.
+  public mutating func clearHead() {_uniqueStorage()._head = nil}
+
+  public var facts: SettlementFacts {
+    get {_storage._facts ?? SettlementFacts()}
+    set {_uniqueStorage()._facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {_storage._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {_uniqueStorage()._facts = nil}
+
+  public var status: SettlementState.Status {
+    get {_storage._status}
+    set {_uniqueStorage()._status = newValue}
+  }
+
+  /// that agrees with it
+  public var invoice: String {
+    get {_storage._invoice}
+    set {_uniqueStorage()._invoice = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
     public typealias RawValue = Int
-    case underWay // = 0
-    case uploaded // = 1
-    case revoking // = 2
+
+    /// 已结算
+    case settled // = 0
+
+    /// 确认交易
+    case confirmed // = 1
+
+    /// 交易作废
+    case void // = 2
+
+    /// 结算撤销
     case revoked // = 3
-    case undelivered // = 4
+
+    /// 退费
+    case refunded // = 4
+
+    /// a joint decision ended it: its name is free
+    case annulled // = 5
     case UNRECOGNIZED(Int)
 
     public init() {
-      self = .underWay
+      self = .settled
     }
 
     public init?(rawValue: Int) {
       switch rawValue {
-      case 0: self = .underWay
-      case 1: self = .uploaded
-      case 2: self = .revoking
+      case 0: self = .settled
+      case 1: self = .confirmed
+      case 2: self = .void
       case 3: self = .revoked
-      case 4: self = .undelivered
+      case 4: self = .refunded
+      case 5: self = .annulled
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
 
     public var rawValue: Int {
       switch self {
-      case .underWay: return 0
-      case .uploaded: return 1
-      case .revoking: return 2
+      case .settled: return 0
+      case .confirmed: return 1
+      case .void: return 2
       case .revoked: return 3
-      case .undelivered: return 4
+      case .refunded: return 4
+      case .annulled: return 5
       case .UNRECOGNIZED(let i): return i
       }
     }
 
     // The compiler won't synthesize support with the UNRECOGNIZED case.
     public static let allCases: [SettlementState.Status] = [
-      .underWay,
-      .uploaded,
-      .revoking,
+      .settled,
+      .confirmed,
+      .void,
       .revoked,
-      .undelivered,
+      .refunded,
+      .annulled,
     ]
 
   }
 
   public init() {}
 
-  fileprivate var _facts: SettlementFacts? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
@@ -140,7 +232,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.settlements.v1"
 
 nonisolated extension SettlementFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Facts"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}unit\0\u{1}code\0\u{1}number\0\u{3}amount_fen\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}care_place\0\u{3}enrolment_place\0\u{1}date\0\u{1}institution\0\u{3}institution_name\0\u{1}insurance\0\u{3}total_fen\0\u{3}pooled_fen\0\u{3}account_fen\0\u{3}cash_fen\0\u{3}other_fen\0\u{3}self_paid_fen\0\u{1}voucher\0\u{1}invoice\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -148,41 +240,198 @@ nonisolated extension SettlementFacts: SwiftProtobuf.Message, SwiftProtobuf._Mes
       // allocates stack space for every case branch when no optimizations are
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.id) }()
-      case 2: try { try decoder.decodeSingularStringField(value: &self.unit) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.code) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.number) }()
-      case 5: try { try decoder.decodeSingularSInt64Field(value: &self.amountFen) }()
+      case 1: try { try decoder.decodeSingularStringField(value: &self.carePlace) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.enrolmentPlace) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.date) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.institution) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.institutionName) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.insurance) }()
+      case 7: try { try decoder.decodeSingularSInt64Field(value: &self.totalFen) }()
+      case 8: try { try decoder.decodeSingularSInt64Field(value: &self.pooledFen) }()
+      case 9: try { try decoder.decodeSingularSInt64Field(value: &self.accountFen) }()
+      case 10: try { try decoder.decodeSingularSInt64Field(value: &self.cashFen) }()
+      case 11: try { try decoder.decodeSingularSInt64Field(value: &self.otherFen) }()
+      case 12: try { try decoder.decodeSingularSInt64Field(value: &self.selfPaidFen) }()
+      case 13: try { try decoder.decodeSingularStringField(value: &self.voucher) }()
+      case 14: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
       default: break
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    if !self.id.isEmpty {
-      try visitor.visitSingularStringField(value: self.id, fieldNumber: 1)
+    if !self.carePlace.isEmpty {
+      try visitor.visitSingularStringField(value: self.carePlace, fieldNumber: 1)
     }
-    if !self.unit.isEmpty {
-      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 2)
+    if !self.enrolmentPlace.isEmpty {
+      try visitor.visitSingularStringField(value: self.enrolmentPlace, fieldNumber: 2)
     }
-    if !self.code.isEmpty {
-      try visitor.visitSingularStringField(value: self.code, fieldNumber: 3)
+    if self.date != 0 {
+      try visitor.visitSingularUInt32Field(value: self.date, fieldNumber: 3)
     }
-    if !self.number.isEmpty {
-      try visitor.visitSingularStringField(value: self.number, fieldNumber: 4)
+    if !self.institution.isEmpty {
+      try visitor.visitSingularStringField(value: self.institution, fieldNumber: 4)
     }
-    if self.amountFen != 0 {
-      try visitor.visitSingularSInt64Field(value: self.amountFen, fieldNumber: 5)
+    if !self.institutionName.isEmpty {
+      try visitor.visitSingularStringField(value: self.institutionName, fieldNumber: 5)
+    }
+    if !self.insurance.isEmpty {
+      try visitor.visitSingularStringField(value: self.insurance, fieldNumber: 6)
+    }
+    if self.totalFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.totalFen, fieldNumber: 7)
+    }
+    if self.pooledFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.pooledFen, fieldNumber: 8)
+    }
+    if self.accountFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.accountFen, fieldNumber: 9)
+    }
+    if self.cashFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.cashFen, fieldNumber: 10)
+    }
+    if self.otherFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.otherFen, fieldNumber: 11)
+    }
+    if self.selfPaidFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.selfPaidFen, fieldNumber: 12)
+    }
+    if !self.voucher.isEmpty {
+      try visitor.visitSingularStringField(value: self.voucher, fieldNumber: 13)
+    }
+    if !self.invoice.isEmpty {
+      try visitor.visitSingularStringField(value: self.invoice, fieldNumber: 14)
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: SettlementFacts, rhs: SettlementFacts) -> Bool {
-    if lhs.id != rhs.id {return false}
-    if lhs.unit != rhs.unit {return false}
-    if lhs.code != rhs.code {return false}
-    if lhs.number != rhs.number {return false}
-    if lhs.amountFen != rhs.amountFen {return false}
+    if lhs.carePlace != rhs.carePlace {return false}
+    if lhs.enrolmentPlace != rhs.enrolmentPlace {return false}
+    if lhs.date != rhs.date {return false}
+    if lhs.institution != rhs.institution {return false}
+    if lhs.institutionName != rhs.institutionName {return false}
+    if lhs.insurance != rhs.insurance {return false}
+    if lhs.totalFen != rhs.totalFen {return false}
+    if lhs.pooledFen != rhs.pooledFen {return false}
+    if lhs.accountFen != rhs.accountFen {return false}
+    if lhs.cashFen != rhs.cashFen {return false}
+    if lhs.otherFen != rhs.otherFen {return false}
+    if lhs.selfPaidFen != rhs.selfPaidFen {return false}
+    if lhs.voucher != rhs.voucher {return false}
+    if lhs.invoice != rhs.invoice {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementPut: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Put"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}draft\0\u{1}facts\0")
+
+  fileprivate class _StorageClass {
+    var _draft: RecordDraft? = nil
+    var _facts: SettlementFacts? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _draft = source._draft
+      _facts = source._facts
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._draft) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._draft {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      try { if let v = _storage._facts {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementPut, rhs: SettlementPut) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._draft != rhs_storage._draft {return false}
+        if _storage._facts != rhs_storage._facts {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementLink: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Link"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}invoice\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if !self.invoice.isEmpty {
+      try visitor.visitSingularStringField(value: self.invoice, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementLink, rhs: SettlementLink) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.invoice != rhs.invoice {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -190,68 +439,95 @@ nonisolated extension SettlementFacts: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}origin\0\u{1}channel\0\u{1}sequence\0\u{1}commitment\0\u{1}status\0\u{1}failure\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}invoice\0")
+
+  fileprivate class _StorageClass {
+    var _head: RecordHead? = nil
+    var _facts: SettlementFacts? = nil
+    var _status: SettlementState.Status = .settled
+    var _invoice: String = String()
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _head = source._head
+      _facts = source._facts
+      _status = source._status
+      _invoice = source._invoice
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
-      case 2: try { try decoder.decodeSingularBytesField(value: &self.origin) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.channel) }()
-      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.sequence) }()
-      case 5: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
-      case 6: try { try decoder.decodeSingularEnumField(value: &self.status) }()
-      case 7: try { try decoder.decodeSingularEnumField(value: &self.failure) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._head) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
+        case 3: try { try decoder.decodeSingularEnumField(value: &_storage._status) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._invoice) }()
+        default: break
+        }
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    try { if let v = self._facts {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-    } }()
-    if !self.origin.isEmpty {
-      try visitor.visitSingularBytesField(value: self.origin, fieldNumber: 2)
-    }
-    if !self.channel.isEmpty {
-      try visitor.visitSingularStringField(value: self.channel, fieldNumber: 3)
-    }
-    if self.sequence != 0 {
-      try visitor.visitSingularUInt64Field(value: self.sequence, fieldNumber: 4)
-    }
-    if !self.commitment.isEmpty {
-      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 5)
-    }
-    if self.status != .underWay {
-      try visitor.visitSingularEnumField(value: self.status, fieldNumber: 6)
-    }
-    if self.failure != .none {
-      try visitor.visitSingularEnumField(value: self.failure, fieldNumber: 7)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._head {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      try { if let v = _storage._facts {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
+      if _storage._status != .settled {
+        try visitor.visitSingularEnumField(value: _storage._status, fieldNumber: 3)
+      }
+      if !_storage._invoice.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._invoice, fieldNumber: 4)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: SettlementState, rhs: SettlementState) -> Bool {
-    if lhs._facts != rhs._facts {return false}
-    if lhs.origin != rhs.origin {return false}
-    if lhs.channel != rhs.channel {return false}
-    if lhs.sequence != rhs.sequence {return false}
-    if lhs.commitment != rhs.commitment {return false}
-    if lhs.status != rhs.status {return false}
-    if lhs.failure != rhs.failure {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._head != rhs_storage._head {return false}
+        if _storage._facts != rhs_storage._facts {return false}
+        if _storage._status != rhs_storage._status {return false}
+        if _storage._invoice != rhs_storage._invoice {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
 }
 
 nonisolated extension SettlementState.Status: SwiftProtobuf._ProtoNameProviding {
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0UNDER_WAY\0\u{1}UPLOADED\0\u{1}REVOKING\0\u{1}REVOKED\0\u{1}UNDELIVERED\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0SETTLED\0\u{1}CONFIRMED\0\u{1}VOID\0\u{1}REVOKED\0\u{1}REFUNDED\0\u{1}ANNULLED\0")
 }

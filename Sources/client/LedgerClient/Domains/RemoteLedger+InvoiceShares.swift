@@ -144,21 +144,28 @@ extension RemoteLedger {
       throw .notProven(.tooOld(wanted: height ?? 0, proven: status.executedHeight))
     }
     guard position < status.logSize, most > 0 else { return ([], nil) }
-    var invoices: [AssetID] = []
+    var (invoices, newest): ([AssetID], AssetEvent?) = ([], nil)
+    var (isDone, next): (Bool, UInt64?) = (false, nil)
     do throws(ClientFault) {
       var items = try await connection.events(from: position).makeAsyncIterator()
-      while let item = try await items.next() {
-        if item.kind == .event, let event = try? AssetEvent(decoding: item.record.octets) {
-          if let height, event.height > height { return (invoices, nil) }
-          if event.recordsInvoice { invoices.append(event.asset) }
+      while !isDone, let item = try await items.next() {
+        let event = item.kind == .event ? try? AssetEvent(decoding: item.record.octets) : nil
+        isDone =
+          item.position + 1 >= status.logSize || event.map { $0.height > height ?? .max } == true
+        if let event, event.recordsInvoice, event.height <= height ?? .max {
+          invoices.append(event.asset)
+          newest = event
         }
-        if item.position + 1 >= status.logSize { return (invoices, nil) }
-        if invoices.count >= most { return (invoices, item.position + 1) }
+        if !isDone, invoices.count >= most { (isDone, next) = (true, item.position + 1) }
       }
     } catch {
       throw .node(error)
     }
-    throw .node(.unreachable(url: connection.url, reason: "the node ended its events"))
+    guard isDone else {
+      throw .node(.unreachable(url: connection.url, reason: "the node ended its events"))
+    }
+    try await reach(newest)
+    return (invoices, next)
   }
 }
 

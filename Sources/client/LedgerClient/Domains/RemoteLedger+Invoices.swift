@@ -111,6 +111,13 @@ extension RemoteLedger {
     facts.issueDate = invoice.issueDate.number
     facts.institution = invoice.issuer.code
     facts.region = invoice.supervisorAreaCode
+    facts.institutionName = invoice.issuer.name.asFact
+    if let payment = invoice.payment {
+      facts.settled.id = payment.settlementID.map(RecordNumber.of) ?? ""
+      facts.settled.date = payment.settlementDate?.number ?? 0
+      facts.settled.pooledFen = payment.pooledFund.rawValue
+      facts.settled.selfPaidFen = (payment.selfPaid ?? .zero).rawValue
+    }
     return facts
   }
 

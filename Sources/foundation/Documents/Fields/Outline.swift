@@ -8,6 +8,11 @@ public struct Outline: Hashable, Sendable {
     public let label: String
     /// What it says.
     public let value: Value
+
+    /// Takes the parts as they are.
+    public init(key: String, label: String, value: Value) {
+      (self.key, self.label, self.value) = (key, label, value)
+    }
   }
 
   /// What an entry can say.

@@ -40,8 +40,8 @@ extension DocumentFault {
   public static func severalInvoices(places: [String]) -> DocumentFault {
     DocumentFault(
       code: "invoice.several", place: places.last ?? "file",
-      value: places.joined(separator: " and "),
-      description: "The file has more than one invoice: at \(places.joined(separator: " and ")).",
+      value: places.joined(separator: ", "),
+      description: "The file has more than one invoice: at \(places.joined(separator: ", ")).",
       remedy: "Save each invoice as a file of its own: who may read one must not see the others.")
   }
 

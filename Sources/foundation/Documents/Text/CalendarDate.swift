@@ -17,6 +17,11 @@ public struct CalendarDate: Hashable, Comparable, Sendable, CustomStringConverti
     self.day = day
   }
 
+  /// The day that a number names, such as 20250810; `nil` if there is none.
+  public init?(number: UInt32) {
+    self.init(year: Int(number / 10_000), month: Int(number / 100 % 100), day: Int(number % 100))
+  }
+
   /// Takes a number of days since the first of January 1970, from the year 1 on.
   public init(daysSince1970 days: Int) {
     // The calendar repeats every 400 years, which begin here with a March, so that a leap day is

@@ -409,6 +409,9 @@ extension Chinese {
     the stored ledger is damaged: {1} at {2}: {3}
     保存的账本已损坏：{2} 处的 {1}：{3}
 
+    the archive with the content of old blocks is missing
+    缺少保存旧区块内容的归档
+
     {1} is not available here
     此处没有 {1}
 
@@ -582,5 +585,17 @@ extension Chinese {
 
     stopped at position {1} of the log
     停止于日志位置 {1}
+
+    {1} has no digest of its document
+    {1} 没有其文件的摘要
+
+    the file has no identity number of the insured person
+    文件中没有参保人的证件号码
+
+    {1} does not open: {2}
+    {1} 无法打开：{2}
+
+    {1} opens with the new passphrase
+    {1} 已改用新口令
     """
 }

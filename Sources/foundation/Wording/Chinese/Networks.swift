@@ -73,8 +73,8 @@ extension Chinese {
     {1}{2} is up at {3}
     {1}{2} 已启动：{3}
 
-    {1}{2} is up at {3}, without a block yet: see 'yilian network status --why'
-    {1}{2} 已启动：{3}，但尚无区块：请查看“yilian network status --why”
+    {1}{2} is up at {3}: {4}
+    {1}{2} 已启动：{3}：{4}
 
     {1}{2} stopped
     {1}{2} 已停止
@@ -220,6 +220,14 @@ extension Chinese {
     no part has {1} with the key that is in {2}: give the part that this founder wrote as well
     没有任何部分包含 {1} 及其在 {2} 中的密钥：请同时给出该创始方自己写出的部分
 
+    {1} has run already, and its chain stays as it is: found another one in a new folder. The \
+    addresses of other nodes are 'peers' in its node.json
+    {1} 已经运行过，其链保持不变：请在新目录中创建另一条链。其他节点的地址见其 node.json 中的 peers
+
+    {1} is of another chain than these parts and this name: give those of that chain, or remove \
+    the file if the founders have agreed on these
+    {1} 所属的链与这些部分和名称不符：请给出该链的部分和名称；如果各创始方已商定采用现在这些，请删除该文件
+
     {1}: {2} members, nodes {3}
     {1}：{2} 个成员，节点 {3}
 
@@ -269,6 +277,18 @@ extension Chinese {
     node.json
     {1} 的归档目录是 {2}：请停止节点，移动该目录，并修改 node.json 中的 archive
 
+    --to is {1}, {2}
+    --to 为 {1}：{2}
+
+    whose parent folder does not exist: create it, or mount its disk
+    其上级目录不存在：请创建该目录，或挂载其磁盘
+
+    which is a file: name a folder
+    这是一个文件：请给出目录
+
+    which is in the node's data directory: name a folder outside of it
+    该目录位于节点的数据目录中：请给出其外的目录
+
     --keep-blocks is {1}: use {2} or more
     --keep-blocks 为 {1}：请使用不小于 {2} 的数
 
@@ -313,5 +333,14 @@ extension Chinese {
 
     the node's answer has no length
     节点的应答没有长度
+
+    not ready
+    未就绪
+
+    no node accepts transactions: '--why' says what each waits for
+    没有节点接受交易：“--why”说明各节点在等待什么
+
+    it has no field '{1}': correct its name, or remove it
+    没有字段“{1}”：请更正字段名，或将其删除
     """
 }

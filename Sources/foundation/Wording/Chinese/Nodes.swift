@@ -52,9 +52,29 @@ extension Chinese {
     stopping: {1}
     正在停止：{1}
 
-    nobody links this node: its key is no node's in epoch {1}, give it the registered one with \
+    nobody links this node: epoch {1} registers another key for {2}. Give it that one with \
     'yilian node key'
-    其他节点不与本节点连接：其密钥在任期 {1} 中未登记，请用“yilian node key”换用已登记的密钥
+    其他节点不与本节点连接：任期 {1} 为 {2} 登记的是另一密钥。请用“yilian node key”换用该密钥
+
+    nobody links this node: epoch {1} does not register it. Propose 'yilian governance propose ID \
+    --add-observer {2} KEY', or check its 'peers' in node.json if that is decided already
+    其他节点不与本节点连接：任期 {1} 未登记本节点。请用“yilian governance propose ID --add-observer {2} KEY”\
+    提案；如果已经决议，请检查 node.json 中的 peers
+
+    nobody links this node: epoch {1} no longer registers it. Stop it if it was removed on \
+    purpose, or propose 'yilian governance propose ID --add-observer {2} KEY'
+    其他节点不与本节点连接：任期 {1} 不再登记本节点。如果是有意移除，请停止本节点；否则请用“yilian governance \
+    propose ID --add-observer {2} KEY”提案
+
+    no new block for {1} s, though all validators are linked: see what they say
+    已有 {1} 秒没有新区块，但所有验证节点均已连接：请查看它们的状态
+
+    no new block for {1} s: no link to {2}. If they run, the chain may have removed this node: \
+    see 'yilian governance nodes'
+    已有 {1} 秒没有新区块：未连接 {2}。如果它们在运行，本节点可能已被移出该链：请查看“yilian governance nodes”
+
+    no new block for {1} s: no link to {2}
+    已有 {1} 秒没有新区块：未连接 {2}
 
     catching up: height {1} of {2}
     正在追赶：高度 {1}/{2}
@@ -121,6 +141,11 @@ extension Chinese {
 
     the genesis document is not usable: {1}
     创世文件不可用：{1}
+
+    the content of old blocks is in an archive, and {1} holds none: mount its disk, or take \
+    'archive' out of node.json, and the node starts without that content
+    旧区块的内容在归档中，而 {1} 中没有归档：请挂载其磁盘，或从 node.json 中删除 archive，节点将在没有这些内容的\
+    情况下启动
 
     cannot open the key file {1}: {2}
     无法打开密钥文件 {1}：{2}

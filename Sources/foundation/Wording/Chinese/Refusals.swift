@@ -531,13 +531,103 @@ extension Chinese {
     only a member with the chain's index key who may read the record says whom it concerns
     只有持有本链盲索引密钥且可阅读该记录的成员（归户人）才能登记其归属
 
-    another member than the one named must correct whom the record concerns
-    归属须由所示成员以外的另一成员更正
-
     a member with the chain's index key says first whom it concerns: 'yilian invoice attribute'
     请先由持有本链盲索引密钥的成员登记其归属：“yilian invoice attribute”
 
     use 'organisation', or the name of a kind of record in lower case
     请使用“organisation”，或小写的记录类别名称
+
+    another member than the one named must do this
+    须由所示成员以外的另一成员办理
+
+    a new version concerns whom the record concerns: leave them out
+    新版本沿用原记录的归属：请不要填写归属
+
+    neither names the other, or the settlement has the invoice named: link what belongs together
+    两者均未载明对方，或该结算已关联所示票据：请关联相互对应的结算与票据
+
+    the record has the status named, in which this cannot be done
+    记录处于所示状态，不能办理此项
+
+    the record was changed since: look at it again, then decide
+    记录此后已变更：请重新查看后再决定
+
+    the settlement named was revoked or refunded: reverse the invoice, and issue a new one
+    所示结算已撤销或退费：请冲红该票据并重新开具
+
+    the shares of fund, account, cash and others do not make the total: correct the amounts
+    基金、账户、现金与其他支付之和不等于总金额：请更正金额
+
+    the unit named has reimbursed a part of its invoice: have it revoke the posting first
+    所示单位已就其票据入账：请先由其撤销入账
+
+    the pooled fund {1}
+    统筹基金 {1}
+
+    {1}, it is {2}
+    {1}，当前为 {2}
+
+    {1}, the shares make {2}
+    {1}，各项支付之和为 {2}
+
+    a later term of the code begins within this one: end it before
+    该编码的后一条目在此期间内开始：请在其之前截止
+
+    a period ends on the day on which it begins or later
+    截止日期不得早于开始日期
+
+    an approved rule or plan does not change: publish a new one
+    已审核的规则或方案不能更改：请发布新的
+
+    an institution is chosen once a month: choose again next month
+    定点机构每月只能选择一次：请下月再选
+
+    another account has this tag: end it there first
+    该标识属于另一账户：请先在原账户取消
+
+    end the standing named first
+    请先终止所示登记
+
+    enrolment in {1}
+    险种 {1} 的参保
+
+    nobody is on the black and the white list: end the other entry first
+    不能同时在黑名单和白名单上：请先解除另一名单
+
+    the account has 16 of this kind: end one first
+    该账户已有 16 项此类登记：请先终止一项
+
+    the account has no standing of this kind, number and status
+    该账户没有此类别、编号和状态的登记
+
+    the new place proposes its enrolment first: 'setStanding'
+    请先由新参保地登记参保：“setStanding”
+
+    the person is enrolled in this insurance: use 'moveEnrolment'
+    此人已参加该险种：请使用“moveEnrolment”
+
+    {1}, the next begins on {2}
+    {1}，下一条目于 {2} 开始
+
+    check the person's identity for this authorisation first: it is good for ten minutes
+    请先为此授权核验本人身份：核验十分钟内有效
+
+    how a matter was handled is said of business archives, and only of these
+    办理情况仅用于业务档案，且业务档案必须填写
+
+    it is not in force, or no longer: ask the person again
+    该授权未生效或已失效：请重新征求本人同意
+
+    it was used as often as the person allowed: ask again
+    该授权已达到本人允许的调阅次数：请重新申请
+
+    nobody waits for these keys: the use is answered or a day old
+    无人等待这些密钥：该调阅已答复或已过一天
+
+    the person did not consent to the record named
+    本人未同意调阅所示记录
+
+    a publication keeps the sort named: publish a new one
+    公布件的类别不变：请另行发布新的公布件
     """
 }

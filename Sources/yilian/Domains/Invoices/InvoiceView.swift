@@ -32,7 +32,15 @@ struct InvoiceView: Encodable {
   var lockedBy: String?
   var lockPurpose: String?
   var lockExpires: String?
+  /// What the pooled fund paid when the treatment was settled.
+  var fundYuan: String?
   var postedYuan: String
+  /// What can still be posted.
+  var remainingYuan: String
+  /// Its settlement, and where the two differ.
+  var settlement: String?
+  var differs: [String]?
+  var isSettlementEnded: Bool?
   var postings: [Posting]
   var readers: [String]
   var proven: ProvenState
@@ -64,7 +72,14 @@ struct InvoiceView: Encodable {
       lockPurpose = hold.purpose
       lockExpires = TimeText.iso(hold.expiresMs)
     }
+    if state.fundFen > 0 { fundYuan = "\(Fen(rawValue: state.fundFen))" }
     postedYuan = "\(Fen(rawValue: state.postedFen))"
+    remainingYuan = "\(Fen(rawValue: state.remainingFen))"
+    if !state.link.settlement.isEmpty {
+      settlement = state.link.settlement
+      differs = state.link.labels
+      isSettlementEnded = state.link.ended
+    }
     postings = state.postings.map {
       Posting(
         unit: $0.unit + Self.foreign($0.chain.octets), posting: $0.postingID,
@@ -104,7 +119,17 @@ struct InvoiceView: Encodable {
       let until = lockExpires ?? ""
       rows.append(["locked", "by \(lockedBy) for '\(lockPurpose ?? "")' until \(until)"])
     }
-    rows.append(["posted", "\(postedYuan) yuan"])
+    if let fundYuan { rows.append(["paid by fund", "\(fundYuan) yuan"]) }
+    rows.append(["posted", "\(postedYuan) yuan, \(remainingYuan) remain"])
+    if let settlement {
+      let differing = (differs ?? []).joined(separator: ", ")
+      rows.append([
+        "settlement",
+        isSettlementEnded == true
+          ? "\(settlement), which was revoked or refunded"
+          : differing.isEmpty ? "\(settlement) agrees" : "\(settlement) differs: \(differing)",
+      ])
+    }
     if let postedAtOriginYuan {
       rows.append(["at its origin", "\(postedAtOriginYuan) yuan posted by all, as last reported"])
       if let lockedAtOriginUntil { rows.append(["", "locked until \(lockedAtOriginUntil)"]) }
@@ -189,13 +214,6 @@ struct SealedView: Encodable {
       rows.append(["further files", "\(furtherFiles): save them with --files"])
     }
     return rows
-  }
-}
-
-/// Block times for people.
-enum TimeText {
-  static func iso(_ milliseconds: UInt64) -> String {
-    Date(timeIntervalSince1970: Double(milliseconds) / 1_000).ISO8601Format()
   }
 }
 

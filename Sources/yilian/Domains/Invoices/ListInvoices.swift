@@ -14,7 +14,8 @@ struct ListInvoices: AsyncParsableCommand {
     abstract: "Lists the invoices of a person or unit, proven to be complete.",
     discussion: """
       The member who acts has the chain's index key. Lists of former years are found as well if \
-      the key was replaced since.
+      the key was replaced since. Invoices of which nobody has said yet whom they concern are in \
+      no list: 'yilian keeper serve' says so of what others record.
       """)
 
   @OptionGroup var connection: ConnectionOptions
@@ -45,12 +46,14 @@ struct ListInvoices: AsyncParsableCommand {
       let tags = try await ledger.blindIndexes(for: connection.identity()).map { index in
         person.map(index.person) ?? index.unit(unit ?? "")
       }
-      let (records, totals, header) = try await ledger.records(
-        of: InvoiceContract.name, in: year, concerning: tags)
-      guard let header else { return }
+      let listed = try await ledger.records(of: InvoiceContract.name, in: year, concerning: tags)
+      guard let header = listed.header else { return }
+      let fen = listed.totals.fen.first ?? 0
       let answer = Answer(
-        inForce: totals.records, yuan: "\(Fen(rawValue: totals.fen.first ?? 0))",
-        invoices: try records.map { InvoiceView(try ledger.invoiceState($0.value), at: header) },
+        inForce: listed.totals.records, yuan: "\(Fen(rawValue: fen))",
+        invoices: try listed.records.map {
+          InvoiceView(try ledger.invoiceState($0.value), at: header)
+        },
         proven: ProvenState(header))
       if json { return try Terminal.json(answer) }
       var rows: [[Words]] = [["CODE", "NUMBER", "DATE", "YUAN", "POSTED", "REVERSED"]]

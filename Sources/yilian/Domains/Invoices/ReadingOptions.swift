@@ -1,8 +1,11 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Cryptography
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
+internal import SwiftProtobuf
+internal import Wire
 
 /// How the contents of records are read, by their kind.
 struct ReadingOptions: ParsableArguments {
@@ -22,7 +25,22 @@ struct ReadingOptions: ParsableArguments {
             description: "the file has no identity number: use 'yilian invoice attribute --person'")
         }
         return index.subjects(of: invoice)
-      }
+      },
+      SettlementContract.name: { _, file, index in
+        let person: InsuredPerson? =
+          switch try FileReader().read(ByteSource(file)).content {
+          case .settlement(let settlement): settlement.person
+          case .settlementList(let list): list.settlement.person
+          case .voucher(let voucher): voucher.settlement.person
+          default: nil
+          }
+        guard let identifier = person?.documentNumber else {
+          throw Obstacle(description: "the file has no identity number of the insured person")
+        }
+        return RecordSubjects.with {
+          $0.subjects = [RecordSubject.with { $0.tag = index.person(identifier).bytes.data }]
+        }
+      },
     ]
   }
 

@@ -39,6 +39,7 @@ struct ImportInvoices: AsyncParsableCommand {
 
   func run() async throws {
     var rows: [ImportRow] = []
+    var saysSubjects = true
     try await withLedger(connection) { ledger in
       let identity = try connection.identity(default: "finance")
       let files = try paths.flatMap { path in
@@ -57,9 +58,10 @@ struct ImportInvoices: AsyncParsableCommand {
         index: try await ledger.newestIndex(for: identity), parser: parser,
         signers: try await ledger.invoiceSigners(
           and: certificate.flatMap { try CertificateFile.read($0) }))
+      saysSubjects = recorder.index != nil
       rows = try await record(files, from: Inbox(parser: parser), by: recorder)
     }
-    try finish(rows)
+    try finish(rows, saysSubjects: saysSubjects)
   }
 
   /// Three rounds: what is left over in one comes in the next.
@@ -83,11 +85,17 @@ struct ImportInvoices: AsyncParsableCommand {
     return rows
   }
 
-  private func finish(_ rows: [ImportRow]) throws {
+  private func finish(_ rows: [ImportRow], saysSubjects: Bool) throws {
     if let report { try Files.write(ImportRow.report(rows), to: URL(filePath: report)) }
     if json { try Terminal.json(rows) }
     let summary = ImportRow.summary(rows)
     json ? Terminal.error(summary) : Terminal.print(summary)
+    let recorded = rows.count { $0.outcome == .recorded }
+    if recorded > 0, !saysSubjects {
+      Terminal.error(
+        .withoutSubjects(
+          recorded, until: "'yilian keeper serve' or 'yilian invoice attribute' says so"))
+    }
     let refused = rows.count { $0.outcome == .refused }
     if refused > 0 {
       throw Failure.refused(

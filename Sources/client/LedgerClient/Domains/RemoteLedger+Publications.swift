@@ -1,0 +1,76 @@
+public import BuiltinContracts
+public import Documents
+public import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+extension RemoteLedger {
+  /// What codes of a publication mean on a day: one term for each, or proof that it has none.
+  /// - Parameter codes: As files write them.
+  public func terms(
+    of codes: [String], in publication: String, on day: CalendarDate
+  ) async throws(LedgerClientFault) -> (terms: [PublicationTerm?], header: BlockHeader?) {
+    var terms: [PublicationTerm?] = []
+    var header: BlockHeader?
+    while terms.count < codes.count {
+      let assets = codes[terms.count...].prefix(Self.assetsAtOnce).map { code in
+        PublicationContract.item(RecordNumber.of(code), of: publication)
+      }
+      let answer = try await values(of: Array(assets))
+      header = answer.header
+      for value in answer.values {
+        guard let value else {
+          terms.append(nil)
+          continue
+        }
+        do {
+          terms.append(
+            try PublicationItemState(strict: value.value, limit: Limits.valueBytes)
+              .term(on: day.number))
+        } catch {
+          throw .notProven(.malformed(.wire(error)))
+        }
+      }
+    }
+    return (terms, header)
+  }
+}
+
+extension PublicationItem {
+  /// What an entry of a national catalogue (1301 to 1319) says of its code.
+  /// - Parameters:
+  ///   - day: From when on, if the entry does not say.
+  ///   - classB: The share of class B that the person pays first, in 0.01 %, if the entry has none.
+  /// - Returns: `nil` for an entry that names nothing.
+  public init?(_ entry: CatalogueEntry, from day: CalendarDate, classB: UInt32) {
+    guard let code = entry.ownCode ?? entry.code else { return nil }
+    self.init()
+    self.code = RecordNumber.of(code)
+    guard entry.isValid ?? true else {
+      endedDate = (entry.updated?.date ?? entry.until ?? day).number
+      return
+    }
+    term.fromDate = (entry.from ?? day).number
+    term.untilDate = entry.until.map { max($0.number, term.fromDate) } ?? 0
+    if entry.ownCode != nil, let meaning = entry.code ?? entry.insuranceCode {
+      term.mapping.code = RecordNumber.of(meaning)
+      return
+    }
+    term.charge.name = (entry.name ?? entry.registeredName ?? entry.genericName ?? code).asFact
+    term.charge.grade = PublicationCharge.Grade(entry.grade)
+    let stated = entry.selfPaidShare.map { UInt32(clamping: $0.millionths / 100) }
+    if term.charge.grade == .b { term.charge.firstSelfPaidBp = min(10_000, stated ?? classB) }
+    if let limit = entry.priceLimit { term.charge.limit = Int64(clamping: limit.millionths / 100) }
+  }
+}
+
+extension PublicationCharge.Grade {
+  /// The class as catalogues write it: 甲, 乙 and 丙, or their codes 01 to 03.
+  fileprivate init(_ text: String?) {
+    switch text {
+    case "甲", "甲类", "01", "1": self = .a
+    case "乙", "乙类", "02", "2": self = .b
+    default: self = .none
+    }
+  }
+}

@@ -1,0 +1,135 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import SwiftProtobuf
+internal import Wording
+
+struct ArchiveCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "archive", abstract: "Files, checks, shows and reads archives (电子档案).",
+    subcommands: [
+      ImportRecords<Archives>.self, ShowRecord<Archives>.self, ShowRecordTrail<Archives>.self,
+      ListRecords<Archives>.self, StepRecord<Archives>.self, CheckArchive.self,
+      AddRecordReader<Archives>.self, RemoveRecordReader<Archives>.self,
+      AttributeRecord<Archives>.self,
+    ], defaultSubcommand: StepRecord<Archives>.self)
+}
+
+/// Archives as packages of DA/T 48 and catalogues of DA/T 93 have them.
+enum Archives: RecordCommands {
+  static let contract = ArchiveContract.contract
+  static let recorder = "insurance"
+  /// Schema 30: structured data.
+  static let contentSchema: UInt32? = 30
+
+  struct Reading: RecordReading {
+    @Option(help: "The place of the authority that gave the number (档号): six digits.")
+    var place = ""
+    @Option(help: "The category: insured, contribution, transfer, change or matter.")
+    var category = "matter"
+    @Option(help: "By which channel the matter was handled (办理渠道).")
+    var channel = "窗口"
+    @Option(help: "Whom the files are about: an identity number.")
+    var about: String?
+
+    func records(in content: FileContent) throws(RecordFault) -> [NewRecord]? {
+      switch content {
+      case .archive(let package):
+        var records: [NewRecord] = []
+        for file in package.files {
+          records.append(try record(file, or: package.created?.date, package.creator))
+        }
+        return records
+      case .transfer(let transfer):
+        var records: [NewRecord] = []
+        for file in transfer.files { records.append(try record(file, or: nil, transfer.sender)) }
+        return records
+      default: return nil
+      }
+    }
+
+    private func record(
+      _ file: ArchivedFile, or created: CalendarDate?, _ creator: String?
+    ) throws(RecordFault) -> NewRecord {
+      guard let code = file.fullCode else {
+        throw RecordFault(reason: "the file does not say \("档号")")
+      }
+      guard let date = file.date?.date ?? created else {
+        throw RecordFault(reason: "the file does not say \("日期")")
+      }
+      guard let category = ArchiveFacts.Category.allCases.first(where: { "\($0)" == category })
+      else {
+        throw RecordFault(
+          reason:
+            "--category is '\(category)': use insured, contribution, transfer, change or matter"
+        )
+      }
+      guard !place.isEmpty else {
+        throw RecordFault(reason: "the file does not say \("地区"): name it with \("--place")")
+      }
+      var put = ArchivePut()
+      put.draft.name = "\(place):\(RecordNumber.of(code))"
+      put.facts.category = category
+      put.facts.date = date.number
+      put.facts.institution = file.organisation ?? creator ?? file.fonds ?? place
+      put.facts.years = UInt32(clamping: file.retention?.years ?? 0)
+      if category == .matter { put.facts.matter.channel = channel }
+      var record = NewRecord(call: put)
+      if let about { record.persons = [NewRecord.Person(part: .person, identifier: about)] }
+      return record
+    }
+  }
+}
+
+extension ArchivedFile {
+  /// The number of the file as a whole (档号), also where only its parts are written.
+  fileprivate var fullCode: String? {
+    if let code { return code }
+    let term = retention.map { $0.years == 0 ? "Y" : "D\($0.years)" }
+    let parts = [fonds, year.map { "\($0)" }, term, category ?? office, volume, piece]
+      .compactMap(\.self)
+    return parts.count > 2 ? parts.joined(separator: "-") : number
+  }
+}
+
+/// Records what came of checking an archive (四性检测).
+struct CheckArchive: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "check",
+    abstract: "Records whether an archive is authentic, complete, usable and secure (四性检测).")
+
+  @OptionGroup var name: RecordName<Archives>
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "When: filing, transfer or preservation.")
+  var stage = "filing"
+  @Option(help: "Codes of problems, such as 1-3.")
+  var problem: [String] = []
+  @Option(help: "What it is not: authentic, complete, usable or secure.")
+  var not: [String] = []
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    let stage = try choice(stage, "--stage", of: ArchiveCheck.Stage.allCases)
+    for word in not {
+      _ = try choice(word, "--not", of: ["authentic", "complete", "usable", "secure"])
+    }
+    try await withLedger(connection) { ledger in
+      let call = ArchiveCheckCall.with {
+        $0.record = name.record
+        $0.check.stage = stage
+        $0.check.authentic = !not.contains("authentic")
+        $0.check.complete = !not.contains("complete")
+        $0.check.usable = !not.contains("usable")
+        $0.check.secure = !not.contains("secure")
+        $0.check.problems = problem
+      }
+      try await perform(
+        ledger.prepare(Archives.name, "check", call),
+        by: connection.identity(default: Archives.recorder), on: ledger,
+        done: "checked \(name.record)", json: json)
+    }
+  }
+}

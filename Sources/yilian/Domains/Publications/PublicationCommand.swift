@@ -1,0 +1,160 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import Wording
+
+struct PublicationCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "publication",
+    abstract: "Publishes and looks up policies, catalogues, codes and rules (公布件).",
+    subcommands: [
+      Publish.self, SetPublicationItems.self, LookUpCode.self, DivideInvoice.self,
+      ShowRecord<Publications>.self, ShowRecordTrail<Publications>.self,
+      StepRecord<Publications>.self, ImportRecords<Publications>.self,
+    ], defaultSubcommand: StepRecord<Publications>.self)
+}
+
+enum Publications: RecordCommands {
+  static let contract = PublicationContract.contract
+  static let recorder = "insurance"
+}
+
+/// Publishes something, or its next version.
+struct Publish: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "publish",
+    abstract: "Publishes a policy, a catalogue or the like, or a new version of it.",
+    discussion: """
+      Rules and plans need the approval of another member: 'yilian publication approve NAME'. They \
+      do not change after that.
+      """)
+
+  @OptionGroup var name: RecordName<Publications>
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "What it is: policy, catalogue, style, rule, codes or plan.")
+  var sort: String
+  @Option(help: "The title (标题).")
+  var title: String
+  @Option(help: "The number of the document (文号).")
+  var document = ""
+  @Option(help: "The first day on which it holds, yyyymmdd.")
+  var from: UInt32
+  @Option(help: "The last day, yyyymmdd. (default: no end)")
+  var to: UInt32 = 0
+  @Option(help: "The document itself; everybody can read it.")
+  var file: [String] = []
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity(default: Publications.recorder)
+      let sort = try choice(sort, "--sort", of: PublicationFacts.Sort.allCases)
+      var put = PublicationPut()
+      put.draft.name = name.record
+      put.facts.sort = sort
+      put.facts.title = title
+      put.facts.document = document
+      put.facts.fromDate = from
+      put.facts.untilDate = to
+      let known = try await ledger.record(name.asset).record
+      put.draft.version = known?.head.version ?? 0
+      let documents = try file.map {
+        PlainContent(schema: 0, try Files.read(URL(filePath: $0)))
+      }
+      try await perform(
+        ledger.preparePublic(
+          known == nil ? "put" : "update", of: Publications.name, put, documents: documents),
+        by: identity, on: ledger, done: "published \(name.record)", json: json)
+    }
+  }
+}
+
+/// Sets what the codes of a publication mean, from catalogues of any size.
+struct SetPublicationItems: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "items",
+    abstract: "Sets the codes of a publication from catalogues (1301 to 1319).",
+    discussion: """
+      Of a code that comes again the newest version counts. A code has one meaning on each day: a \
+      new one ends the one before it. Repeating is safe.
+      """)
+
+  /// Codes of one call, and calls under one signature: a block takes some more.
+  private static let (itemsOfCall, callsAtOnce) = (PublicationContract.Limit.items, 128)
+
+  @OptionGroup var name: RecordName<Publications>
+  @Argument(help: "Catalogues: files, ZIP archives or folders.")
+  var paths: [String]
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "From when on entries hold that do not say, yyyymmdd. (default: the publication's)")
+  var from: UInt32?
+  @Option(help: "What the person pays first of class B, in percent, where entries do not say.")
+  var classB: UInt32 = 0
+
+  func validate() throws {
+    guard classB <= 100 else { throw ValidationError("--class-b is \(classB): use 0 to 100.") }
+  }
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity(default: Publications.recorder)
+      let (record, _) = try await ledger.existingRecord(name.asset)
+      let first = from ?? (record as? PublicationState)?.facts.fromDate ?? 0
+      guard let first = CalendarDate(number: first) else {
+        throw Failure.usage("--from is \(first): write the day as yyyymmdd")
+      }
+      let list = try FileList(paths)
+      var (items, count): ([PublicationItem], Int) = ([], 0)
+      func add(_ entry: CatalogueEntry) async throws {
+        guard let item = PublicationItem(entry, from: first, classB: classB * 100) else { return }
+        items.append(item)
+        if items.count == Self.itemsOfCall * Self.callsAtOnce { try await send() }
+      }
+      func send() async throws {
+        if !items.isEmpty { try await set(items, by: identity, on: ledger) }
+        count += items.count
+        items = []
+        Terminal.progress("\(count) codes")
+      }
+      for file in list.files {
+        switch try FileReader().read(list.source(of: file)).content {
+        case .catalogue(let catalogue):
+          let index = try CatalogueIndex(catalogue)
+          var entries = try catalogue.entries()
+          var place = 0
+          while let entry = try entries.next() {
+            if index.isNewest(entry, at: place) { try await add(entry) }
+            place += 1
+          }
+        case .cataloguePage(let entries):
+          for entry in entries { try await add(entry) }
+        case let other:
+          throw Failure.refused("\(file.name) is a \(Words(finished: other.kind.words))")
+        }
+        try await send()
+      }
+      Terminal.progress("")
+      Terminal.print("\(name.record) has what \(count) entries say")
+    }
+  }
+
+  private func set(
+    _ items: [PublicationItem], by identity: Identity, on ledger: RemoteLedger
+  ) async throws {
+    let calls = stride(from: 0, to: items.count, by: Self.itemsOfCall).map { start in
+      var call = PublicationSetItems()
+      call.record = name.record
+      call.items = Array(items[start...].prefix(Self.itemsOfCall))
+      return ledger.prepare(Publications.name, "setItems", call).call
+    }
+    let receipts = try await ledger.submit(calls, by: identity)
+    for outcome in receipts.map({ ReceiptOutcome($0) }) where !outcome.done {
+      throw Failure.refused(outcome.sentence)
+    }
+  }
+}

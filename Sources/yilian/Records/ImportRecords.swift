@@ -1,0 +1,286 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import SwiftProtobuf
+internal import Wording
+
+/// Records what files say, of any size, in signed batches.
+struct ImportRecords<Kind: RecordCommands>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "import",
+      abstract: "Records what is in files: those of the field, or lines of JSON.",
+      discussion: """
+        A line of JSON is one record: {"name": "PLACE:NUMBER", "facts": {…}, "person": "…", \
+        "unit": "…", "files": ["…"]}. 'show --json' prints facts in the same form. Bad records are \
+        listed with the reason, the others recorded. Repeating is safe.
+        """)
+  }
+
+  @Argument(help: "Files, ZIP archives, or folders with everything in them.")
+  var paths: [String]
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var reading: Kind.Reading
+  @Option(help: "The member who owns the records (default: the one who imports).")
+  var owner: String?
+  @Option(
+    name: .customLong("operator"),
+    help: "Who records them: a staff number or a desk, not a person's name.")
+  var person: String?
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    var outcome = RecordImport<Kind>.Outcome()
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity(default: Kind.recorder)
+      let list = try FileList(paths)
+      guard !list.files.isEmpty else {
+        throw Failure.usage("there is no file in \(paths.joined(separator: ", "))")
+      }
+      var records = RecordImport<Kind>(
+        ledger: ledger, identity: identity,
+        owner: try await ledger.member(owner ?? identity.member),
+        index: try await ledger.newestIndex(for: identity), person: person ?? "",
+        reading: reading)
+      if !json { records.show = { Terminal.print($0, $1) } }
+      for file in list.files { try await records.add(file, of: list) }
+      outcome = try await records.finish()
+    }
+    if json { try Terminal.json(outcome) }
+    let summary: Words =
+      "\(outcome.recorded) recorded, \(outcome.known) already on the ledger, "
+      + "\(outcome.refused.count) refused"
+    json ? Terminal.error(summary) : Terminal.print(summary)
+    if outcome.withoutSubjects > 0 {
+      Terminal.error(
+        .withoutSubjects(
+          outcome.withoutSubjects, until: "'yilian \(Kind.name) attribute' says so"))
+    }
+    guard outcome.recorded + outcome.known + outcome.refused.count > 0 else {
+      throw Failure.refused("none of these files is about this kind of record")
+    }
+    guard outcome.refused.isEmpty else {
+      throw Failure.refused("\(outcome.refused.count) were refused: see the reasons")
+    }
+  }
+}
+
+extension Words {
+  /// That records are in no person's list, as who recorded them lacks the chain's index key, and
+  /// what ends that.
+  static func withoutSubjects(_ count: Int, until remedy: Words) -> Words {
+    "\(count) were recorded without saying whom they concern, which takes the chain's index key: "
+      + "no person's list has them until \(remedy)"
+  }
+}
+
+/// Seals records and submits them in batches, while more are read.
+struct RecordImport<Kind: RecordCommands> {
+  struct Outcome: Encodable {
+    struct Refusal: Encodable {
+      var place: String
+      var reason: Words
+    }
+
+    var recorded = 0
+    /// Those of them that say not yet whom they concern.
+    var withoutSubjects = 0
+    var known = 0
+    /// Files of other kinds.
+    var others = 0
+    var refused: [Refusal] = []
+    /// What was found besides, such as an invoice that differs.
+    var findings: [String] = []
+  }
+
+  /// Calls under one signature: one receipt page of proofs.
+  private static var batchCount: Int { 64 }
+  /// Bytes under one signature, well below what a node takes.
+  private static var batchBytes: Int { 16 << 20 }
+
+  let ledger: RemoteLedger
+  let identity: Identity
+  let owner: Member
+  /// Says whom records concern; `nil` for a member without the chain's index key.
+  let index: BlindIndex?
+  /// Who records, at the member.
+  let person: String
+  let reading: Kind.Reading
+  var show: (_ subject: Words, _ fact: Words) -> Void = { _, _ in }
+
+  private var batch: [(place: String, record: NewRecord)] = []
+  private var batchedBytes = 0
+  private var outcome = Outcome()
+
+  init(
+    ledger: RemoteLedger, identity: Identity, owner: Member, index: BlindIndex?, person: String,
+    reading: Kind.Reading
+  ) {
+    self.ledger = ledger
+    self.identity = identity
+    self.owner = owner
+    self.index = index
+    self.person = person
+    self.reading = reading
+  }
+
+  /// Records what a file says.
+  mutating func add(_ file: OriginalFile, of list: FileList) async throws {
+    do {
+      let source = try list.source(of: file)
+      if file.name.hasSuffix(".jsonl") { return try await add(lines: source, of: file.name) }
+      let content = try FileReader().read(source, in: list.folder(of: file)).content
+      guard var records = try reading.records(in: content) else {
+        outcome.others += 1
+        return show("other", "\(file.name): \(Words(finished: content.kind.words))")
+      }
+      // A file with one record is its content.
+      if records.count == 1, records[0].contents.isEmpty, let schema = Kind.contentSchema {
+        let bytes = try OriginalFiles().read(file)
+        records[0].contents = [PlainContent(schema: schema, bytes)]
+      }
+      for record in records { try await add(record, from: file.name) }
+    } catch let fault as DocumentFault {
+      refuse(file.name, Failure(fault).message)
+    } catch let fault as RecordFault {
+      refuse(file.name, fault.reason)
+    }
+  }
+
+  private mutating func add(lines source: ByteSource, of file: String) async throws {
+    var lines = try TextLines(source)
+    var number = 0
+    while let line = try lines.next() {
+      number += 1
+      guard !line.isEmpty else { continue }
+      let place = "\(file):\(number)"
+      do {
+        let folder = URL(filePath: file).deletingLastPathComponent()
+        try await add(try RecordLine<Kind>(line).record(in: folder), from: place)
+      } catch let fault as RecordFault {
+        refuse(place, fault.reason)
+      }
+    }
+  }
+
+  private mutating func add(_ record: NewRecord, from place: String) async throws {
+    let bytes = record.contents.reduce(0) { $0 + $1.bytes.count }
+    let calls = batch.reduce(0) { $0 + 1 + $1.record.further.count } + 1 + record.further.count
+    if !batch.isEmpty, calls > Self.batchCount || batchedBytes + bytes > Self.batchBytes {
+      try await submit()
+    }
+    batch.append((place, record))
+    batchedBytes += bytes
+  }
+
+  /// Submits what is left.
+  mutating func finish() async throws -> Outcome {
+    try await submit()
+    return outcome
+  }
+
+  private mutating func submit() async throws {
+    guard !batch.isEmpty else { return }
+    let batch = batch
+    self.batch = []
+    batchedBytes = 0
+    var calls: [Transaction.Call] = []
+    var attachments: [[UInt8]] = []
+    for (_, record) in batch {
+      var call = record.call
+      if let index, !Kind.isPublic { call.draft.subjects = record.subjects(index) }
+      call.draft.operator = person
+      let method = Kind.beginning?.name ?? ""
+      let prepared =
+        try Kind.isPublic
+        ? ledger.preparePublic(method, of: Kind.name, call, documents: record.contents)
+        : ledger.prepare(
+          method, of: Kind.name, call, sealing: record.contents, owner: owner, by: identity)
+      calls += [prepared.call] + record.further
+      attachments += prepared.attachments
+    }
+    let receipts = try await ledger.submit(calls, attachments: attachments, by: identity)
+    var rest = receipts[...]
+    for (place, record) in batch {
+      guard let receipt = rest.first else { throw Failure.refused("the node gave no receipt") }
+      rest = rest.dropFirst(1 + record.further.count)
+      let result = ReceiptOutcome(receipt)
+      if result.already {
+        outcome.known += 1
+      } else if result.done {
+        outcome.recorded += 1
+        if index == nil, !record.persons.isEmpty { outcome.withoutSubjects += 1 }
+      } else {
+        refuse("\(place) \(record.call.draft.name)", result.sentence)
+      }
+    }
+    for finding in try await Kind.findings(of: batch.map(\.record), on: ledger) {
+      outcome.findings.append("\(finding)")
+      show("differ", finding)
+    }
+    Terminal.progress("\(outcome.recorded + outcome.known)")
+  }
+
+  private mutating func refuse(_ place: String, _ reason: Words) {
+    outcome.refused.append(Outcome.Refusal(place: place, reason: reason))
+    show("refused", "\(place): \(reason)")
+  }
+}
+
+/// A record as other systems write it: one line of JSON.
+struct RecordLine<Kind: RecordCommands> {
+  private let object: [String: Any]
+
+  init(_ line: [UInt8]) throws(RecordFault) {
+    guard let object = try? JSONSerialization.jsonObject(with: Data(line)) as? [String: Any] else {
+      throw RecordFault(reason: "the line is no JSON object")
+    }
+    let known: Set = ["name", "facts", "person", "unit", "files"]
+    if let other = object.keys.sorted().first(where: { !known.contains($0) }) {
+      throw RecordFault(
+        reason: "'\(other)' is unknown: use \(known.sorted().joined(separator: ", "))")
+    }
+    self.object = object
+  }
+
+  /// - Parameter folder: Where its files are.
+  func record(in folder: URL) throws(RecordFault) -> NewRecord {
+    guard let name = object["name"] as? String, let facts = object["facts"] else {
+      throw RecordFault(reason: "a record needs 'name' and 'facts'")
+    }
+    guard let type = Kind.beginning?.arguments as? any Recording.Type,
+      let json = try? JSONSerialization.data(withJSONObject: ["facts": facts])
+    else { throw RecordFault(reason: "'facts' is no JSON object") }
+    var record: NewRecord
+    do {
+      record = NewRecord(call: try type.init(jsonUTF8Data: json))
+    } catch {
+      if case JSONDecodingError.unknownField(let field) = error {
+        throw RecordFault(reason: "'facts' has no field '\(field)'")
+      }
+      throw RecordFault(reason: "'facts' cannot be read: \(error)")
+    }
+    record.call.draft.name = name
+    for (key, part) in [("person", RecordSubject.Part.person), ("unit", .unit)] {
+      if let identifier = object[key] as? String {
+        record.persons.append(NewRecord.Person(part: part, identifier: identifier))
+      }
+    }
+    for file in object["files"] as? [String] ?? [] {
+      do {
+        record.contents.append(
+          PlainContent(
+            schema: Kind.contentSchema ?? SealedContent.furtherFile,
+            try Files.read(URL(filePath: file, relativeTo: folder))))
+      } catch {
+        throw RecordFault(reason: "\(file) cannot be read: \(error)")
+      }
+    }
+    return record
+  }
+}

@@ -1,0 +1,153 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import Wire
+internal import Wording
+
+/// Shows a record as proven now; with a member, its sealed contents too.
+struct ShowRecord<Kind: RecordCommands>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "show",
+      abstract: "Shows a record, proven; with --as MEMBER its sealed contents as well.",
+      discussion: """
+        Who opens sealed contents is an event in the record's trail, with --purpose and --operator.
+        """)
+  }
+
+  @OptionGroup var name: RecordName<Kind>
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var opening: OpeningOptions
+
+  @Option(help: "Write the contents to this folder; sealed ones with --as.")
+  var files: String?
+
+  @Flag(help: "Only the facts: leave the sealed contents closed.")
+  var facts = false
+
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      let (record, header) = try await ledger.existingRecord(name.asset)
+      var view = RecordView(name.record, record, at: header)
+      view.facts = try Outline(record.facts, json ? .json : .people)
+      var refusal: (any Error)?
+      if Kind.isPublic, !facts, let files {
+        try await save(record.head.contents, to: URL(filePath: files), on: ledger)
+      } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
+        do {
+          view.contents = try await contents(of: record, on: ledger)
+        } catch {
+          refusal = error
+        }
+      }
+      if json { try Terminal.json(view) } else { view.show(Kind.name) }
+      if let refusal {
+        throw Failure.refused("the sealed content stays closed: \(Failure(refusal).message)")
+      }
+    }
+  }
+
+  /// Writes the documents of a public record.
+  private func save(
+    _ contents: [RecordContent], to folder: URL, on ledger: RemoteLedger
+  ) async throws {
+    for (place, content) in contents.enumerated() {
+      let bytes = try await ledger.document(content, of: name.asset)
+      let file = "\(place + 1).\(FileForm(bytes).nameExtension)"
+      try Files.write(bytes, to: folder.appending(path: file))
+    }
+  }
+
+  /// Opens everything that the member can.
+  private func contents(
+    of record: any Recorded, on ledger: RemoteLedger
+  ) async throws -> [Outline] {
+    let identity = try connection.identity()
+    let use = try await ledger.open(
+      [name.asset], because: opening.reason("\(Kind.name) show", by: identity), by: identity)
+    var outlines: [Outline] = []
+    for (place, content) in record.head.contents(readableBy: identity.member).enumerated() {
+      let bytes = try await ledger.content(
+        content.content.attachment.octets, of: name.asset, under: use, by: identity,
+        timeMs: nowMs()
+      ).content
+      if let files {
+        let file = "\(place + 1).\(FileForm(bytes).nameExtension)"
+        try Files.write(bytes, to: URL(filePath: files).appending(path: file), isSecret: true)
+      }
+      outlines.append((try? FileReader().read(ByteSource(bytes)))?.content.outline ?? Outline())
+    }
+    return outlines
+  }
+}
+
+/// A record as shown to people and programs.
+struct RecordView: Encodable {
+  var record: String
+  var status: String
+  private var statusLabel: String
+  var version: UInt32
+  var facts = Outline()
+  var owner: String
+  var readers: [String]
+  var proven: ProvenState
+  /// What the member could open.
+  var contents: [Outline]?
+
+  init(_ name: String, _ record: any Recorded, at header: BlockHeader) {
+    self.record = name
+    status = record.statusName
+    statusLabel = record.statusLabel
+    version = record.head.version
+    owner = record.head.owner
+    readers = record.head.readers.map(\.member)
+    proven = ProvenState(header)
+  }
+
+  private var statusInWords: String { Language.current == .chinese ? statusLabel : status }
+
+  private enum CodingKeys: CodingKey {
+    case record, status, version, facts, owner, readers, proven, contents
+  }
+
+  func show(_ kind: String) {
+    Terminal.print(table: [
+      ["\(kind)", "\(record)"], ["status", "\(statusInWords), version \(version)"],
+      ["owner", "\(owner)"],
+      ["readers", readers.isEmpty ? "owner only" : "\(readers.joined(separator: ", "))"],
+    ])
+    for line in OutlineText.lines(facts, indent: 0) { Terminal.print("\(line)") }
+    Terminal.print("proven", proven.words)
+    for outline in contents ?? [] {
+      Terminal.print("sealed content, opened with this member's own key, commitment checked:")
+      for line in OutlineText.lines(outline) { Terminal.print("\(line)") }
+    }
+  }
+}
+
+/// Prints the complete history of a record, verified before it is printed.
+struct ShowRecordTrail<Kind: RecordCommands>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "trail",
+      abstract: "Shows the history of a record, proven; can save the proof.")
+  }
+
+  @OptionGroup var name: RecordName<Kind>
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var trail: TrailOptions
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      try await trail.show(name.asset, called: "\(name.asset)", on: ledger)
+    }
+  }
+}

@@ -1,0 +1,153 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Cryptography
+internal import LedgerClient
+internal import LedgerModel
+internal import SwiftProtobuf
+internal import Wire
+internal import Wording
+
+/// Takes a step that a kind declares, such as `yilian settlement revoke 460100:S1`.
+struct StepRecord<Kind: RecordCommands>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    let steps = Kind.steps.map { method in
+      let from = method.transition?.from.joined(separator: ", ") ?? ""
+      return "  \(method.name)  \(from) → \(method.transition?.to ?? "")"
+    }
+    return CommandConfiguration(
+      commandName: "step",
+      abstract: "Takes a step with a record: the word 'step' can be left out.",
+      discussion: (["STEP is one of:"] + steps).joined(separator: "\n"))
+  }
+
+  @Argument(help: "The step.")
+  var step: String
+  @OptionGroup var name: RecordName<Kind>
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "The reason, for the record's trail. It is kept for ever: name nobody.")
+  var reason: String?
+  @Option(
+    name: .customLong("operator"),
+    help: "Who decided: a staff number or a desk, not a person's name.")
+  var person: String?
+  @Option(help: "The version that the decision is based on. (default: the newest)")
+  var basedOn: UInt32?
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func validate() throws {
+    guard Kind.steps.contains(where: { $0.name == step }) else {
+      throw ValidationError(
+        "'\(step)' is no step: use \(Kind.steps.map(\.name).joined(separator: ", ")).")
+    }
+  }
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity(default: Kind.recorder)
+      let (record, header) = try await ledger.existingRecord(name.asset)
+      var call = RecordStep()
+      call.record = name.record
+      call.version = basedOn ?? record.head.version
+      call.reason = reason ?? ""
+      call.operator = person ?? ""
+      let status = Kind.contract.method(step)?.transition?.to ?? ""
+      // Who repeats a command after a lost answer is done.
+      if record.statusName == status, record.head.hands.last == identity.member {
+        guard !json else { return try Terminal.json(RecordView(name.record, record, at: header)) }
+        return Terminal.print(
+          "on the ledger already, proven at height \(header.executed.height): "
+            + "\(name.record) is \(status)")
+      }
+      try await perform(
+        ledger.prepare(Kind.name, step, call), by: identity, on: ledger,
+        done: "\(name.record) is \(status)", json: json)
+    }
+  }
+}
+
+/// Lets a member read what is sealed in a record.
+struct AddRecordReader<Kind: RecordCommands>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "add-reader", abstract: "Lets another member read the sealed content.")
+  }
+
+  @OptionGroup var name: RecordName<Kind>
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "The member who may read.")
+  var reader: String
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity(default: Kind.recorder)
+      let call = try await ledger.prepareReader(reader, of: name.asset, by: identity)
+      try await perform(
+        call, by: identity, on: ledger, done: "\(reader) may read \(name.record)", json: json)
+    }
+  }
+}
+
+/// Ends a member's right to read what is sealed in a record.
+struct RemoveRecordReader<Kind: RecordCommands>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "remove-reader",
+      abstract: "Revokes a member's right to read the sealed content.")
+  }
+
+  @OptionGroup var name: RecordName<Kind>
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "The member who may no longer read.")
+  var reader: String
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      var call = RecordRemoveReader()
+      call.record = name.record
+      call.member = reader
+      try await perform(
+        ledger.prepare(Kind.name, "removeReader", call),
+        by: connection.identity(default: Kind.recorder), on: ledger,
+        done: "\(reader) may no longer read \(name.record)", json: json)
+    }
+  }
+}
+
+/// Says whom a record concerns, if who recorded it could not (归户).
+struct AttributeRecord<Kind: RecordCommands>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "attribute",
+      abstract: "Says whom a record concerns, if who recorded it could not.",
+      discussion: """
+        The member who acts has the chain's index key and may read the record. A wrong person is \
+        corrected by another member than the one who named them.
+        """)
+  }
+
+  @OptionGroup var name: RecordName<Kind>
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "The person's identity number.")
+  var person: String
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity(default: Kind.recorder)
+      let index = try await ledger.blindIndex(for: identity)
+      let call = RecordAttribute.with {
+        $0.record = name.record
+        $0.subjects.subjects = [RecordSubject.with { $0.tag = index.person(person).bytes.data }]
+      }
+      try await perform(
+        ledger.prepare(Kind.name, "attribute", call), by: identity, on: ledger,
+        done: "named whom \(name.record) concerns", json: json)
+    }
+  }
+}

@@ -1,0 +1,121 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Cryptography
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import NetworkLayout
+internal import Wire
+internal import Wording
+
+/// How much of a trail is shown, and where its proof goes.
+struct TrailOptions: ParsableArguments {
+  @Option(help: "Show at most this many of the newest events.")
+  var most: Int?
+
+  @Option(help: "Write the self-contained proof here; check it with 'yilian verify'.")
+  var bundle: String?
+
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func validate() throws {
+    if let most, most < 1 { throw ValidationError("--most is \(most): use 1 or more.") }
+  }
+
+  /// - Parameter asset: With what it is for people.
+  func show(_ asset: AssetID, called subject: Words, on ledger: RemoteLedger) async throws {
+    let answer = try await ledger.trail(of: asset, most: most ?? .max)
+    if let bundle { try Files.write(answer.bundle.encoded, to: URL(filePath: bundle)) }
+    guard let trail = answer.fact else {
+      throw Failure.refused(
+        "there is no \(subject): its absence is proven at \(answer.header.stateInWords)")
+    }
+    let view = TrailView(trail, header: answer.header, most: most ?? .max)
+    if json { return try Terminal.json(view) }
+    view.show()
+    if let bundle {
+      Terminal.print("proof", "\(bundle), \(answer.bundle.encoded.count) bytes")
+    }
+  }
+}
+
+/// A proven trail as shown.
+struct TrailView: Encodable {
+  struct Event: Encodable {
+    var sequence: UInt64
+    var time: String
+    var height: UInt64
+    var operation: String
+    /// The type of the packet that did it.
+    var message: String?
+    var actor: String
+    var transaction: String
+    var digest: String
+    /// Of who opened the sealed content: why, and who at the member.
+    var purpose: String?
+    var `operator`: String?
+  }
+
+  var asset: String
+  /// Whether the events are all that there are, and not only the newest.
+  var complete: Bool
+  /// Events on the ledger.
+  var total: UInt64
+  var proven: ProvenState
+  var events: [Event]
+
+  /// - Parameter most: Shows only so many of the newest events.
+  init(_ trail: ProvenTrail, header: BlockHeader, most: Int = .max) {
+    let shown = trail.events.suffix(most)
+    asset = "\(trail.current.asset)"
+    complete = shown.first?.sequence == 0
+    total = trail.current.leaf.sequence + 1
+    proven = ProvenState(header)
+    // The digest of an event is what the next one names; the last one's is in the index.
+    let digests = shown.dropFirst().map(\.previous) + [trail.current.leaf.head]
+    events = zip(shown, digests).map { event, digest in
+      let reason =
+        event.operation == "use"
+        ? try? AuthorisationReason(strict: event.details, limit: Limits.valueBytes) : nil
+      return Event(
+        sequence: event.sequence, time: TimeText.iso(event.timeMs), height: event.height,
+        operation: event.operation, message: Self.message(of: event), actor: event.actor,
+        transaction: event.transactionID.hex, digest: digest.hex, purpose: reason?.purpose,
+        operator: reason?.operator)
+    }
+  }
+
+  private static func message(of event: AssetEvent) -> String? {
+    guard ["send", "receive", "acknowledge", "compensate"].contains(event.operation),
+      let step = try? RelayStep(strict: event.details, limit: Limits.valueBytes)
+    else { return nil }
+    return step.messageType.isEmpty ? nil : step.messageType
+  }
+
+  func show() {
+    Terminal.print("trail of \(asset)")
+    var rows: [[Words]] = [["#", "TIME", "HEIGHT", "OPERATION", "MEMBER", "TRANSACTION"]]
+    let showsOpenings = events.contains { $0.purpose != nil }
+    if showsOpenings { rows[0].append("OPENED FOR") }
+    for event in events {
+      var row: [Words] = [
+        "\(event.sequence)", "\(event.time)", "\(event.height)",
+        event.message.map { "\(event.operation) \($0)" } ?? "\(event.operation)",
+        "\(event.actor)", "\(event.transaction.prefix(16))",
+      ]
+      if let purpose = event.purpose, let person = event.operator {
+        row.append("\(purpose) (\(person))")
+      }
+      rows.append(row)
+    }
+    Terminal.print(table: rows)
+    Terminal.print(
+      "proven",
+      complete
+        ? "complete: \(events.count) events, none missing, added or altered"
+        : "the newest \(events.count) of \(total) events, none missing, added or altered")
+    Terminal.print("", proven.words)
+  }
+}

@@ -1,0 +1,122 @@
+import Documents
+import Foundation
+import Glibc
+import NetworkLayout
+import Testing
+
+extension EndToEnd {
+  /// A person, an insurer and who keeps the records, by the command line.
+  @Suite("Consents", .network(suite: "sm"))
+  struct Consents {
+    private let network: TestNetwork
+
+    init() throws { network = try #require(TestNetwork.shared) }
+
+    /// Runs a command that must succeed.
+    @discardableResult
+    private func done(_ arguments: String...) async throws -> String {
+      let outcome = try await network.run(arguments)
+      try #require(outcome.status == 0, "\(arguments): \(outcome)")
+      return outcome.output
+    }
+
+    @Test("An insurer reads what a patient consented to, nothing else, and nothing after that ends")
+    func story() async throws {
+      let invoice = try Samples.invoice("0002")
+      let patient = ["--person", try #require(invoice.payer.identifier)]
+      let package = Samples.invoices.deletingLastPathComponent()
+        .appending(path: "files/archive-package.xml").path
+      try await done(
+        "archive", "import", package, "--place", "460000", "--about", patient[1], "--as",
+        "insurance")
+      try await done("account", "open", patient[0], patient[1], "--place", "460100")
+      let asked = try await network.run([
+        "authorisation", "request", "--kinds", "invoice", "archive", "--from", "20250101",
+        "--purpose", "理赔", "--as", "insurer",
+      ])
+      try #require(asked.status == 0, "\(asked)")
+      let number = try #require(
+        asked.output.firstMatch(of: #/authorisation ([0-9a-f]{32})/#).map { String($0.1) })
+
+      let unasked = try await network.run(["authorisation", "use", number, "--as", "insurer"])
+      #expect(unasked.status == 1 && unasked.error.contains("requested, not granted"), "\(unasked)")
+      let early = try await network.run(
+        ["authorisation", "accept", number] + patient)
+      #expect(early.error.contains("authorisation.unverified"), "\(early)")
+      try await done(
+        "account", "check", patient[0], patient[1], "--means", "face", "--outcome", "verified",
+        "--provider", "公安", "--for", number)
+      let granted = try await done("authorisation", "accept", number, patient[0], patient[1])
+      #expect(granted.contains("invoice/\(invoice.code):\(invoice.number)"))
+      #expect(granted.contains("archive/460000:"), "\(granted)")
+
+      let owners = try ["finance", "insurance"].map { owner in
+        try ChildProcess(
+          Programs.yilian,
+          ["authorisation", "serve", "--as", owner, "--dir", network.path],
+          log: network.folder.url.appending(path: "\(owner).log"))
+      }
+      defer { for owner in owners { owner.send(SIGKILL) } }
+      let read = try await done(
+        "authorisation", "use", number, "--as", "insurer", "--operator", "理赔一岗")
+      #expect(read.contains(invoice.payer.name), "\(read)")
+      let other = try Samples.invoice("0003")
+      let outside = try await network.run([
+        "authorisation", "use", number, "invoice/\(other.code):\(other.number)", "--as", "insurer",
+      ])
+      #expect(outside.error.contains("authorisation.outside_scope"), "\(outside)")
+
+      try await done("authorisation", "revoke", number)
+      let late = try await network.run(["authorisation", "use", number, "--as", "insurer"])
+      #expect(late.error.contains("authorisation.expired"), "\(late)")
+      let readings = try await done(
+        "authorisation", "readings", patient[0], patient[1], "--year", "2025")
+      #expect(readings.contains("理赔 (理赔一岗)") && readings.contains("insurer"), "\(readings)")
+    }
+  }
+
+  /// A catalogue on the ledger, and an invoice that it divides.
+  @Suite("Publications", .network(suite: "intl", importsFixtures: false))
+  struct PublishedCatalogues {
+    private let network: TestNetwork
+
+    init() throws { network = try #require(TestNetwork.shared) }
+
+    @Test("An invoice is divided by the catalogue that held on its day, to the last fen")
+    func assessed() async throws {
+      let name = "460000:YP"
+      let folder = network.folder.url
+      let published = try await network.run([
+        "publication", "publish", name, "--sort", "catalogue", "--title", "医保药品目录", "--from",
+        "20250101",
+      ])
+      #expect(published.status == 0, "\(published)")
+      let catalogue = folder.appending(path: "1318.json")
+      let entry = { (code: String, grade: String) in
+        "{\"med_list_codg\": \"\(code)\", \"hilist_name\": \"药\", \"chrgitm_lv\": \"\(grade)\", "
+          + "\"begndate\": \"2025-01-01\", \"vali_flag\": \"1\", \"ver\": \"1\"}"
+      }
+      let page =
+        "{\"infcode\": 0, \"output\": {\"data\": ["
+        + [entry("XA01ABD075A002010100483", "01"), entry("ZA01BAL0184010100022", "02")]
+        .joined(separator: ", ") + "]}}"
+      try Data(page.utf8).write(to: catalogue)
+      let set = try await network.run(
+        ["publication", "items", name, catalogue.path, "--class-b", "10"])
+      #expect(set.status == 0, "\(set)")
+
+      let file = try #require(
+        FileManager.default.contentsOfDirectory(atPath: Samples.invoices.path)
+          .first { $0.hasPrefix("0011") })
+      let divided = try await network.run([
+        "publication", "assess", name, Samples.invoices.appending(path: file).path, "--json",
+      ])
+
+      // 37.50 of class A, 44.40 of class B with 10 % first, the rest is not in the catalogue.
+      let answer = try divided.json()
+      #expect(answer["eligibleYuan"].text == "77.46", "\(divided)")
+      #expect(answer["firstSelfPaidYuan"].text == "4.44")
+      #expect(answer["uncoveredYuan"].text == "211.00")
+    }
+  }
+}

@@ -1,0 +1,110 @@
+import Cryptography
+import LedgerModel
+import SwiftProtobuf
+import Testing
+import Wire
+
+@testable import BuiltinContracts
+
+/// Every step from every status, of every kind of record that declares its steps.
+struct StepTests {
+  /// A kind with a record of it.
+  struct Kind: CustomTestStringConvertible, Sendable {
+    let contract: Contract
+    let record: AssetID
+    /// Puts a record in place, in this status.
+    let given: @Sendable (inout TestChain, _ status: Int) throws -> Void
+    let statuses: [Int: String]
+    /// Who takes the steps, and who does so if that must be another.
+    let members: (String, other: String)
+
+    var testDescription: String { contract.name }
+
+    init<State: Recorded>(
+      _ contract: Contract, _ state: State.Type, at record: AssetID,
+      by members: (String, other: String),
+      put: @escaping @Sendable (TestChain) throws -> Request
+    ) where State.Status: CaseIterable {
+      self.contract = contract
+      self.record = record
+      self.members = members
+      statuses = Dictionary(
+        uniqueKeysWithValues: State.Status.allCases.map { ($0.rawValue, "\($0)") })
+      given = { (chain, status) in
+        try chain.given(members.0, put(chain))
+        guard let known = chain.asset(record) else { return }
+        var state = try State(strict: known.value, limit: Limits.valueBytes)
+        state.status = State.Status(rawValue: status) ?? state.status
+        chain.state.forge(record.indexKey(chain.suite), value: state.encoded)
+      }
+    }
+  }
+
+  static let kinds = [
+    Kind(
+      AccountContract.contract, AccountState.self, at: TestChain.account(1),
+      by: ("desk", "desk-2")
+    ) { $0.openAccount(1) },
+    Kind(
+      SettlementContract.contract, SettlementState.self, at: TestChain.settlement("1"),
+      by: ("centre", "centre-2")
+    ) { try $0.settle("1") },
+    Kind(
+      PublicationContract.contract, PublicationState.self, at: TestChain.publication("1"),
+      by: ("press", "press-2")
+    ) { try $0.publish("1") },
+    Kind(
+      ArchiveContract.contract, ArchiveState.self, at: TestChain.archive("1"),
+      by: ("desk", "desk-2")
+    ) { try $0.file("1") },
+  ]
+
+  @Test("A step is possible exactly in the statuses that it declares", arguments: kinds)
+  func steps(kind: Kind) throws {
+    for method in kind.contract.methods where method.arguments == RecordStep.self {
+      let transition = try #require(method.transition)
+      for (status, name) in kind.statuses {
+        var chain = try TestChain()
+        try kind.given(&chain, status)
+        let request = chain.step(kind.contract.name, method.name, kind.record.key)
+        let caller = transition.needsAnother ? kind.members.other : kind.members.0
+
+        let refused = try chain.submit(caller, request).first?.refused
+
+        let expected =
+          name == "annulled"
+          ? "record.not_found" : transition.from.contains(name) ? nil : "record.wrong_status"
+        #expect(refused?.code == expected, "\(method.name) of a record that is \(name)")
+        if expected == nil {
+          let value = try #require(chain.asset(kind.record)?.value)
+          let state = try #require(BuiltinContracts.record(value, in: kind.record.namespace))
+          #expect(state.statusName == transition.to)
+          #expect(state.head.version == 2)
+        }
+      }
+    }
+  }
+
+  @Test(
+    "A step that another must take is refused to whoever worked on the record", arguments: kinds)
+  func fourEyes(kind: Kind) throws {
+    for method in kind.contract.methods {
+      guard let transition = method.transition, transition.needsAnother,
+        let status = kind.statuses.first(where: { transition.from.contains($0.value) })?.key
+      else { continue }
+      var chain = try TestChain()
+      try kind.given(&chain, status)
+      let request = chain.step(kind.contract.name, method.name, kind.record.key)
+      let refused = try chain.submit(kind.members.0, request).first?.refused
+      #expect(refused?.code == "record.same_member", "\(method.name)")
+    }
+  }
+
+  @Test("Every kind that declares steps is tried here")
+  func complete() {
+    let declaring = BuiltinContracts.all.filter { contract in
+      contract.methods.contains { $0.arguments == RecordStep.self }
+    }
+    #expect(declaring.map(\.name) == Self.kinds.map(\.contract.name))
+  }
+}

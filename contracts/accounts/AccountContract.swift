@@ -1,0 +1,86 @@
+internal import LedgerModel
+internal import Wire
+
+/// Accounts (数字账户) of persons and units: who they are, and what authorities say of them.
+///
+/// Rules A1 to A6 are in docs/spec/29-accounts.md; README.md lists methods, roles and codes.
+public enum AccountContract {
+  /// What calls name.
+  public static let name = "account"
+  /// Opens accounts and checks identities.
+  public static let registrar = "registrar"
+  /// Sets standings.
+  public static let handler = "handler"
+  /// Confirms them.
+  public static let reviewer = "reviewer"
+  /// The kind of registers that say who sets which standing: `KIND:PLACE`, such as `black:460100`.
+  static let standing = "standing"
+
+  static let accounts = RecordKind<AccountState>(
+    name: name, naming: .tag { $0.facts.place }, date: { _ in 0 }, isInForce: { _ in false },
+    sums: [], isListed: false)
+
+  public static let contract = Contract(
+    name,
+    methods: [
+      accounts.put(
+        AccountOpen.self, named: "open", by: registrar, to: .open, again: [.closed], check: check),
+      addTag, endTag, checkIdentity, setStanding, confirmStanding, endStanding, moveEnrolment,
+      accounts.step(
+        "close", by: registrar, [.open], to: .closed, besides: { $0.tags.map { tagged($0.tag) } },
+        effect: close),
+    ],
+    codes: [
+      tagTaken, standingsFull, enrolled, changedThisMonth, otherList, unknownStanding, notProposed,
+      standingOpen,
+    ],
+    assets: accounts.assets + [
+      .restricted(tags, value: AccountTagged.self, permits: { $0.asker.isKeeper }),
+      .restricted(listed, value: RecordTotals.self, permits: { $0.asker.isKeeper }),
+    ],
+    registers: [(name, registrar), (standing, handler)])
+
+  static let tagTaken = Refusal.Code(
+    "account.tag_taken", "another account has this tag: end it there first")
+  static let standingsFull = Refusal.Code(
+    "account.standings_full", "the account has 16 of this kind: end one first")
+  static let enrolled = Refusal.Code(
+    "account.enrolled", "the person is enrolled in this insurance: use 'moveEnrolment'")
+  static let changedThisMonth = Refusal.Code(
+    "account.changed_this_month", "an institution is chosen once a month: choose again next month")
+  static let otherList = Refusal.Code(
+    "account.other_list", "nobody is on the black and the white list: end the other entry first")
+  static let unknownStanding = Refusal.Code(
+    "account.unknown_standing", "the account has no standing of this kind, number and status")
+  static let notProposed = Refusal.Code(
+    "account.not_proposed", "the new place proposes its enrolment first: 'setStanding'")
+  static let standingOpen = Refusal.Code(
+    "account.standing_open", "end the standing named first")
+
+  /// A1.
+  @Sendable private static func check(_ facts: AccountFacts) throws(Refusal) {
+    if case .UNRECOGNIZED(let number) = facts.type {
+      throw Refusal(Records.malformed, field: "facts.type", value: "\(number)")
+    }
+    if !facts.insurance.isEmpty {
+      try facts.insurance.checkElement("facts.insurance", atMost: Records.Limit.codeBytes)
+    }
+  }
+
+  /// A6. What is open keeps an account open; its tags are free again.
+  @Sendable private static func close(
+    _ account: inout AccountState, _ scope: inout CallScope
+  ) throws(Refusal) {
+    if let open = account.standings.first(where: { $0.status != .ended }) {
+      throw Refusal(standingOpen, field: "standing", value: "\(open.kind) \(open.number)")
+    }
+    for tag in account.tags {
+      try scope.append(to: tagged(tag.tag), "close", value: AccountTagged(), details: tag)
+    }
+    account.tags = []
+  }
+}
+
+extension AccountState.Status: RecordStatus {}
+extension AccountState: Recorded {}
+extension AccountOpen: Recording {}

@@ -1,0 +1,149 @@
+public import LedgerModel
+internal import Wire
+
+// P4. What each code of a publication means: one asset for each, with one term for each day.
+
+extension PublicationContract {
+  /// Bounds, each far above what a catalogue has.
+  public enum Limit {
+    /// Codes that one call sets.
+    public static let items = 64
+    /// Several years of prices.
+    public static let terms = 16
+    public static let tiers = 16
+  }
+
+  static let items = "public.publication.item"
+
+  /// What a code of a publication means: its absence proves that the publication has no such code.
+  /// - Parameter publication: `PLACE:NUMBER`.
+  public static func item(_ code: String, of publication: String) -> AssetID {
+    AssetID(namespace: items, key: "\(publication):\(code)")
+  }
+
+  /// Sets terms of up to 64 codes. What the ledger has already changes nothing.
+  static let setItems = Method(
+    "setItems", roles: [publisher], arguments: PublicationSetItems.self,
+    touches: { call in [publications.asset(call.record)] },
+    // Looked up only when the call's turn comes: a block has room for so many (X9).
+    derives: { call, _ in
+      call.items.count <= Limit.items ? call.items.map { item($0.code, of: call.record) } : []
+    },
+    perform: { (call, scope) throws(Refusal) in
+      guard 1...Limit.items ~= call.items.count else {
+        throw Refusal(Records.malformed, field: "items", value: "\(call.items.count)")
+      }
+      try scope.checkRegister(name, call.record, field: "record")
+      var (asset, publication) = try scope.record(call.record, of: publications)
+      guard publication.status != .withdrawn else {
+        throw Refusal(Records.wrongStatus, field: "status", value: "\(publication.status)")
+      }
+      try publication.checkChangeable()
+      var (codes, changed) = (Set<String>(), false)
+      for (index, item) in call.items.enumerated() {
+        let field = "items[\(index)]"
+        try item.code.checkElement("\(field).code", atMost: Records.Limit.numberBytes)
+        guard codes.insert(item.code).inserted else {
+          throw Refusal(Records.malformed, field: "\(field).code", value: "\(item.code) twice")
+        }
+        let code = PublicationContract.item(item.code, of: call.record)
+        let before = scope.value(of: code, as: PublicationItemState.self)
+        var after = before ?? PublicationItemState()
+        after.publication = call.record
+        after.code = item.code
+        try after.set(item, field)
+        guard after != before, !after.terms.isEmpty else { continue }
+        changed = true
+        try scope.append(to: code, "setItems", value: after, details: item)
+      }
+      guard changed else { throw Refusal(Records.duplicate, field: "items", value: call.record) }
+      // Who approves it has seen its codes, and set none.
+      guard publication.status == .proposed else { return }
+      publication.head.pass(through: scope.caller.id)
+      var listed = RecordListed()
+      listed.record = call.record
+      try scope.write(publication, of: publications, at: asset, "setItems", details: listed)
+    })
+}
+
+extension PublicationItemState {
+  /// What the code means on a day.
+  public func term(on day: UInt32) -> PublicationTerm? {
+    terms.last { $0.fromDate <= day && ($0.untilDate == 0 || day <= $0.untilDate) }
+  }
+
+  fileprivate mutating func set(_ item: PublicationItem, _ field: String) throws(Refusal) {
+    guard item.hasTerm else {
+      try item.endedDate.checkDate("\(field).ended_date")
+      end(on: item.endedDate)
+      return
+    }
+    let term = item.term
+    try term.check("\(field).term")
+    terms.removeAll { $0.fromDate == term.fromDate }
+    let place = terms.firstIndex { $0.fromDate > term.fromDate } ?? terms.count
+    if place < terms.count, term.untilDate == 0 || term.untilDate >= terms[place].fromDate {
+      throw Refusal(
+        PublicationContract.overlaps, field: "\(field).term.until_date",
+        value: "\(term.untilDate), the next begins on \(terms[place].fromDate)")
+    }
+    if place > 0 { terms[place - 1].end(before: term.fromDate) }
+    terms.insert(term, at: place)
+    guard terms.count <= PublicationContract.Limit.terms else {
+      throw Refusal(.tooLarge, field: "\(field).term", value: "\(terms.count) terms")
+    }
+  }
+
+  /// The term of this day is the last one.
+  private mutating func end(on day: UInt32) {
+    terms.removeAll { $0.fromDate > day }
+    guard let last = terms.indices.last else { return }
+    if terms[last].untilDate == 0 || terms[last].untilDate > day { terms[last].untilDate = day }
+  }
+}
+
+extension PublicationTerm {
+  /// The term before one that begins on this day.
+  fileprivate mutating func end(before day: UInt32) {
+    if untilDate == 0 || untilDate >= day { untilDate = day.dayBefore }
+  }
+
+  fileprivate func check(_ field: String) throws(Refusal) {
+    try fromDate.checkPeriod(until: untilDate, field)
+    switch what {
+    case .charge(let charge):
+      try charge.name.checkText("\(field).charge.name")
+      try charge.firstSelfPaidBp.checkShare("\(field).charge.first_self_paid_bp")
+      try charge.limit.checkAmount("\(field).charge.limit")
+    case .benefit(let benefit): try benefit.check("\(field).benefit")
+    case .mapping(let mapping):
+      try mapping.code.checkElement("\(field).mapping.code", atMost: Records.Limit.numberBytes)
+    case .threshold(let threshold):
+      try threshold.least.checkAmount("\(field).threshold.least")
+      try threshold.most.checkAmount("\(field).threshold.most")
+    case nil: throw Refusal(Records.malformed, field: field, value: "nothing")
+    }
+  }
+}
+
+extension PublicationBenefit {
+  /// Tiers rise, so that each part of an amount is in one.
+  fileprivate func check(_ field: String) throws(Refusal) {
+    try deductibleFen.checkAmount("\(field).deductible_fen")
+    try capFen.checkAmount("\(field).cap_fen")
+    guard 1...PublicationContract.Limit.tiers ~= tiers.count,
+      zip(tiers, tiers.dropFirst()).allSatisfy({ $0.aboveFen < $1.aboveFen })
+    else { throw Refusal(Records.malformed, field: "\(field).tiers", value: "\(tiers.count)") }
+    for tier in tiers {
+      try tier.aboveFen.checkAmount("\(field).tiers.above_fen")
+      try tier.ratioBp.checkShare("\(field).tiers.ratio_bp")
+    }
+  }
+}
+
+extension UInt32 {
+  /// A share in 0.01 %, at most the whole.
+  fileprivate func checkShare(_ field: String) throws(Refusal) {
+    guard self <= 10_000 else { throw Refusal(Records.malformed, field: field, value: "\(self)") }
+  }
+}

@@ -1,0 +1,136 @@
+internal import LedgerModel
+internal import Wire
+
+// Z4, Z5. An invoice and the settlement that paid a part of it (票据关联, 票实核对).
+
+extension SettlementContract {
+  /// Z4. Compares two records of the ledger, so that the caller can invent nothing. The invoice
+  /// keeps what differs, the settlement only an invoice that agrees.
+  static let link = Method(
+    "link", arguments: SettlementLink.self,
+    touches: { call in
+      [settlements.asset(call.record), InvoiceContract.invoices.asset(call.invoice)]
+    },
+    derives: { call, state in
+      settlements.record(in: state(settlements.asset(call.record))).map(invoice) ?? []
+    },
+    perform: { (call, scope) throws(Refusal) in
+      var (asset, settlement) = try scope.record(call.record, of: settlements)
+      var (paper, invoice) = try scope.record(call.invoice, of: InvoiceContract.invoices)
+      guard valid.contains(settlement.status) else {
+        throw Refusal(Records.wrongStatus, field: "status", value: "\(settlement.status)")
+      }
+      try invoice.checkUsable()
+      guard settlement.names(call.invoice) || invoice.names(call.record) else {
+        throw Refusal(otherInvoice, field: "invoice", value: call.invoice)
+      }
+      // What other places settle, or what is settled again, changes nothing about an invoice.
+      guard invoice.facts.isOf(placeOf: call.record) else {
+        throw Refusal(otherInvoice, field: "record", value: call.record)
+      }
+      guard invoice.link.settlement == call.record || !invoice.isSettled else {
+        throw Refusal(otherInvoice, field: "record", value: invoice.link.settlement)
+      }
+      if !settlement.invoice.isEmpty, settlement.invoice != call.invoice,
+        try scope.record(settlement.invoice, of: InvoiceContract.invoices).1.status == .recorded
+      {
+        throw Refusal(otherInvoice, field: "invoice", value: settlement.invoice)
+      }
+      let link = invoice.link(to: settlement.facts, named: call.record)
+      guard link != invoice.link else {
+        throw Refusal(Records.duplicate, field: "invoice", value: call.invoice)
+      }
+      invoice.link = link
+      _ = try invoice.takeTurn(of: Party(id: scope.caller.organisation))
+      try scope.write(invoice, of: InvoiceContract.invoices, at: paper, "link", details: call)
+      guard link.differing.isEmpty else { return }
+      settlement.invoice = call.invoice
+      try scope.write(settlement, of: settlements, at: asset, "link", details: call)
+    })
+
+  /// The invoice that agrees with a settlement.
+  static func invoice(of settlement: SettlementState) -> [AssetID] {
+    settlement.invoice.isEmpty ? [] : [InvoiceContract.invoices.asset(settlement.invoice)]
+  }
+
+  /// Z3. The invoice of a settlement that ended can only be reversed.
+  static func endInvoice(
+    of settlement: inout SettlementState, _ scope: inout CallScope
+  ) throws(Refusal) {
+    try changeInvoice(of: settlement, &scope) { $0.link.ended = true }
+  }
+
+  /// Z3. The invoice of an annulled settlement waits for the right one.
+  static func freeInvoice(
+    of settlement: inout SettlementState, _ scope: inout CallScope
+  ) throws(Refusal) {
+    try changeInvoice(of: settlement, &scope) { $0.clearLink() }
+  }
+
+  /// Refuses while others have reimbursed the rest of the invoice.
+  private static func changeInvoice(
+    of settlement: SettlementState, _ scope: inout CallScope,
+    _ change: (inout InvoiceState) -> Void
+  ) throws(Refusal) {
+    guard !settlement.invoice.isEmpty else { return }
+    let asset = InvoiceContract.invoices.asset(settlement.invoice)
+    guard var invoice = scope.value(of: asset, as: InvoiceState.self), invoice.status == .recorded
+    else { return }
+    if let posting = invoice.postings.first {
+      throw Refusal(posted, field: "unit", value: "\(posting.party)")
+    }
+    change(&invoice)
+    try scope.write(
+      invoice, of: InvoiceContract.invoices, at: asset, "unsettle", details: settlement.facts)
+  }
+}
+
+extension InvoiceFacts {
+  /// Whether the invoice is of the place with which a settlement's name begins.
+  fileprivate func isOf(placeOf settlement: String) -> Bool {
+    let place = String(settlement.prefix { $0 != ":" })
+    guard let own = try? Region(code: region, field: "region"),
+      let other = try? Region(code: place, field: "place")
+    else { return false }
+    return own.contains(place) || other.contains(region)
+  }
+}
+
+extension SettlementState {
+  fileprivate func names(_ invoice: String) -> Bool { facts.invoice == invoice }
+}
+
+extension InvoiceState {
+  /// Whether it has a settlement that agrees.
+  fileprivate var isSettled: Bool { !link.settlement.isEmpty && link.differing.isEmpty }
+
+  /// Whether the invoice states the number of a settlement.
+  fileprivate func names(_ settlement: String) -> Bool {
+    !facts.settled.id.isEmpty && settlement.split(separator: ":").last == facts.settled.id[...]
+  }
+
+  /// Z5. What comparing both gives. What the invoice does not state, nobody can compare.
+  fileprivate func link(to settlement: SettlementFacts, named name: String) -> InvoiceLink {
+    let stated = facts.settled
+    let number = name.split(separator: ":").last.map(String.init) ?? ""
+    let comparisons: [(name: String, isStated: Bool, agrees: Bool)] = [
+      ("id", !stated.id.isEmpty, stated.id == number),
+      ("date", stated.date != 0, stated.date == settlement.date),
+      ("institution", true, facts.institution == settlement.institution),
+      (
+        "institutionName", !facts.institutionName.isEmpty,
+        facts.institutionName == settlement.institutionName
+      ),
+      ("totalFen", true, facts.amountFen == settlement.totalFen),
+      ("pooledFen", facts.hasSettled, stated.pooledFen == settlement.pooledFen),
+      ("selfPaidFen", facts.hasSettled, stated.selfPaidFen == settlement.selfPaidFen),
+      // The fund paid before all others, who may have posted more than it leaves.
+      ("postings", true, settlement.pooledFen <= max(0, facts.amountFen - postedFen)),
+    ]
+    var link = InvoiceLink()
+    link.settlement = name
+    link.differing = comparisons.filter { $0.isStated && !$0.agrees }.map(\.name)
+    link.pooledFen = settlement.pooledFen
+    return link
+  }
+}
