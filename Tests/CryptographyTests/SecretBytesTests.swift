@@ -11,6 +11,7 @@ struct SecretBytesTests {
     #expect(secret.count == count)
     #expect(secret.copyBytes() == bytes)
     #expect(SecretBytes(copying: bytes.span) == secret)
+    #expect(SecretBytes(copying: bytes, in: .ordinary) == secret)
     let sum = secret.withBytes { span in span.indices.reduce(0) { $0 + Int(span[$1]) } }
     #expect(sum == bytes.reduce(0) { $0 + Int($1) })
   }

@@ -35,7 +35,7 @@ public struct PacketContent: Sendable {
   ) -> Digest {
     let message =
       Array("XCOM1".utf8) + schema.bigEndianBytes + version.bigEndianBytes + plaintext
-    return suite.authenticate(message.span, key: SecretBytes(copying: blinding))
+    return suite.authenticate(message.span, key: SecretBytes(copying: blinding, in: .ordinary))
   }
 
   /// Whether this is what the packet commits to.

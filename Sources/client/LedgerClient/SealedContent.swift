@@ -61,7 +61,7 @@ public struct SealedContent: Sendable {
   ) throws(CryptographyFault) {
     let blinding = Self.blinding(plaintext, asset: asset, by: sealer, suite: suite)
     commitment = Self.commitment(plaintext, schema: schema, blinding: blinding, suite: suite)
-    dataKey = SecretBytes(randomByteCount: suite.symmetricKeyByteCount)
+    dataKey = SecretBytes(randomByteCount: suite.symmetricKeyByteCount, in: .ordinary)
     let nonce = randomBytes(suite.nonceByteCount)
     let associated = Self.associated(asset, chainID: chainID, commitment: commitment)
     let content = blinding + plaintext
@@ -157,7 +157,7 @@ public struct SealedContent: Sendable {
     _ plaintext: [UInt8], schema: UInt32, blinding: [UInt8], suite: any CryptoSuite
   ) -> Digest {
     let message = [Domain.sealedContent.rawValue, 1] + schema.bigEndianBytes + plaintext
-    return suite.authenticate(message.span, key: SecretBytes(copying: blinding))
+    return suite.authenticate(message.span, key: SecretBytes(copying: blinding, in: .ordinary))
   }
 
   /// Binds a ciphertext to its chain, asset and commitment.

@@ -12,8 +12,11 @@ internal import Synchronization
 // another thread can hold a reference, and only read from then on.
 public final class SecretBytes: @unchecked Sendable {
   /// Where the bytes are kept.
-  enum Memory {
-    case guarded, ordinary
+  public enum Memory: Sendable {
+    /// Between inaccessible pages: for keys that live long.
+    case guarded
+    /// On the heap: for secrets that serve one record.
+    case ordinary
   }
 
   /// Most secrets in guarded memory at a time: one locked page each fills the 8 MiB that Linux
@@ -67,8 +70,8 @@ public final class SecretBytes: @unchecked Sendable {
   }
 
   /// Copies `bytes`; the caller's copy remains the caller's to wipe.
-  public convenience init(copying bytes: [UInt8]) {
-    self.init(copying: bytes.span)
+  public convenience init(copying bytes: [UInt8], in memory: Memory = .guarded) {
+    self.init(count: bytes.count, in: memory) { $0.update(from: bytes, count: bytes.count) }
   }
 
   /// Copies `bytes`; the caller's copy remains the caller's to wipe.
@@ -79,8 +82,8 @@ public final class SecretBytes: @unchecked Sendable {
   }
 
   /// Fills `randomByteCount` bytes from the operating system's randomness.
-  public convenience init(randomByteCount: Int) {
-    self.init(count: randomByteCount) { randombytes_buf($0, randomByteCount) }
+  public convenience init(randomByteCount: Int, in memory: Memory = .guarded) {
+    self.init(count: randomByteCount, in: memory) { randombytes_buf($0, randomByteCount) }
   }
 
   /// The bytes of `first`, then those of `second`.
