@@ -44,7 +44,8 @@ let package = Package(
     .systemLibrary(name: "CLibZip", pkgConfig: "libzip", providers: [.apt(["libzip-dev"])]),
     // 1. Foundations
     .target(name: "Wording"),
-    .target(name: "Cryptography", dependencies: ["COpenSSL", "CGcrypt", "CSodium"]),
+    .target(name: "SM2Curve"),
+    .target(name: "Cryptography", dependencies: ["SM2Curve", "COpenSSL", "CGcrypt", "CSodium"]),
     .target(name: "Storage"),
     .target(name: "RocksStorage", dependencies: ["Storage", "CRocksDB"]),
     .target(
@@ -244,13 +245,18 @@ let package = Package(
       name: "yilian-simulate", dependencies: ["Simulator", "NodeCore", "Consensus"],
       path: "Tests/yilian-simulate"),
     .target(
+      name: "SM2Oracle", dependencies: ["SM2Curve", "Cryptography", "COpenSSL"],
+      path: "Tests/SM2Oracle"),
+    .target(
       name: "FuzzEntries",
       dependencies: [
         "TestLedger", "NodeCore", "Consensus", "LightVerifier", "BuiltinContracts",
         "Execution", "Documents", "LedgerStore", "LedgerModel", "Wire",
-        "Cryptography",
+        "Cryptography", "SM2Oracle",
       ], path: "Tests/FuzzEntries"),
-    .testTarget(name: "CryptographyTests", dependencies: ["Cryptography", "CGcrypt"]),
+    .testTarget(
+      name: "CryptographyTests",
+      dependencies: ["Cryptography", "SM2Curve", "SM2Oracle", "CGcrypt"]),
     .testTarget(name: "StorageTests", dependencies: ["Storage", "RocksStorage"]),
     .testTarget(name: "DocumentsTests", dependencies: ["Documents", "CLibZip"]),
     .testTarget(name: "MerkleTests", dependencies: ["Merkle", "Cryptography"]),
@@ -387,6 +393,7 @@ let areas: KeyValuePairs = [
   "foundation": [
     "CRocksDB", "COpenSSL", "CGcrypt", "CSodium", "CLibXML2", "CLibZip", "Wording", "Cryptography",
     "Storage", "RocksStorage", "Wire", "Documents", "Listening", "Transport", "NetworkLayout",
+    "SM2Curve",
   ],
   "ledger": ["LedgerModel", "Merkle", "LedgerStore", "LightVerifier"],
   "node": [
@@ -408,6 +415,7 @@ for (area, names) in areas {
 // generates.
 let unsafeAllowed: Set = [
   "Cryptography", "RocksStorage", "Documents", "Wire", "BuiltinContracts", "GatewayKit",
+  "SM2Oracle",
 ]
 for target in package.targets where [.regular, .executable, .test].contains(target.type) {
   target.swiftSettings = [
@@ -418,5 +426,9 @@ for target in package.targets where [.regular, .executable, .test].contains(targ
   ]
   if target.type == .regular, !unsafeAllowed.contains(target.name) {
     target.swiftSettings?.append(.strictMemorySafety())
+  }
+  // Unoptimised, this arithmetic is far slower than OpenSSL, and tests check many signatures.
+  if target.name == "SM2Curve" {
+    target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
   }
 }

@@ -107,6 +107,7 @@ extension EndToEnd {
       (configuration.tlsCertificate, configuration.tlsKey) = ("c", "k")
       configuration.hostNames = []
       configuration.snapshotDistance = 0
+      configuration.sm2Tables = false
       configuration.archive = NodeConfiguration.Archive(folder: "a", keepBlocks: 100)
       let fields = JSON(
         try JSONSerialization.jsonObject(with: JSONEncoder().encode(configuration)))

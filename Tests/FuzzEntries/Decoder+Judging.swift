@@ -6,6 +6,7 @@ internal import LedgerModel
 internal import LedgerStore
 internal import LightVerifier
 internal import NodeCore
+internal import SM2Oracle
 internal import Wire
 
 extension Decoder {
@@ -40,9 +41,18 @@ extension Decoder {
       case .writtenValue: Self.writtenValue(String(decoding: input, as: UTF8.self))
       case .file: try Self.readFile(input)
       case .handshake: try chain.handshake(input)
+      case .sm2Signature: Self.sm2Signature(input)
       }
     } catch {
       return .refused
+    }
+  }
+
+  private static func sm2Signature(_ input: [UInt8]) -> Outcome {
+    switch SignedDigest(fuzzed: input)?.verdict {
+    case .valid: .accepted
+    case .invalid, nil: .refused
+    case .disputed: .disputed
     }
   }
 

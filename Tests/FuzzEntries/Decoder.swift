@@ -28,6 +28,8 @@ public enum Decoder: String, CaseIterable, Sendable {
   case file
   /// Suite and number of the message 1 ‖ the message.
   case handshake
+  /// Form 1 ‖ four numbers, which make a signature that the tables and OpenSSL both check.
+  case sm2Signature = "sm2-signature"
 
   /// What a decoder made of an input. A trap is what the fuzzer looks for.
   public enum Outcome: Hashable, Sendable {
@@ -37,6 +39,8 @@ public enum Decoder: String, CaseIterable, Sendable {
     case accepted
     /// It was read as a value that has this other encoding.
     case ambiguous([UInt8])
+    /// Two implementations that must agree gave different answers.
+    case disputed
 
     init(_ input: [UInt8], encodedAgain: [UInt8]) {
       self = input == encodedAgain ? .accepted : .ambiguous(encodedAgain)

@@ -73,6 +73,7 @@ struct GoldenTests {
       let outcome = decoder.judge(bytes, on: chain)
       switch outcome {
       case .ambiguous: Issue.record("\(decoder.rawValue)/\(name) has a second encoding")
+      case .disputed: Issue.record("\(decoder.rawValue)/\(name) gets two answers")
       case .refused, .accepted: break
       }
       // What must be read is read: golden inputs are no nonsense. Contracts refuse for the state.

@@ -6,6 +6,14 @@ let benchmarks: @Sendable () -> Void = {
   Benchmark.defaultConfiguration = .init(
     metrics: [.wallClock, .throughput], maxDuration: .seconds(1), maxIterations: 100_000)
 
+  // `sm-verify` measures the tables as a node has them.
+  SM2Verification.tables.adopt()
+  measure(.sm, "verify-openssl") { sample in
+    let isValid = SMSuite(verification: .openSSL).isValid(
+      sample.signature, of: sample.message.span, by: sample.signing.publicKey)
+    precondition(isValid, "the time of a refusal is another one")
+  }
+
   for id in SuiteID.allCases {
     measure(id, "hash-node", repeating: .kilo) { sample in
       blackHole(sample.suite.hash(domain: 0x01, sample.left, sample.right))

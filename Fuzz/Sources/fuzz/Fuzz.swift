@@ -33,11 +33,13 @@ enum Fuzz {
   }()
 }
 
-/// A second encoding is as much a finding as a trap.
+/// A second encoding or a second answer is as much a finding as a trap.
 private func judge(_ bytes: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
   guard let (decoder, chain) = Fuzz.setup else { return -1 }
   let input = unsafe [UInt8](UnsafeBufferPointer(start: bytes, count: count))
-  if case .ambiguous(let other) = decoder.judge(input, on: chain) {
+  let outcome = decoder.judge(input, on: chain)
+  precondition(outcome != .disputed, "two implementations give different answers")
+  if case .ambiguous(let other) = outcome {
     preconditionFailure("the input has a second encoding, of \(other.count) bytes")
   }
   return 0

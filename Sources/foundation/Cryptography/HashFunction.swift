@@ -29,6 +29,13 @@ struct HashFunction: Sendable {
     }
   }
 
+  /// The digest of `prefix ‖ message`.
+  func hash(prefix: [UInt8], _ message: Span<UInt8>) -> Digest {
+    prefix.span.withAddress { start, count in
+      message.withAddress { hash(parts: (start, count), ($0, $1), flags: 0) }
+    }
+  }
+
   /// The digest of `domain ‖ left ‖ right`, put together on the stack.
   func hash(domain: UInt8, _ left: Digest, _ right: Digest) -> Digest {
     let count = 1 + 2 * Digest.byteCount

@@ -11,8 +11,12 @@ public struct SMSuite: CryptoSuite {
   public var publicKeyByteCount: Int { EllipticCurve.pointByteCount }
   public var wrapOverheadByteCount: Int { EllipticCurve.pointByteCount + Self.checkByteCount }
 
-  /// Makes the suite, which holds no state.
-  public init() {}
+  private let verification: SM2Verification?
+
+  /// Makes the suite.
+  /// - Parameter verification: The code that checks signatures, for comparisons; `nil` follows the
+  ///   choice of the process.
+  public init(verification: SM2Verification? = nil) { self.verification = verification }
 
   public func hash(_ message: Span<UInt8>) -> Digest { HashFunction.sm3.hash(message) }
 
@@ -55,8 +59,7 @@ public struct SMSuite: CryptoSuite {
   public func isValid(
     _ signature: Signature, of message: Span<UInt8>, by key: PublicKey
   ) -> Bool {
-    guard let elliptic = try? key.elliptic(id, .signing) else { return false }
-    return elliptic.isValid(signature, of: message)
+    SM2Verifier.shared.isValid(signature, of: message, by: key, using: verification)
   }
 
   public func seal(

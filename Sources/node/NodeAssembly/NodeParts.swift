@@ -39,6 +39,9 @@ struct NodeParts {
     } catch {
       throw .key(path: home.path, reason: "\(error)")
     }
+    // Chains of other suites check SM2 signatures too, in the proofs of their channels.
+    let verification: SM2Verification = configuration.sm2Tables == false ? .openSSL : .tables
+    verification.adopt()
     executor = BlockExecutor(suite: genesis.suite, rules: BuiltinContracts.rules)
     let (api, links) = Self.addresses(configuration)
     if let obstacle = ListeningAddress.obstacle([api, links]) {

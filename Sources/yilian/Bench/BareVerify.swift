@@ -4,19 +4,24 @@ internal import Synchronization
 
 /// How many signatures of the suite this machine checks, with all its cores and nothing else to do.
 struct BareVerify {
-  private static let seconds = 2.0
-
   let suite: any CryptoSuite
 
-  /// Checks a second, over two seconds.
-  func rate() async throws -> Double {
+  /// Checks a second as nodes make them, and for SM2 also by OpenSSL; over two seconds in all.
+  func rates() async throws -> (usual: Double, openSSL: Double?) {
+    guard suite.id == .sm else { return (try await rate(seconds: 2), nil) }
+    SM2Verification.tables.adopt()
+    let openSSL = BareVerify(suite: SMSuite(verification: .openSSL))
+    return (try await rate(seconds: 1), try await openSSL.rate(seconds: 1))
+  }
+
+  private func rate(seconds: Double) async throws -> Double {
     let key = try suite.generateSigningKey()
     let message = randomBytes(32)
     let signature = try suite.sign(message.span, with: key)
     let (suite, publicKey) = (self.suite, key.publicKey)
     let total = Atomic<Int>(0)
     let elapsed = await Workers.run { _ in
-      let end = ContinuousClock.now + .seconds(Self.seconds)
+      let end = ContinuousClock.now + .seconds(seconds)
       var count = 0
       while ContinuousClock.now < end {
         for _ in 0..<16 where suite.isValid(signature, of: message.span, by: publicKey) {

@@ -77,7 +77,9 @@ struct BenchCommand: AsyncParsableCommand {
       }
       var report = try await BenchReport(ledger: ledger, payload: payload, batchSize: batchSize)
       Terminal.error("measuring bare signature verification …")
-      report.bareVerifyRate = try await BareVerify(suite: ledger.suite).rate()
+      let bare = try await BareVerify(suite: ledger.suite).rates()
+      report.bareVerifyRate = bare.usual
+      report.openSSLVerifyRate = bare.openSSL
       for count in clientCounts {
         let records = count == 1 ? min(singles, 1_000) : singles
         let transactions = try await workload.transactions(records, callsEach: 1)

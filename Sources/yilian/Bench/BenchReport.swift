@@ -9,6 +9,8 @@ struct BenchReport {
   let batchSize: Int
   let before: WireStatusResponse
   var bareVerifyRate = 0.0
+  /// The bare rate without tables; for the suite `sm` only.
+  var openSSLVerifyRate: Double?
   var singles: [BenchResult] = []
   var batches: BenchResult?
   var after = WireStatusResponse()
@@ -61,8 +63,14 @@ struct BenchReport {
       ["hardware", Hardware.description],
       ["version", before.version],
       ["records on the ledger before", "\(before.logSize) log entries"],
-      ["bare signature checks", "\(Self.whole(bareVerifyRate))/s on all cores, same run"],
+      ["bare signature checks", bareChecks],
     ]
+  }
+
+  private var bareChecks: String {
+    let usual = "\(Self.whole(bareVerifyRate))/s on all cores, same run"
+    guard let openSSLVerifyRate else { return usual }
+    return "\(usual); \(Self.whole(openSSLVerifyRate))/s by OpenSSL"
   }
 
   private static let header = [

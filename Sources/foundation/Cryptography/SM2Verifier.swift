@@ -1,0 +1,70 @@
+internal import SM2Curve
+internal import Synchronization
+
+/// Checks SM2 signatures, and keeps the tables of recent signers.
+// A class because threads share the tables.
+final class SM2Verifier: Sendable {
+  /// The one verifier of all suites, which are made wherever a chain's suite is named. Its state
+  /// changes how long an answer takes, never the answer.
+  static let shared = SM2Verifier()
+  /// Most signers whose tables are kept: 32 MiB.
+  static let signerCountMax = 4_096
+
+  /// Everything that depends on a public key alone.
+  private struct Signer {
+    let table: CombTable
+    /// Z of GB/T 32918.2, section 5.5, which is hashed before each message.
+    let identityDigest: [UInt8]
+
+    init(_ key: PublicKey) {
+      let identity = EllipticCurve.sm2.signerIdentity
+      let bitCount = [0, UInt8(8 * identity.count)]
+      let described = bitCount + identity + SM2Verifier.curveParameters + key.encoded.dropFirst()
+      identityDigest = HashFunction.sm3.hash(described.span).bytes
+      table = CombTable(validatedKey: key.encoded)
+    }
+  }
+
+  /// The numbers a and b of the curve, then x and y of its generator.
+  private static let curveParameters: [UInt8] = [
+    0xffff_fffe_ffff_ffff, 0xffff_ffff_ffff_ffff, 0xffff_ffff_0000_0000, 0xffff_ffff_ffff_fffc,
+    0x28e9_fa9e_9d9f_5e34, 0x4d5a_9e4b_cf65_09a7, 0xf397_89f5_15ab_8f92, 0xddbc_bd41_4d94_0e93,
+    0x32c4_ae2c_1f19_8119, 0x5f99_0446_6a39_c994, 0x8fe3_0bbf_f266_0be1, 0x715a_4589_334c_74c7,
+    0xbc37_36a2_f4f6_779c, 0x59bd_cee3_6b69_2153, 0xd0a9_877c_c62a_4740, 0x02df_32e5_2139_f0a0,
+  ].flatMap { (word: UInt64) in withUnsafeBytes(of: word.bigEndian, Array.init) }
+
+  private let adopted = Mutex<SM2Verification?>(nil)
+  /// Signers by their encoded key, so that a key that is parsed again finds its table.
+  private let signers: BoundedCache<Signer>
+
+  init(signerCountMax: Int = signerCountMax) { signers = BoundedCache(capacity: signerCountMax) }
+
+  /// The number of tables kept.
+  var signerCount: Int { signers.count }
+
+  /// Sets the verification for callers that choose none, and makes what it needs.
+  func adopt(_ verification: SM2Verification) {
+    if verification == .tables { withExtendedLifetime(CombTable.largeGenerator) {} }
+    adopted.withLock { $0 = verification }
+  }
+
+  /// Whether `signature` is `key`'s over `message`.
+  func isValid(
+    _ signature: Signature, of message: Span<UInt8>, by key: PublicKey,
+    using chosen: SM2Verification?
+  ) -> Bool {
+    // A key has this form only after OpenSSL found it on the curve.
+    guard let parsed = try? key.elliptic(.sm, .signing) else { return false }
+    let adopted = adopted.withLock { $0 }
+    switch chosen ?? adopted ?? .tables {
+    case .openSSL:
+      return parsed.isValid(signature, of: message)
+    case .tables:
+      let signer = signers.value(for: key.encoded) { Signer(key) }
+      let digest = HashFunction.sm3.hash(prefix: signer.identityDigest, message)
+      return signer.table.isValid(
+        signature.bytes, ofDigest: digest.bytes,
+        generator: adopted == .tables ? .largeGenerator : .smallGenerator)
+    }
+  }
+}

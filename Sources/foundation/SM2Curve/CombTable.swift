@@ -1,0 +1,54 @@
+/// Multiples of a point P, from which any other multiple is summed in a few steps.
+///
+/// An odd scalar is written with the binary digits +1 and −1, in rows of `columns` digits. Each
+/// column then stands for one of the points Σ ±2^(row · columns) · P. The table holds those whose
+/// top digit is +1; the others are their negatives.
+///
+/// Time and memory accesses depend on the scalar, so it must never be a secret.
+package struct CombTable: Sendable {
+  /// The generator's table for programs that check few signatures: 8 KiB, like that of a key.
+  package static let smallGenerator = CombTable(.generator, rows: 8)
+  /// The generator's table for nodes: 256 KiB, which save 12 of 64 additions.
+  package static let largeGenerator = CombTable(.generator, rows: 13)
+
+  let columns: Int
+  private let rows: Int
+  /// Bit i of an index is set if the digit in row i is +1.
+  private let points: [AffinePoint]
+
+  /// Makes the table of a public key, `0x04 ‖ x ‖ y`, which must be known to lie on the curve.
+  package init(validatedKey key: [UInt8]) {
+    let (x, y) = (UInt256(key, at: 1), UInt256(key, at: 1 + UInt256.byteCount))
+    self.init(AffinePoint(x: FieldElement(x), y: FieldElement(y)), rows: 8)
+  }
+
+  // No point here is infinity: each is P times a number between 0 and n.
+  private init(_ point: AffinePoint, rows: Int) {
+    self.rows = rows
+    columns = (256 + rows - 1) / rows
+    var weight = JacobianPoint.infinity + point
+    var lowerWeights: [JacobianPoint] = []
+    for _ in 1..<rows {
+      lowerWeights.append(weight)
+      for _ in 0..<columns { weight = weight.doubled }
+    }
+    // The first sum has −1 in all lower rows. Turning a digit to +1 adds its weight twice.
+    let terms = AffinePoint.normalizing(lowerWeights + lowerWeights.map(\.doubled))
+    var sums = [terms.prefix(rows - 1).reduce(weight) { $0 + $1.negated }]
+    for twice in terms.suffix(rows - 1) { sums += sums.map { $0 + twice } }
+    points = AffinePoint.normalizing(sums)
+  }
+
+  /// The point of one column, such that `scalar` · P = Σ 2^column · point; 0 < `scalar` < n.
+  func point(of scalar: UInt256, column: Int) -> AffinePoint {
+    // An even k is taken as −(n − k), and n − k is odd.
+    let isOdd = scalar.bit(0) == 1
+    let odd = isOdd ? scalar : AffinePoint.order.subtracting(scalar).value
+    // The highest digit is +1; any other is +1 if the bit above it is set.
+    var digits = column == columns - 1 ? points.count : 0
+    for row in 0..<rows { digits |= odd.bit(row * columns + column + 1) &<< row }
+    let isHeld = digits >= points.count
+    let point = points[(isHeld ? digits : ~digits) & (points.count - 1)]
+    return isHeld == isOdd ? point : point.negated
+  }
+}
