@@ -168,6 +168,65 @@ paths:
         "431": {$ref: "#/components/responses/HeadTooLarge"}
         "500": {$ref: "#/components/responses/Failed"}
         "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/records/{namespace}/{key}:
+    get:
+      operationId: record
+      summary: A record or list as decoded JSON, beside its proof.
+      parameters:
+        - {$ref: "#/components/parameters/namespace"}
+        - {$ref: "#/components/parameters/key"}
+        - {$ref: "#/components/parameters/at_least"}
+      responses:
+        "200":
+          description: As /v1/contracts describes it for each namespace.
+          content:
+            application/json: {schema: {type: object}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/records/{namespace}/{key}/trail:
+    get:
+      operationId: recordTrail
+      summary: The same with its newest events.
+      parameters:
+        - {$ref: "#/components/parameters/namespace"}
+        - {$ref: "#/components/parameters/key"}
+        - {$ref: "#/components/parameters/at_least"}
+      responses:
+        "200":
+          description: As /v1/contracts describes it for each namespace.
+          content:
+            application/json: {schema: {type: object}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/contracts:
+    get:
+      operationId: contracts
+      summary: The OpenAPI document of decoded records, made from the contracts' declarations.
+      responses:
+        "200":
+          description: The same as docs/contracts-openapi.json.
+          content:
+            application/json: {schema: {type: object}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
   /v1/trails/{position}:
     get:
       operationId: trailPage

@@ -23,6 +23,7 @@ struct ServeKeeper: AsyncParsableCommand {
       Opens each record that is sealed to this member and concerns nobody yet. What it cannot read \
       it names once and leaves to people. Several may run side by side; Ctrl-C ends it, and it \
       goes on from there when it is started again.
+      Also tells members without the index key whether the check code of an invoice is right.
       """)
 
   /// Most contents of which it is remembered that they cannot be read.
@@ -47,7 +48,8 @@ struct ServeKeeper: AsyncParsableCommand {
       let left = Mutex<Set<[UInt8]>>([])
       try await untilSignalled {
         try await log.run { position in
-          let (records, next) = try await keeper.news(from: position)
+          let (news, next) = try await keeper.news(from: position, and: [ReadingOptions.questions])
+          let records = news.filter { $0.namespace != ReadingOptions.questions }
           let known = left.withLock { $0 }
           // What was begun is finished, whoever ends the program.
           let done = try await Task { try await keeper.attribute(records, except: known) }.value
@@ -58,6 +60,10 @@ struct ServeKeeper: AsyncParsableCommand {
           left.withLock { left in
             if left.count > Self.leftMax { left = [] }
             left.formUnion(done.left.map(\.content))
+          }
+          for question in news where question.namespace == ReadingOptions.questions {
+            guard try await openable.reply(to: question, by: identity) else { continue }
+            Terminal.print("replied to question \(question.key)")
           }
           return next
         }

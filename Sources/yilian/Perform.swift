@@ -1,5 +1,8 @@
+internal import ArgumentParser
+internal import BuiltinContracts
 internal import LedgerClient
 internal import LedgerModel
+internal import SwiftProtobuf
 internal import Wording
 
 /// Submits one call and says what became of it; a refusal is exit code 1, unless the ledger has the
@@ -34,4 +37,59 @@ func submit(
   let outcome = ReceiptOutcome(receipt)
   guard outcome.done else { throw Failure.refused(outcome.sentence) }
   return receipt
+}
+
+/// Whether a call is submitted or only tried, and how its outcome is shown.
+struct CallOptions: ParsableArguments {
+  @Flag(help: "Only check whether the contract would accept it: nothing is submitted (预演).")
+  var rehearse = false
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  private struct Rehearsed: Encodable {
+    var accepted: Bool
+    var code: String?
+    var field: String?
+    var value: String?
+  }
+
+  func run(
+    _ call: PreparedCall, by identity: Identity, on ledger: RemoteLedger, done: Words
+  ) async throws {
+    guard rehearse else {
+      return try await perform(call, by: identity, on: ledger, done: done, json: json)
+    }
+    var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: nowMs())
+    let refused = try await rehearsal.run(call.call).flatMap { $0.isDoneAlready ? nil : $0 }
+    if json {
+      try Terminal.json(
+        Rehearsed(
+          accepted: refused == nil, code: refused?.code, field: refused?.field,
+          value: refused?.value))
+    }
+    if let refused { throw LedgerClientFault(refused) }
+    if !json { Terminal.print("the contract would accept it; nothing was submitted") }
+  }
+}
+
+extension Receipt.Refused {
+  /// Whether the ledger has what the call asked for, from before.
+  var isDoneAlready: Bool { BuiltinContracts.code(code)?.isDoneAlready ?? false }
+}
+
+extension RemoteLedger {
+  /// Waits until another member has answered in an asset.
+  /// - Returns: `nil` if that did not happen in time.
+  func wait<Value: Message>(
+    seconds: Int, for asset: AssetID, until isAnswered: (Value) -> Bool
+  ) async throws -> Value? {
+    let end = ContinuousClock.now + .seconds(seconds)
+    while ContinuousClock.now < end {
+      if let value = try await message(Value.self, of: asset).message, isAnswered(value) {
+        return value
+      }
+      try await Task.sleep(for: .milliseconds(100))
+    }
+    return nil
+  }
 }

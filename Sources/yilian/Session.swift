@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Cryptography
+internal import Documents
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
@@ -264,6 +265,11 @@ func withLedger(
 
 /// The wall clock, milliseconds since 1970.
 func nowMs() -> UInt64 { UInt64(Date().timeIntervalSince1970 * 1_000) }
+
+/// The day in the time of the chain's people, UTC+8.
+func today() -> CalendarDate {
+  CalendarDate(daysSince1970: Int((nowMs() / 1_000 + 8 * 3_600) / 86_400))
+}
 
 /// The time so many seconds from now, milliseconds since 1970. One that no number holds is the
 /// last of all, which chains refuse as too late.

@@ -21,7 +21,7 @@ struct Yilian: AsyncParsableCommand {
       NetworkCommand.self, FoundCommand.self, InvoiceCommand.self,
       SettlementCommand.self, AccountCommand.self,
       ArchiveCommand.self, AuthorisationCommand.self, PublicationCommand.self, ReadCommand.self,
-      GovernanceCommand.self, KeeperCommand.self,
+      ContractCommand.self, GovernanceCommand.self, KeeperCommand.self,
       TransactionCommand.self, KeyCommand.self, NodeCommand.self, ChainCommand.self,
       ChannelCommand.self, PacketCommand.self, IdentityCommand.self, RouterCommand.self,
       RegisterCommand.self, VerifyCommand.self,

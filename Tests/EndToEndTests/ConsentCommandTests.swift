@@ -1,5 +1,6 @@
 import Documents
 import Foundation
+import FoundationNetworking
 import Glibc
 import NetworkLayout
 import Testing
@@ -29,10 +30,10 @@ extension EndToEnd {
       try await done(
         "archive", "import", package, "--place", "460000", "--about", patient[1], "--as",
         "insurance")
-      try await done("account", "open", patient[0], patient[1], "--place", "460100")
+      let code = try await done("authorisation", "code", patient[0], patient[1])
       let asked = try await network.run([
         "authorisation", "request", "--kinds", "invoice", "archive", "--from", "20250101",
-        "--purpose", "理赔", "--as", "insurer",
+        "--purpose", "理赔", "--as", "insurer", "--code", String(code.dropLast()),
       ])
       try #require(asked.status == 0, "\(asked)")
       let number = try #require(
@@ -70,8 +71,28 @@ extension EndToEnd {
       let late = try await network.run(["authorisation", "use", number, "--as", "insurer"])
       #expect(late.error.contains("authorisation.expired"), "\(late)")
       let readings = try await done(
-        "authorisation", "readings", patient[0], patient[1], "--year", "2025")
-      #expect(readings.contains("理赔 (理赔一岗)") && readings.contains("insurer"), "\(readings)")
+        "authorisation", "readings", patient[0], patient[1], "--as", "insurance")
+      #expect(readings.ranges(of: "理赔 (理赔一岗)").count == read.ranges(of: #/(?m)^\w+//#).count)
+      #expect(readings.contains("archive/") && readings.contains("invoice/"), "\(readings)")
+      #expect(try await done("authorisation", "list", patient[0], patient[1]).contains("revoked"))
+    }
+
+    @Test("An insurer who can open nothing learns from a keeper whether a check code is right")
+    func checkCode() async throws {
+      let invoice = try Samples.invoice("0011")
+      let keeper = try ChildProcess(
+        Programs.yilian, ["keeper", "serve", "--as", "finance", "--dir", network.path],
+        log: network.folder.url.appending(path: "keeper.log"))
+      defer { keeper.send(SIGKILL) }
+      for (code, answer) in [(invoice.checkCode, "all five elements"), ("000000", "not authentic")]
+      {
+        let outcome = try await network.run([
+          "invoice", "authenticate", invoice.code, invoice.number, "--check-code", code, "--date",
+          "\(invoice.issueDate.number)", "--amount", "\(invoice.totalAmount)", "--as", "insurer",
+        ])
+        #expect((outcome.output + outcome.error).contains(answer), "\(outcome)")
+        #expect(outcome.error.contains("asked finance"))
+      }
     }
   }
 
@@ -117,6 +138,19 @@ extension EndToEnd {
       #expect(answer["eligibleYuan"].text == "77.46", "\(divided)")
       #expect(answer["firstSelfPaidYuan"].text == "4.44")
       #expect(answer["uncoveredYuan"].text == "211.00")
+
+      // A program without the schemas reads the same, and a stranger nothing of persons.
+      let node = try #require(try network.folder.firstNodes().nodes.first).url
+      for (path, text) in [
+        ("public.publication.item/\(name):ZA01BAL0184010100022", #""firstSelfPaidBp":1000"#),
+        ("public.publication/\(name)/trail", #""operation":"put""#),
+        ("public.publication/460000:NONE", #""value":null"#),
+        ("settlement/460000:1", "query.not_signed"),
+      ] {
+        let url = try #require(URL(string: "\(node)/v1/records/\(path)"))
+        let json = String(decoding: try await URLSession.shared.data(from: url).0, as: UTF8.self)
+        #expect(json.contains(text), "\(json)")
+      }
     }
   }
 }

@@ -18,8 +18,10 @@ struct TwoChains: Sendable {
   /// - Parameters:
   ///   - withRouters: Whether there are routers; else packets are carried by hand.
   ///   - sharing: Whether the clerk of `a` issues invoices, which its router shares if asked.
+  ///   - other: A manifest to use instead of all that.
   static func with(
     starting: Bool = false, withRouters: Bool = false, sharing: Bool = false,
+    manifest other: URL? = nil,
     _ body: (TwoChains) async throws -> Void
   ) async throws {
     let url = FileManager.default.temporaryDirectory
@@ -30,7 +32,8 @@ struct TwoChains: Sendable {
     try Files.write(Array(manifest(withRouters: withRouters, sharing: sharing).utf8), to: file)
     let folder = ChainsFolder(url.appending(path: "chains").path)
     try await Programs.succeed(
-      "network", "create", "--manifest", file.path, "--dir", folder.url.path, "--base-port",
+      "network", "create", "--manifest", (other ?? file).path, "--dir", folder.url.path,
+      "--base-port",
       "\(try ValidatorNetwork.basePort())")
     let chains = TwoChains(folder: folder)
     var failure: (any Error)?

@@ -38,8 +38,39 @@ extension TestChain {
       })
   }
 
+  static let secret = AuthorisationContract.code(ofSecret: [1]).bytes
+
+  func issueCode(_ person: UInt8 = 0x11) -> Request {
+    let name = AuthorisationContract.name(ofCode: Self.secret)
+    return request(
+      "issueCode", AuthorisationIssueCode.with { ($0.name, $0.account) = (name, Self.tag(person)) })
+  }
+
+  /// The fund asks with the code that the patient shows.
+  mutating func givenAskedByCode() throws {
+    try given("desk", openAccount(0x11))
+    try given("desk", issueCode())
+    try given("fund", ask { $0.code = Self.secret.data })
+  }
+
+  /// The hospital asks the fund, where one level approves before the consent.
+  mutating func givenAskedOfCustodian() throws {
+    try given(
+      "hospital",
+      ask {
+        ($0.grantee, $0.custodian, $0.levels) = ("hospital-1", "fund", 1)
+        $0.kinds.append("settlement")
+      })
+  }
+
+  func grant() throws -> Request {
+    var call = try AuthorisationGrant(serializedBytes: ask().arguments)
+    call.account = Self.tag(0x11)
+    return request("grant", call)
+  }
+
   func end(_ method: String) -> Request {
-    request(method, AuthorisationRefuse.with { $0.name = Self.consent })
+    request(method, AuthorisationDecision.with { $0.name = Self.consent })
   }
 
   func useConsent(_ numbers: [String], name: String = TestChain.useName) -> Request {
@@ -127,6 +158,68 @@ struct ConsentTests {
     #expect(try chain.totals(list).records == 1)
   }
 
+  @Test("A code is good for one request")
+  func code() throws {
+    var chain = try TestChain()
+    try chain.givenAskedByCode()
+    var again = try AuthorisationRequest(serializedBytes: chain.ask().arguments)
+    (again.name, again.facts.code) = (TestChain.useName, TestChain.secret.data)
+    let copied = try chain.submit(
+      "fund", Request(contract: "authorisation", method: "request", arguments: again.encoded))
+    #expect(copied.first?.refused?.code == "authorisation.unknown_code")
+    try chain.given("desk", chain.checkIdentity(0x11, .verified, for: TestChain.consent))
+    try chain.given("desk", chain.accept())
+  }
+
+  @Test("A custodian consents after its levels, each by another member, and for its own records")
+  func custodian() throws {
+    var chain = try TestChain()
+    try chain.given("hospital", chain.blue("1"))
+    try chain.given("centre", chain.settle("1"))
+    try chain.givenAskedOfCustodian()
+    try chain.given("desk-3", chain.end("approve"))
+    #expect(try chain.submit("desk-3", chain.accept()).first?.refused?.code == "record.same_member")
+    try chain.given("desk-2", chain.accept())
+
+    let other = try chain.submit("hospital", chain.useConsent(["1"]))
+    #expect(other.first?.refused?.code == "authorisation.outside_scope")
+    try chain.given(
+      "hospital",
+      chain.use([]) {
+        ($0.authorisation, $0.records) = (TestChain.consent, ["\(TestChain.settlement("1"))"])
+      })
+  }
+
+  @Test("A consent without a request needs the same identity check")
+  func granted() throws {
+    var chain = try TestChain()
+    try chain.given("hospital", chain.blue("1"))
+    try chain.given("desk", chain.openAccount(0x11))
+    #expect(
+      try chain.submit("desk", chain.grant()).first?.refused?.code == "authorisation.unverified")
+    try chain.given("desk", chain.checkIdentity(0x11, .verified, for: TestChain.consent))
+    try chain.given("desk", chain.grant())
+    try chain.given("fund", chain.useConsent(["1"]))
+  }
+
+  @Test(
+    "A decision is possible exactly in the statuses that it declares",
+    arguments: ["approve", "accept", "refuse", "revoke"], AuthorisationState.Status.allCases)
+  func decisions(method: String, status: AuthorisationState.Status) throws {
+    var chain = try TestChain()
+    try chain.givenAskedOfCustodian()
+    if method == "accept" { try chain.given("desk-2", chain.end("approve")) }
+    let asset = AuthorisationContract.asset(TestChain.consent)
+    var state = try AuthorisationState(serializedBytes: #require(chain.asset(asset)).value)
+    state.status = status
+    chain.state.forge(asset.indexKey(chain.suite), value: state.encoded)
+    let declared = try #require(AuthorisationContract.contract.method(method)?.transition)
+
+    let refused = try chain.submit("desk-3", chain.end(method)).first?.refused
+
+    #expect(refused?.code == (declared.from.contains("\(status)") ? nil : "record.wrong_status"))
+  }
+
   @Test("An owner that denies releases nothing")
   func denied() throws {
     var chain = try TestChain()
@@ -151,8 +244,32 @@ extension RefusalCase {
   /// Reading under somebody's authorisation.
   static let consents: [RefusalCase] = [
     RefusalCase(
+      "A code is good for five minutes", AuthorisationContract.unknownCode, field: "facts.code",
+      value: AuthorisationContract.name(ofCode: TestChain.secret), by: "fund",
+      given: {
+        try $0.given("desk", $0.openAccount(0x11))
+        try $0.given("desk", $0.issueCode())
+        $0.timeMs += 5 * 60_000
+      }, when: { $0.ask { $0.code = TestChain.secret.data } }),
+    RefusalCase(
+      "Nobody consents with another's code", AuthorisationContract.otherPerson, field: "name",
+      value: TestChain.consent, by: "desk",
+      given: {
+        try $0.givenAskedByCode()
+        try $0.given("desk", $0.openAccount(0x12))
+        try $0.given("desk", $0.checkIdentity(0x12, .verified, for: TestChain.consent))
+      }, when: { $0.accept(0x12) }),
+    RefusalCase(
+      "No level is left out", AuthorisationContract.levelsMissing, field: "facts.levels",
+      value: "0/1", by: "desk-2", given: { try $0.givenAskedOfCustodian() }, when: { $0.accept() }),
+    RefusalCase(
+      "Nobody consents for another custodian", AuthorisationContract.notGrantor, field: "member",
+      value: "desk-2", by: "desk-2",
+      given: { try $0.given("fund", $0.ask { $0.custodian = "hospital-1" }) },
+      when: { $0.accept() }),
+    RefusalCase(
       "Nobody consents for somebody whom nobody checked", AuthorisationContract.unverified,
-      field: "account", value: TestChain.tag(0x11), by: "desk",
+      field: "name", value: TestChain.consent, by: "desk",
       given: {
         try $0.given("desk", $0.openAccount(0x11))
         try $0.given("fund", $0.ask())

@@ -100,6 +100,18 @@ struct StepTests {
     }
   }
 
+  @Test("The last version that a number can name is refused, and stops no node", arguments: kinds)
+  func lastVersion(kind: Kind) throws {
+    for method in kind.contract.methods where method.arguments == RecordStep.self {
+      for status in kind.statuses.keys {
+        var chain = try TestChain()
+        try kind.given(&chain, status)
+        let request = chain.step(kind.contract.name, method.name, kind.record.key, version: .max)
+        #expect(try chain.submit(kind.members.0, request).first?.refused != nil)
+      }
+    }
+  }
+
   @Test("Every kind that declares steps is tried here")
   func complete() {
     let declaring = BuiltinContracts.all.filter { contract in

@@ -96,6 +96,7 @@ struct TestChain: Sendable {
       rival,
       member("press", of: "fund", PublicationContract.publisher),
       member("press-2", of: "fund", PublicationContract.publisher),
+      desk("desk-3", AccountContract.reviewer),
       desk("desk", AccountContract.registrar, AccountContract.handler, ArchiveContract.archivist),
       desk(
         "desk-2", AccountContract.registrar, AccountContract.handler, AccountContract.reviewer,

@@ -84,7 +84,7 @@ struct TrailTests {
   func genesis() throws {
     let chain = try TestChain()
     let members = chain.genesis.members.count
-    #expect(members == 21)
+    #expect(members == 22)
     #expect(chain.log.map(\.kind) == Array(repeating: 1, count: 5 + members + 5))
     let last = try chain.log.suffix(5).map { try AssetEvent(decoding: $0.bytes).asset }
     #expect(

@@ -55,6 +55,10 @@ struct ScriptedNode: NodeService {
     bundle(height) { $0.trail.current.namespace = namespace + "|" + key }
   }
 
+  var contractsDocument: [UInt8] { [] }
+
+  func decoded(namespace: String, key: String, withTrail: Bool, atLeast: UInt64) -> [UInt8] { [] }
+
   func document(
     _ digest: Digest, of namespace: String, key: String
   ) async throws(Problem) -> [UInt8] {

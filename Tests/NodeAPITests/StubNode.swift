@@ -101,6 +101,10 @@ final class StubNode: NodeService {
     return bundle
   }
 
+  var contractsDocument: [UInt8] { [] }
+
+  func decoded(namespace: String, key: String, withTrail: Bool, atLeast: UInt64) -> [UInt8] { [] }
+
   func document(
     _ digest: Digest, of namespace: String, key: String
   ) async throws(Problem) -> [UInt8] {

@@ -6,8 +6,8 @@ import Wire
 /// Sealed documents of every kind.
 struct DocumentTests {
   static let puts = [
-    "posting.feedback", "voucher.report", "policy.share", "catalogue.share", "settlement.share",
-    "reimbursement.apply", "archive.put",
+    "posting.feedback", "voucher.report", "standing.share",
+    "reimbursement.apply", "authorisation.put",
   ]
   static let queries = ["voucher.query", "policy.query", "catalogue.query"]
 
@@ -34,7 +34,9 @@ struct DocumentTests {
       as: RelayReceivedDocument.self)
   }
 
-  private func kind(_ type: String) -> String { type.hasPrefix("archive.") ? "archive" : type }
+  private func kind(_ type: String) -> String {
+    type.hasPrefix("authorisation.") ? "authorisation" : type
+  }
 
   @Test(
     "A document or query is received under its key, and a newer version takes its place",
@@ -90,31 +92,31 @@ struct DocumentTests {
     }
   }
 
-  @Test("An archive is revoked by a newer version, once, and can then be put anew")
-  func archive() throws {
+  @Test("A document is revoked by a newer version, once, and can then be put anew")
+  func revocation() throws {
     func outcome(_ packet: RelayPacket) throws -> String {
       try story.givenSent(packet, from: story.province)
       try story.settle(from: story.province)
       let sent = try #require(try story.province.message(packet))
       return String(decoding: sent.result, as: UTF8.self)
     }
-    let revoke = { packet("archive.revoke", $0, hasContent: false) }
+    let revoke = { packet("authorisation.revoke", $0, hasContent: false) }
     #expect(try outcome(revoke(1)) == "message.unknown_document")
-    #expect(try outcome(packet("archive.put", 2)) == "")
+    #expect(try outcome(packet("authorisation.put", 2)) == "")
     #expect(try outcome(revoke(2)) == "message.older_version")
-    #expect(try received("archive")?.revoked == false)
+    #expect(try received("authorisation")?.revoked == false)
     #expect(try outcome(revoke(3)) == "")
-    #expect(try received("archive")?.revoked == true)
+    #expect(try received("authorisation")?.revoked == true)
     #expect(try outcome(revoke(4)) == "message.unknown_document")
-    #expect(try outcome(packet("archive.put", 5)) == "")
-    #expect(try received("archive")?.revoked == false)
+    #expect(try outcome(packet("authorisation.put", 5)) == "")
+    #expect(try received("authorisation")?.revoked == false)
   }
 
   @Test("A document is malformed without a key or a version")
   func malformed() throws {
     func refused(_ change: (inout RelayDocument) -> Void) throws -> Expected? {
       Expected(
-        try story.send(packet("policy.share", 1, change), from: story.province))
+        try story.send(packet("voucher.report", 1, change), from: story.province))
     }
     let malformed = code("malformed", "relay")
     #expect(try refused { $0.key = "" } == Expected(malformed, "packet.body.key", ""))

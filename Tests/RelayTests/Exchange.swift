@@ -214,8 +214,10 @@ extension Exchange {
     return subjects
   }
 
-  private static func sealed(_ content: [UInt8], on chain: RelayChain) -> RecordContent {
-    let key = Crossing.sealed(content, to: ["patient"], on: chain)
+  static func sealed(
+    _ content: [UInt8], to owner: String = "patient", on chain: RelayChain
+  ) -> RecordContent {
+    let key = Crossing.sealed(content, to: [owner], on: chain)
     var sealed = RecordContent()
     sealed.attachment = key.attachment
     sealed.commitment = [UInt8](repeating: 0x53, count: 32).data

@@ -57,11 +57,12 @@ struct FairChannelTests {
       let sent = try story.finance.sent(story.finance.channel().sent)
       return String(decoding: sent?.outcome.result ?? Data(), as: UTF8.self)
     }
-    #expect(try outcome("archive.put", version: 1, by: "sender") == "")
+    #expect(try outcome("authorisation.put", version: 1, by: "sender") == "")
 
-    #expect(try outcome("archive.revoke", version: 2, by: "insurer") == "message.other_origin")
-    #expect(try outcome("archive.put", version: .max, by: "sender") == "message.far_version")
-    #expect(try outcome("archive.put", version: 2, by: "sender") == "")
+    #expect(
+      try outcome("authorisation.revoke", version: 2, by: "insurer") == "message.other_origin")
+    #expect(try outcome("authorisation.put", version: .max, by: "sender") == "message.far_version")
+    #expect(try outcome("authorisation.put", version: 2, by: "sender") == "")
   }
 
   @Test("Invoices are asked for on a ground that was decided on, and no number ends the asking")

@@ -191,13 +191,13 @@ struct MessageGoldenTests {
   func names() {
     #expect(
       RelayContract.messageTypeNames == [
-        "notice", "notice.confirmed", "identity.revoke", "member.call", "invoice.share",
-        "invoice.refuse", "invoice.status", "invoice.request", "invoice.check", "invoice.lock",
-        "invoice.unlock",
+        "notice", "notice.confirmed", "identity.revoke", "member.call", "standing.share",
+        "authorisation.put", "authorisation.revoke", "invoice.share", "invoice.refuse",
+        "invoice.status", "invoice.request", "invoice.check", "invoice.lock", "invoice.unlock",
         "invoice.post", "invoice.unpost", "invoice.authorise", "invoice.revoke", "posting.feedback",
         "settlement.upload", "settlement.revoke", "voucher.report", "voucher.query",
-        "settlement.share", "policy.share", "policy.query", "catalogue.share", "catalogue.query",
-        "archive.put", "archive.revoke", "reimbursement.apply",
+        "settlement.share", "policy.share", "policy.query", "catalogue.share", "catalogue.items",
+        "catalogue.query", "archive.put", "archive.revoke", "reimbursement.apply",
       ])
     let names = RelayContract.messageTypeNames
     #expect(Set(names).count == names.count)
@@ -275,7 +275,7 @@ struct MessageGoldenTests {
     var document = RelayDocument()
     document.key = "k"
     document.version = 2
-    for type in DocumentTests.puts + DocumentTests.queries + ["archive.revoke"] {
+    for type in DocumentTests.puts + DocumentTests.queries + ["authorisation.revoke"] {
       #expect(key(type, document.encoded) == "k:2@c1c2c3c4d1d2d3d4")
     }
     var call = RelayMemberCall()
@@ -287,7 +287,7 @@ struct MessageGoldenTests {
     document.key = String(repeating: "k", count: RelayContract.Limit.documentKeyBytes)
     document.version = .max
     #expect(
-      key("policy.share", document.encoded)?.utf8.count == RelayContract.Limit.businessKeyBytes)
+      key("voucher.report", document.encoded)?.utf8.count == RelayContract.Limit.businessKeyBytes)
     #expect(key("invoice.lock", [0xff]) == nil)
     #expect(key("order", []) == nil)
   }

@@ -89,10 +89,10 @@ struct MessageRefusalTests {
     document.key = "k"
     document.version = 2
     #expect(
-      try refused(DocumentMessage<PolicyShare>.self, document, before: before)
+      try refused(DocumentMessage<VoucherReport>.self, document, before: before)
         == "message.other_origin")
     before.origin = packet.sourceChain
-    #expect(try refused(DocumentMessage<PolicyShare>.self, document, before: before) == nil)
+    #expect(try refused(DocumentMessage<VoucherReport>.self, document, before: before) == nil)
   }
 
   @Test("The status of an invoice is told by its origin, and a paper exchange by one paper")

@@ -38,7 +38,8 @@ public enum AccountContract {
       .restricted(tags, value: AccountTagged.self, permits: { $0.asker.isKeeper }),
       .restricted(listed, value: RecordTotals.self, permits: { $0.asker.isKeeper }),
     ],
-    registers: [(name, registrar), (standing, handler)])
+    registers: [(name, registrar), (standing, handler)],
+    messages: [DocumentMessage<StandingShare>.self])
 
   static let tagTaken = Refusal.Code(
     "account.tag_taken", "another account has this tag: end it there first")

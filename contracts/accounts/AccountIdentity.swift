@@ -12,7 +12,7 @@ extension AccountContract {
   public static func asset(of tag: Digest) -> AssetID { accounts.asset(tag.hex) }
 
   /// Whose tag this is.
-  static func tagged(_ tag: String) -> AssetID { AssetID(namespace: tags, key: tag) }
+  public static func tagged(_ tag: String) -> AssetID { AssetID(namespace: tags, key: tag) }
 
   /// A2. A phone number or an insured person's code leads to the account from now on.
   static let addTag = Method(

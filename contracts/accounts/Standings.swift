@@ -218,7 +218,13 @@ extension AccountState {
 extension CallScope {
   /// A4. Registers say who sets which standing where: no hospital blacklists a patient.
   fileprivate func checkSpeaker(for standing: AccountStanding) throws(Refusal) {
-    try checkRegister(AccountContract.standing, standing.register, field: "standing.place")
+    // A register of the kind comes before that of the place, which is for all other kinds.
+    let ofKind = self.standing.registers.register(AccountContract.standing, for: standing.register)
+    let ofPlace = self.standing.registers.register(AccountContract.standing, for: standing.place)
+    let isOfPlace = ofKind?.prefix.isEmpty != false && ofPlace?.prefix.isEmpty == false
+    try checkRegister(
+      AccountContract.standing, isOfPlace ? standing.place : standing.register,
+      field: "standing.place")
     try checkRegion(standing.place, field: "standing.place")
   }
 

@@ -24,10 +24,10 @@ public enum ArchiveContract {
       },
       check,
       archives.step("revoke", by: archivist, [.filed], to: .revoked, needsAnother: true),
-      archives.annul(),
+      archives.annul(), archives.adopt,
     ] + archives.common,
     codes: [category], assets: archives.assets, registers: [(name, archivist)],
-    messages: [DocumentMessage<ArchiveNews>.self, DocumentMessage<ArchiveRevocation>.self])
+    messages: [RecordMessage<ArchiveNews>.self, RecordMessage<ArchiveRevocation>.self])
 
   static let category = Refusal.Code(
     "archive.category", "how a matter was handled is said of business archives, and only of these")
@@ -64,7 +64,7 @@ extension ArchivePut: Recording {}
 
 extension ArchiveFacts {
   /// F1.
-  fileprivate func check() throws(Refusal) {
+  func check() throws(Refusal) {
     if case .UNRECOGNIZED(let number) = category {
       throw Refusal(Records.malformed, field: "facts.category", value: "\(number)")
     }

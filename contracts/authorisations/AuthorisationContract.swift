@@ -4,7 +4,7 @@ internal import Wire
 
 /// Who may read whose records, for which purpose and until when; and who did (统一授权).
 ///
-/// Rules U1 to U8 are in docs/spec/26-authorisations.md; README.md lists methods, limits and codes.
+/// Rules U1 to U10 are in docs/spec/26-authorisations.md; README.md lists methods and codes.
 public enum AuthorisationContract {
   /// What calls name.
   public static let name = "authorisation"
@@ -18,11 +18,18 @@ public enum AuthorisationContract {
     static let termMs: UInt64 = 366 * 24 * 3_600_000
     /// How old the check of an identity may be when somebody consents, in milliseconds.
     static let identityMs: UInt64 = 10 * 60_000
+    /// How long a one-time code is good, in milliseconds.
+    static let codeMs: UInt64 = 5 * 60_000
+    /// Approvals at a custodian.
+    static let levels: UInt32 = 4
   }
 
   public static let contract = Contract(
-    name, methods: [request, accept, refuse, use, answer, revoke],
-    codes: [cannotOpen, unverified, expired, usedUp, outsideScope, notAsked],
+    name, methods: [issueCode, request, approve, accept, grant, refuse, use, answer, revoke],
+    codes: [
+      cannotOpen, unverified, expired, usedUp, outsideScope, notAsked, unknownCode, otherPerson,
+      levelsMissing, notGrantor,
+    ],
     assets: [
       .restricted(
         name, value: AuthorisationState.self, permits: permits,
@@ -39,6 +46,11 @@ public enum AuthorisationContract {
           useState(value).flatMap { $0.use.authorisation.isEmpty ? nil : $0.use.authorisation }
             .map { asset($0) }
         }),
+      .restricted(
+        codeNamespace, value: AuthorisationCodeState.self, permits: { $0.asker.isKeeper }),
+    ],
+    messages: [
+      DocumentMessage<AuthorisationNews>.self, DocumentMessage<AuthorisationRevocation>.self,
     ])
 
   static let cannotOpen = Refusal.Code(
@@ -55,6 +67,16 @@ public enum AuthorisationContract {
     "authorisation.outside_scope", "the person did not consent to the record named")
   static let notAsked = Refusal.Code(
     "authorisation.not_asked", "nobody waits for these keys: the use is answered or a day old")
+  static let unknownCode = Refusal.Code(
+    "authorisation.unknown_code",
+    "a code is good for one request within five minutes: ask the person for a new one")
+  static let otherPerson = Refusal.Code(
+    "authorisation.other_person", "the request has another person's code: ask with a new one")
+  static let levelsMissing = Refusal.Code(
+    "authorisation.levels_missing", "another reviewer of the custodian must approve it first")
+  static let notGrantor = Refusal.Code(
+    "authorisation.not_grantor",
+    "the registrar of the person's account decides this, or a reviewer of the custodian")
 
   static let useNamespace = "authorisation.use"
 
@@ -75,7 +97,8 @@ public enum AuthorisationContract {
         try? AuthorisationState(strict: $0, limit: Limits.valueBytes)
       })
     else { return false }
-    return [state.facts.grantee, state.registrar].contains(question.asker.organisation)
+    return [state.facts.grantee, state.facts.custodian, state.registrar]
+      .contains(question.asker.organisation)
   }
 
   /// U4. Who reads, and the owners who are asked for keys.

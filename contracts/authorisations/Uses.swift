@@ -14,8 +14,12 @@ extension AuthorisationContract {
       [asset(ofUse: call.name)] + (call.authorisation.isEmpty ? [] : [asset(call.authorisation)])
     },
     // Looked up only when the call's turn comes: a block has room for so many (X9).
-    derives: { call, _ in
-      call.records.count <= Limit.records ? call.records.compactMap(record) : []
+    derives: { call, state in
+      let records = call.records.count <= Limit.records ? call.records.compactMap(record) : []
+      guard !call.authorisation.isEmpty else { return records }
+      // A custodian consents for what its own members own.
+      let owners = records.compactMap { state($0).flatMap { Records.head(of: $0.value) }?.owner }
+      return records + Set(owners).sorted().map(Member.asset)
     },
     perform: { (call, scope) throws(Refusal) in
       try call.check()
@@ -63,6 +67,7 @@ extension AuthorisationContract {
       }
       return use.use.records.compactMap(record)
         + [asset(use.use.authorisation), Member.asset(use.member)]
+        + Set(use.owners).sorted().map(Member.asset)
     },
     perform: { (call, scope) throws(Refusal) in
       let asset = asset(ofUse: call.name)
@@ -84,6 +89,7 @@ extension AuthorisationContract {
         let field = "keys[\(index)]"
         guard let place = state.use.records.firstIndex(of: key.record),
           state.owners[place] == scope.caller.id, let record = record(key.record),
+          scope.bytes(of: record).flatMap(Records.head)?.owner == scope.caller.id,
           !state.keys.contains(where: { $0.record == key.record })
         else { throw Refusal(notAsked, field: "\(field).record", value: key.record) }
         let content = try scope.check(record, consent, field: "\(field).record")
@@ -127,7 +133,7 @@ extension CallScope {
   /// U2. One use less of an authorisation of the caller's organisation.
   fileprivate mutating func takeConsent(for use: AuthorisationUse) throws(Refusal) -> Consent {
     let consent = try consent(to: use.authorisation)
-    var state = try authorisation(use.authorisation, .granted)
+    var state = try authorisation(use.authorisation, in: [.granted])
     guard state.facts.grantee == caller.organisation else {
       throw Refusal(
         AuthorisationContract.expired, field: "authorisation", value: use.authorisation)
@@ -145,20 +151,29 @@ extension CallScope {
   fileprivate func check(
     _ record: AssetID, _ consent: Consent, field: String
   ) throws(Refusal) -> (digest: Digest, owner: String) {
-    let tags = consent.grantor.subjects.map(\.tag)
     let facts = consent.facts
     let kind = BuiltinContracts.assets(in: record.namespace)
     guard facts.kinds.contains(record.namespace),
       facts.records.isEmpty || facts.records.contains("\(record)"),
       let value = bytes(of: record), let date = kind?.date(of: value),
       facts.fromDate <= date, facts.untilDate == 0 || date <= facts.untilDate,
-      subjects(of: record).subjects.contains(where: { tags.contains($0.tag) }),
-      let head = Records.head(of: value), let content = head.contents.first,
+      let known = BuiltinContracts.record(value, in: record.namespace), !known.isAnnulled,
+      case let head = known.head, isGrantors(record, head, consent),
+      let content = head.contents.first,
       let digest = Digest(content.attachment.octets)
     else {
       throw Refusal(AuthorisationContract.outsideScope, field: field, value: "\(record)")
     }
     return (digest, head.owner)
+  }
+
+  /// Whether the record concerns the person who consented, or a member of the custodian owns it.
+  private func isGrantors(_ record: AssetID, _ head: RecordHead, _ consent: Consent) -> Bool {
+    guard consent.facts.custodian.isEmpty else {
+      return (try? member(head.owner, field: "owner"))?.organisation == consent.facts.custodian
+    }
+    let tags = consent.grantor.subjects.map(\.tag)
+    return subjects(of: record).subjects.contains { tags.contains($0.tag) }
   }
 
   /// U2. Appends to a record's trail that its content is asked for.

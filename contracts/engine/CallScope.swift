@@ -58,6 +58,12 @@ public struct CallScope: Sendable {
     bytes(of: asset).map { decoded($0, of: asset) }
   }
 
+  /// How many events the asset's trail had before this call.
+  func eventCount(of asset: AssetID) -> UInt64 {
+    precondition(touches.contains(asset), "a method reads only assets it declares: \(asset)")
+    return read(asset).map { $0.leaf.sequence + 1 } ?? 0
+  }
+
   /// The closed part of the asset's value, which few may see; empty if it has none.
   func closed<Value: Message>(of asset: AssetID, as type: Value.Type) -> Value {
     decoded(closedBytes(of: asset), of: asset)
@@ -108,6 +114,16 @@ public struct CallScope: Sendable {
     }
   }
 
+  /// Refuses unless the registers say that another chain records a name (D21).
+  func checkOrigin(_ kind: String, _ name: String, is chain: [UInt8], field: String) throws(Refusal)
+  {
+    let register = standing.registers.register(kind, for: name)
+    guard register?.chain.octets == chain else {
+      let holder = register.map { $0.chain.isEmpty ? "this chain" : $0.chain.octets.prefix(4).hex }
+      throw Refusal(.otherRegister, field: field, value: "\(name), of \(holder ?? "nobody")")
+    }
+  }
+
   /// Carries out the joint decision that a record counts no longer, which must be declared. It
   /// serves once.
   public mutating func useAnnulment(of record: AssetID) throws(Refusal) {
@@ -147,6 +163,15 @@ public struct CallScope: Sendable {
     pending.append(
       PendingEvent(
         asset: asset, operation: operation, value: bytes, closed: closed,
+        details: details.encoded, actor: caller.id))
+  }
+
+  /// Appends an event that leaves the asset's value as it is; nothing if there is no such asset.
+  mutating func note(in asset: AssetID, _ operation: String, details: some Message) {
+    guard let value = bytes(of: asset) else { return }
+    pending.append(
+      PendingEvent(
+        asset: asset, operation: operation, value: value, closed: closedBytes(of: asset),
         details: details.encoded, actor: caller.id))
   }
 

@@ -37,6 +37,9 @@ public struct Contract: Sendable {
     self.messages = messages
   }
 
+  /// The types of its packets.
+  public var messageNames: [String] { messages.map { $0.name } }
+
   /// The method of this name.
   public func method(_ name: String) -> Method? {
     methods.first { $0.name == name }

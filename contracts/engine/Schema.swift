@@ -13,7 +13,15 @@ public enum Schema {
 
     /// What forms call it, e.g. 总金额; empty if they have no name for it.
     public var label: String { Schema.label(in: comment) }
+
+    /// The value of an enumeration that JSON leaves out; `nil` for other fields.
+    public var usual: String? {
+      !isRepeated && Schema.isEnumeration(type) ? Schema.fields(of: type).first?.name : nil
+    }
   }
+
+  /// Whether a type is an enumeration, whose fields are its values.
+  public static func isEnumeration(_ type: String) -> Bool { fields(of: type).first?.type == "-" }
 
   /// Fields of a message, or values of an enumeration, in their order; none if it is not known.
   public static func fields(of message: String) -> [Field] { all[message] ?? [] }

@@ -37,9 +37,10 @@ public enum InvoiceContract {
   public static let contract = Contract(
     name,
     methods: [
-      putBlue, putRed, putDetail, print, exchangePaper, lock, unlock, post, unpost, annul,
+      putBlue, putRed, putDetail, print, exchangePaper, lock, unlock, post, unpost, annul, ask,
+      reply,
     ] + invoices.common, codes: codes + relayedCodes,
-    assets: invoices.assets + messageAssets, registers: [(name, issuer)],
+    assets: invoices.assets + messageAssets + [questions], registers: [(name, issuer)],
     messages: [
       ShareMessage.self, RefuseMessage.self, StatusMessage.self, RequestMessage.self,
       CheckMessage.self, LockMessage.self, UnlockMessage.self, PostMessage.self, UnpostMessage.self,

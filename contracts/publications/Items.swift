@@ -13,7 +13,12 @@ extension PublicationContract {
     public static let tiers = 16
   }
 
-  static let items = "public.publication.item"
+  /// The namespace of codes.
+  public static let items = "public.publication.item"
+  /// The type of packets that forward codes.
+  public static let itemsMessage = "catalogue.items"
+  /// How many codes of another chain's publication are here.
+  static let received = "public.publication.received"
 
   /// What a code of a publication means: its absence proves that the publication has no such code.
   /// - Parameter publication: `PLACE:NUMBER`.
@@ -52,7 +57,8 @@ extension PublicationContract {
         after.publication = call.record
         after.code = item.code
         try after.set(item, field)
-        guard after != before, !after.terms.isEmpty else { continue }
+        guard after != before, before != nil || !after.terms.isEmpty else { continue }
+        after.version += 1
         changed = true
         try scope.append(to: code, "setItems", value: after, details: item)
       }
@@ -70,6 +76,17 @@ extension PublicationItemState {
   /// What the code means on a day.
   public func term(on day: UInt32) -> PublicationTerm? {
     terms.last { $0.fromDate <= day && ($0.untilDate == 0 || day <= $0.untilDate) }
+  }
+
+  /// Refuses terms that `set` would not have made.
+  func checkTerms(_ field: String) throws(Refusal) {
+    let areInOrder = zip(terms, terms.dropFirst()).allSatisfy {
+      $0.untilDate != 0 && $0.untilDate < $1.fromDate
+    }
+    guard areInOrder, terms.count <= PublicationContract.Limit.terms,
+      version <= Records.Limit.version
+    else { throw Refusal(Records.malformed, field: field, value: "\(terms.count) terms") }
+    for term in terms { try term.check(field) }
   }
 
   fileprivate mutating func set(_ item: PublicationItem, _ field: String) throws(Refusal) {

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Publications (公布件) of an authority, for everybody: policies, catalogues, codes, rules, styles.
 ///
-/// Rules P1 to P5 are in docs/spec/28-publications.md; README.md lists methods, roles and codes.
+/// Rules P1 to P6 are in docs/spec/28-publications.md; README.md lists methods, roles and codes.
 public enum PublicationContract {
   /// What calls name.
   public static let name = "publication"
@@ -32,13 +32,16 @@ public enum PublicationContract {
         }, check: check),
       setItems,
       publications.step("withdraw", by: publisher, [.proposed, .inForce], to: .withdrawn),
+      publications.adopt,
     ],
     codes: [overlaps, fixed, otherSort],
-    assets: publications.assets + [.open(items, value: PublicationItemState.self)],
+    assets: publications.assets + [
+      .open(items, value: PublicationItemState.self), .open(received, value: RecordTotals.self),
+    ],
     registers: [(name, publisher)],
     messages: [
-      DocumentMessage<PolicyShare>.self, DocumentMessage<PolicyQuery>.self,
-      DocumentMessage<CatalogueShare>.self, DocumentMessage<CatalogueQuery>.self,
+      RecordMessage<PolicyShare>.self, DocumentMessage<PolicyQuery>.self,
+      RecordMessage<CatalogueShare>.self, ItemsMessage.self, DocumentMessage<CatalogueQuery>.self,
     ])
 
   static let overlaps = Refusal.Code(
@@ -50,7 +53,7 @@ public enum PublicationContract {
     "publication.other_sort", "a publication keeps the sort named: publish a new one")
 
   /// P1. Title and days are well formed.
-  @Sendable private static func check(_ facts: PublicationFacts) throws(Refusal) {
+  @Sendable static func check(_ facts: PublicationFacts) throws(Refusal) {
     if case .UNRECOGNIZED(let number) = facts.sort {
       throw Refusal(Records.malformed, field: "facts.sort", value: "\(number)")
     }

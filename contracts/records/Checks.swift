@@ -42,6 +42,19 @@ extension String {
       }
   }
 
+  /// `PLACE:NUMBER`.
+  func checkRecordName(_ field: String) throws(Refusal) {
+    let parts = utf8.split(separator: 0x3a, maxSplits: 1, omittingEmptySubsequences: false)
+    guard parts.count == 2, parts[1].count <= Records.Limit.numberBytes else {
+      throw Refusal(Records.malformed, field: field, value: self)
+    }
+    try String(decoding: parts[0], as: UTF8.self).checkPlace(field)
+    try String(decoding: parts[1], as: UTF8.self).checkElement(field)
+  }
+
+  /// The place with which a record's name begins.
+  var place: String { String(decoding: utf8.prefix(6), as: UTF8.self) }
+
   /// The tag of a person or unit.
   func checkTag(_ field: String) throws(Refusal) { try checkHex(field, bytes: Digest.byteCount) }
 

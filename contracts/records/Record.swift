@@ -17,7 +17,7 @@ public protocol Recorded: Message, Sendable {
 }
 
 /// Where a record is in its life.
-public protocol RecordStatus: SwiftProtobuf.Enum {
+public protocol RecordStatus: SwiftProtobuf.Enum, CaseIterable {
   /// A joint decision ended it: its name is free, and for readers it is not there.
   static var annulled: Self { get }
 }
@@ -36,11 +36,17 @@ extension Recorded {
   public var isAnnulled: Bool { status == .annulled }
 }
 
+/// Arguments that bring contents for a record.
+public protocol Drafting: Message, Sendable {
+  var draft: RecordDraft { get set }
+}
+
+extension RecordAdopt: Drafting {}
+
 /// The arguments that record something, or a new version of it.
-public protocol Recording: Message, Sendable {
+public protocol Recording: Drafting {
   associatedtype Facts: Message & Sendable
 
-  var draft: RecordDraft { get set }
   var facts: Facts { get set }
 }
 
@@ -79,6 +85,11 @@ extension RecordHead {
     readers.removeAll { $0.member == party.id && $0.chain.octets == party.chain }
   }
 
+  /// The packet as whose content the contents are sealed; `nil` if they are this chain's own.
+  public var packet: (channel: String, sequence: UInt64)? {
+    origin.sequence == 0 || origin.adopted ? nil : (origin.channel, origin.sequence)
+  }
+
   /// What a member can open: the main content first, none if it may not read.
   public func contents(readableBy member: String) -> [ReadableContent] {
     if let copy = copies.first(where: { $0.content.ownerKey.recipient == member }) {
@@ -88,7 +99,6 @@ extension RecordHead {
           packet: (copy.channel, copy.sequence))
       ]
     }
-    let packet = hasOrigin ? (origin.channel, origin.sequence) : nil
     if owner == member {
       return contents.map {
         ReadableContent(content: $0, key: $0.ownerKey, wrapper: $0.sealer, packet: packet)
@@ -105,9 +115,7 @@ extension RecordHead {
     with key: RecordWrappedKey, wrappedBy wrapper: String
   ) -> ReadableContent? {
     contents.first.map { content in
-      ReadableContent(
-        content: content, key: key, wrapper: wrapper,
-        packet: hasOrigin ? (origin.channel, origin.sequence) : nil)
+      ReadableContent(content: content, key: key, wrapper: wrapper, packet: packet)
     }
   }
 
@@ -117,6 +125,7 @@ extension RecordHead {
     contents = [copy.content]
     origin.channel = copy.channel
     origin.sequence = copy.sequence
+    origin.adopted = false
   }
 
   func checkOwner(_ caller: Member) throws(Refusal) {

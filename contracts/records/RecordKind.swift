@@ -34,7 +34,9 @@ struct RecordKind<State: Recorded>: Sendable {
   func lists(of subjects: RecordSubjects, _ record: State) -> [AssetID] {
     guard isListed, subjects.isBounded else { return [] }
     let date = date(record)
-    var lists = days.map { $0.asset(of: record, kind: name, date: date) }
+    // Another chain changes no sums of this chain's institutions.
+    var lists =
+      record.head.hasOrigin ? [] : days.map { $0.asset(of: record, kind: name, date: date) }
     for subject in subjects.subjects {
       let list = Records.list(of: name, tag: subject.tag.octets, year: date / 10_000)
       // One person may be two parts of a record.
@@ -225,9 +227,19 @@ extension CallScope {
     let known = self.subjects(of: asset)
     try append(
       to: asset, operation, value: record, closed: subjects ?? known, details: details)
-    let listed = before.flatMap { $0.status == .annulled ? nil : $0 }
-    let left = listed.map { kind.lists(of: known, $0) } ?? []
-    let joined = kind.lists(of: subjects ?? known, record)
+    try relist(asset, of: kind, operation, from: (before, known), to: (record, subjects ?? known))
+  }
+
+  /// J6. Moves a record from the lists that it was in to those that it is in now.
+  mutating func relist<State: Recorded>(
+    _ asset: AssetID, of kind: RecordKind<State>, _ operation: String,
+    from before: (record: State?, subjects: RecordSubjects),
+    to after: (record: State, subjects: RecordSubjects)
+  ) throws(Refusal) {
+    let (old, new) = (before.record.flatMap(kind.amounts), kind.amounts(after.record))
+    let listed = before.record.flatMap { $0.isAnnulled ? nil : $0 }
+    let left = listed.map { kind.lists(of: before.subjects, $0) } ?? []
+    let joined = kind.lists(of: after.subjects, after.record)
     for list in joined {
       try change(list, operation, asset, from: left.contains(list) ? old : nil, to: new)
     }
@@ -241,7 +253,8 @@ extension CallScope {
     _ list: AssetID, _ operation: String, _ record: AssetID, from old: [Int64]?, to new: [Int64]?
   ) throws(Refusal) {
     var totals = value(of: list, as: RecordTotals.self) ?? RecordTotals()
-    if old != nil { totals.records -= 1 }
+    // A rehearsal may see the list a block later than the record.
+    if old != nil { totals.records -= min(1, totals.records) }
     if new != nil { totals.records += 1 }
     let count = (old ?? new ?? []).count
     if totals.fen.isEmpty { totals.fen = Array(repeating: 0, count: count) }

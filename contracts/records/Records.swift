@@ -22,15 +22,20 @@ public enum Records {
     public static let numberBytes = 50
     /// Bytes of the reason for a step: half a page.
     public static let reasonBytes = 1_000
+    /// Highest version that another chain may name: counting on from it does not overflow.
+    static let version = UInt32.max / 2
     /// Fen: ten billion yuan.
     public static let amountFen: Int64 = 1_000_000_000_000
   }
+
+  /// The schema of a content that is a `RecordParcel`.
+  public static let parcelSchema: UInt32 = 3
 
   /// Codes that every kind refuses with. A code is never reused with another meaning.
   public static let codes: [Refusal.Code] = [
     malformed, duplicate, conflict, notFound, notOwner, ownerIsReader, alreadyReader, notReader,
     wrappedKey, content, notKeeper, sameMember, noSubject, wrongStatus, newerVersion, otherSubject,
-    period,
+    period, notArrived,
   ]
 
   static let malformed = Refusal.Code(
@@ -68,6 +73,9 @@ public enum Records {
     "record.period", "a period ends on the day on which it begins or later")
   static let otherSubject = Refusal.Code(
     "record.other_subject", "a new version concerns whom the record concerns: leave them out")
+  public static let notArrived = Refusal.Code(
+    "record.not_arrived",
+    "this packet did not bring the record's present contents: 'show' names the one that did")
   static let noSubject = Refusal.Code(
     "record.no_subject",
     "a member with the chain's index key says first whom it concerns: 'yilian invoice attribute'")

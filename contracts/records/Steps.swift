@@ -37,6 +37,7 @@ extension RecordKind {
         record.status = beginning?(call.facts) ?? status
         // The right record goes on where an annulled one ended.
         record.head.version = known?.head.version ?? 0
+        record.head.after = record.head.version
         try scope.fill(&record.head, from: call.draft, isPublic: isPublic)
         var subjects = call.draft.subjects
         if !subjects.subjects.isEmpty { subjects.by = scope.caller.id }
@@ -63,7 +64,11 @@ extension RecordKind {
         try scope.checkDraft(call.draft, newRecord(call.facts), of: self)
         try check(call.facts)
         var (asset, record) = try scope.record(call.draft.name, of: self)
-        if record.head.version == call.draft.version + 1, record.isSame(as: call) {
+        try condition(record, call.facts)
+        let owner = call.draft.owner.isEmpty ? scope.caller.id : call.draft.owner
+        if statuses.contains(record.status), record.head.owner == owner, record.isSame(as: call),
+          call.draft.subjects == RecordSubjects()
+        {
           throw Refusal(Records.duplicate, field: "draft.name", value: call.draft.name)
         }
         try record.check(version: call.draft.version, field: "draft.version", in: statuses)
@@ -72,7 +77,6 @@ extension RecordKind {
             Records.otherSubject, field: "draft.subjects",
             value: "\(call.draft.subjects.subjects.count) subjects")
         }
-        try condition(record, call.facts)
         record.facts = call.facts
         try scope.fill(&record.head, from: call.draft, isPublic: isPublic)
         try scope.write(record, of: self, at: asset, "update", details: call)
@@ -107,7 +111,7 @@ extension RecordKind {
           try scope.checkRegister(name, place(record), field: "record")
         }
         let caller = scope.caller.id
-        if record.status == status, record.head.version == call.version + 1,
+        if record.status == status, record.head.version == call.version &+ 1,
           record.head.hands.last == caller
         {
           throw Refusal(Records.duplicate, field: "record", value: call.record)
@@ -163,20 +167,24 @@ extension CallScope {
       try checkRegister(kind.name, place(record), field: "facts.place")
       return try checkRegion(place(record), field: "facts.place")
     }
-    let parts = draft.name.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
-    guard parts.count == 2, parts[1].utf8.count <= Records.Limit.numberBytes else {
-      throw Refusal(Records.malformed, field: "draft.name", value: draft.name)
-    }
-    try String(parts[0]).checkPlace("draft.name")
-    try String(parts[1]).checkElement("draft.name")
+    try draft.name.checkRecordName("draft.name")
     try checkRegister(kind.name, draft.name, field: "draft.name")
-    try checkRegion(String(parts[0]), field: "draft.name")
+    try checkRegion(draft.name.place, field: "draft.name")
   }
 
-  /// The head of a new version: who owns it, what is sealed in it, and who made it. Those who could
-  /// read the former contents have no key for the new ones: the owner lets them read again.
+  /// The head of a new version: who owns it, what is sealed in it, and who made it.
   fileprivate func fill(
     _ head: inout RecordHead, from draft: RecordDraft, isPublic: Bool
+  ) throws(Refusal) {
+    try setContents(of: &head, from: draft, isPublic: isPublic)
+    head.hands = []
+    head.pass(through: caller.id)
+  }
+
+  /// Those who could read the former contents have no key for the new ones: the owner lets them
+  /// read again.
+  func setContents(
+    of head: inout RecordHead, from draft: RecordDraft, isPublic: Bool
   ) throws(Refusal) {
     let owner = draft.owner.isEmpty ? caller : try member(draft.owner, field: "draft.owner")
     if isPublic {
@@ -187,8 +195,6 @@ extension CallScope {
     head.owner = owner.id
     head.contents = isPublic ? draft.contents : draft.contents.map { $0.sealed(by: caller) }
     head.readers = []
-    head.hands = []
-    head.pass(through: caller.id)
   }
 }
 
@@ -218,7 +224,7 @@ extension Recorded {
   /// equal contents are recognised sealed.
   fileprivate func isSame<Call: Recording>(as call: Call) -> Bool {
     facts.encoded == call.facts.encoded
-      && head.contents.map(\.commitment) == call.draft.contents.map(\.commitment)
+      && head.contents.map(\.fingerprint) == call.draft.contents.map(\.fingerprint)
   }
 
   /// J7.
@@ -227,6 +233,11 @@ extension Recorded {
       isSame(as: call) ? Records.duplicate : Records.conflict, field: "draft.name",
       value: call.draft.name)
   }
+}
+
+extension RecordContent {
+  /// Equal for equal contents of one submitter. Open ones have no commitment.
+  fileprivate var fingerprint: [UInt8] { (commitment.isEmpty ? attachment : commitment).octets }
 }
 
 extension Recording {

@@ -23,7 +23,7 @@ extension RelayContract {
       packet.sequence = nextReceived(packet.channel, state)
       return [received(packet.channel, packet.sequence)]
         + (messageType(packet.messageType).map { [$0.delivery(packet)] } ?? [])
-        + besides(packet, .received)
+        + besides(arriving: packet, state)
     },
     perform: { (call, scope) throws(Refusal) in
       var packet = call.packet

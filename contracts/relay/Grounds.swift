@@ -1,5 +1,5 @@
 internal import LedgerModel
-internal import Wire
+public import Wire
 
 // R33. Contents leave a chain by their owner's will, or on a ground that a joint decision names.
 extension WireGround {
@@ -9,7 +9,19 @@ extension WireGround {
   }
 
   /// Whether a record of this region is meant.
-  func covers(region: String) -> Bool {
+  public func covers(region: String) -> Bool {
     (try? Region(code: self.region, field: "region"))?.contains(region) ?? false
+  }
+}
+
+extension CallScope {
+  /// Refuses unless the channel's terms release such records to the packet's recipient.
+  func checkGround(of packet: RelayPacket, kind: String, region: String) throws(Refusal) {
+    let isReleased = try terms(packet.channel).grounds.contains {
+      $0.isFor(packet.recipient, kind: kind) && $0.covers(region: region)
+    }
+    guard isReleased else {
+      throw Refusal(RelayContract.noGround, field: "packet.recipient", value: packet.recipient)
+    }
   }
 }

@@ -4,7 +4,7 @@ internal import Wire
 
 /// What one type of message does on the two chains of its channel.
 ///
-/// Nothing has a default implementation, so that a type without its compensation does not compile.
+/// No effect has a default implementation, so a type without its compensation does not compile.
 /// What must not fail cannot: `acknowledged` and `compensated` are total functions from value to
 /// value. They only release what `sent` put aside. Of an asset that others change as well, they
 /// never make the value larger than they find it.
@@ -28,6 +28,10 @@ protocol MessageType: Sendable {
   static func delivery(_ packet: RelayPacket) -> AssetID
   /// Other assets that `sent` may read, or that `received` may read and append to.
   static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID]
+  /// Further assets that `received` may append to, which follow from the destination's asset.
+  static func derived(_ packet: RelayPacket, from delivery: AssetState?) -> [AssetID]
+  /// A record of the source whose trail shows the packet's way as well.
+  static func traced(_ packet: RelayPacket) -> [AssetID]
 
   /// Checks the public part by itself; both chains do.
   static func check(_ body: Body) throws(Refusal)
@@ -60,6 +64,10 @@ extension MessageType {
   /// What the source says of the matter beside the public part, as its state is at this moment.
   /// The sender could not know it for sure.
   static func told(_ packet: RelayPacket, _ scope: CallScope) -> [UInt8] { [] }
+
+  static func derived(_ packet: RelayPacket, from delivery: AssetState?) -> [AssetID] { [] }
+
+  static func traced(_ packet: RelayPacket) -> [AssetID] { [] }
 
   /// The packet's public part, if it is one of this type at all.
   static func body(of packet: RelayPacket) -> Body? {
@@ -95,6 +103,7 @@ extension MessageType {
     let asset = origin(packet)
     let after = try sent(packet, body, scope.value(of: asset, as: Origin.self), scope)
     try scope.append(to: asset, "send", value: after, details: packet.step)
+    for record in traced(packet) { scope.note(in: record, "send", details: packet.step) }
   }
 
   /// - Returns: Why the packet has no effect, `.none` if it has; and the type's answer or code.
@@ -122,9 +131,10 @@ extension MessageType {
   ) throws(Refusal) {
     let asset = origin(packet)
     guard let before = scope.value(of: asset, as: Origin.self) else { return }
+    let step = packet.step(ending: outcome)
     try scope.append(
-      to: asset, "acknowledge", value: acknowledged(before, packet, outcome),
-      details: packet.step(ending: outcome))
+      to: asset, "acknowledge", value: acknowledged(before, packet, outcome), details: step)
+    for record in traced(packet) { scope.note(in: record, "acknowledge", details: step) }
   }
 
   static func compensate(
@@ -132,9 +142,10 @@ extension MessageType {
   ) throws(Refusal) {
     let asset = origin(packet)
     guard let before = scope.value(of: asset, as: Origin.self) else { return }
+    let step = packet.step(ending: outcome)
     try scope.append(
-      to: asset, "compensate", value: compensated(before, packet, because: outcome),
-      details: packet.step(ending: outcome))
+      to: asset, "compensate", value: compensated(before, packet, because: outcome), details: step)
+    for record in traced(packet) { scope.note(in: record, "compensate", details: step) }
   }
 }
 

@@ -13,8 +13,10 @@ extension RelayContract {
             received(packet.channel, packet.sequence), receivedKey(packet),
             Member.asset(packet.recipient),
           ] + (messageType(packet.messageType).map { [$0.delivery(packet)] } ?? [])
-            + besides(packet, .received)
         }
+    },
+    derives: { call, state in
+      arriving(call.proof.octets).flatMap { besides(arriving: $0, state) }
     },
     // The signature of the router that brought the content, and its key.
     signatureChecks: { call in call.records.isEmpty ? 0 : 2 },
@@ -79,6 +81,14 @@ extension RelayContract {
       Channel.asset(id), TrustedChain.asset(header.chainID.octets), channel(id), client(header),
       Self.header(header),
     ]
+  }
+
+  /// Assets beside its own that a packet's message type may see or change here.
+  static func besides(arriving packet: RelayPacket, _ state: (AssetID) -> AssetState?) -> [AssetID]
+  {
+    guard let type = messageType(packet.messageType) else { return [] }
+    return type.besides(packet, .received)
+      + type.derived(packet, from: state(type.delivery(packet)))
   }
 
   /// The packet that a proof is about, if it can be read at all.

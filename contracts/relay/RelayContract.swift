@@ -20,6 +20,8 @@ public enum RelayContract {
     public static let packetVersion: UInt32 = 1
     /// Bytes of a packet's public part.
     public static let bodyBytes = 4_096
+    /// Bytes that the source's contract adds to a packet: with its proof it fits a call.
+    public static let toldBytes = 32 * 1_024
     /// Bytes of a message type's name.
     public static let messageTypeBytes = 32
     /// Bytes of a business key: with the type's name it fits an asset's key.
@@ -69,6 +71,14 @@ public enum RelayContract {
 
   /// Names of the types of messages that a channel can carry.
   public static var messageTypeNames: [String] { messageTypes.map { $0.name } }
+
+  /// Names of those that carry a sealed document under a key (M7).
+  public static var documentTypeNames: [String] {
+    func isDocument<Type: MessageType>(_ type: Type.Type) -> Bool {
+      Type.Body.self == RelayDocument.self
+    }
+    return messageTypes.filter { isDocument($0) }.map { $0.name }
+  }
 
   /// The business key that a packet of this type, public part and these chains has, if it has one
   /// at all.

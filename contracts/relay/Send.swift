@@ -11,11 +11,11 @@ extension RelayContract {
         Channel.asset(packet.channel), TrustedChain.asset(packet.destinationChain.octets),
         channel(packet.channel), sentKey(packet),
       ] + call.sealed.keys.prefix(Channel.carriersMax).map { Member.asset($0.recipient) }
-        + origin(packet) + besides(packet, .sent)
+        + origin(packet)
     },
     derives: { call, state in
       [sent(call.packet.channel, next(call.packet.channel, state))]
-        + newestClient(call.packet.destinationChain.octets, state)
+        + newestClient(call.packet.destinationChain.octets, state) + besides(call.packet, .sent)
     },
     perform: { (call, scope) throws(Refusal) in
       var packet = call.packet
@@ -51,6 +51,9 @@ extension RelayContract {
       packet.sentMs = scope.timeMs
       packet.organisation = scope.caller.organisation
       packet.told = type.told(packet, scope).data
+      guard packet.told.count <= Limit.toldBytes else {
+        throw Refusal(.tooLarge, field: "packet.told", value: "\(packet.told.count) bytes")
+      }
       var record = RelaySentPacket()
       record.packet = packet
       if packet.hasContent { record.sealed = call.sealed }
@@ -61,9 +64,9 @@ extension RelayContract {
       try type.send(packet, &scope)
     })
 
-  /// The asset of the packet's message type at its source.
+  /// The assets of the packet's message type at its source.
   static func origin(_ packet: RelayPacket) -> [AssetID] {
-    messageType(packet.messageType).map { [$0.origin(packet)] } ?? []
+    messageType(packet.messageType).map { [$0.origin(packet)] + $0.traced(packet) } ?? []
   }
 
   /// Other assets that the packet's message type may see or change.

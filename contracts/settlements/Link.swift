@@ -25,14 +25,15 @@ extension SettlementContract {
         throw Refusal(otherInvoice, field: "invoice", value: call.invoice)
       }
       // What other places settle, or what is settled again, changes nothing about an invoice.
-      guard invoice.facts.isOf(placeOf: call.record) else {
+      guard invoice.facts.isOf(placeOf: call.record), !settlement.head.hasOrigin else {
         throw Refusal(otherInvoice, field: "record", value: call.record)
       }
       guard invoice.link.settlement == call.record || !invoice.isSettled else {
         throw Refusal(otherInvoice, field: "record", value: invoice.link.settlement)
       }
       if !settlement.invoice.isEmpty, settlement.invoice != call.invoice,
-        try scope.record(settlement.invoice, of: InvoiceContract.invoices).1.status == .recorded
+        let former = try? scope.record(settlement.invoice, of: InvoiceContract.invoices).1,
+        former.status == .recorded
       {
         throw Refusal(otherInvoice, field: "invoice", value: settlement.invoice)
       }

@@ -35,7 +35,7 @@ public enum SettlementContract {
       end("revoke", valid, to: .revoked),
       end("refund", valid, to: .refunded),
       link,
-      settlements.annul(besides: invoice, effect: freeInvoice),
+      settlements.annul(besides: invoice, effect: freeInvoice), settlements.adopt,
     ] + settlements.common,
     codes: [sharesDiffer, otherInvoice, posted, known, unknown],
     assets: settlements.assets
@@ -45,7 +45,7 @@ public enum SettlementContract {
     registers: [(name, settler)],
     messages: [
       UploadMessage.self, UploadRevocation.self, DocumentMessage<VoucherReport>.self,
-      DocumentMessage<VoucherQuery>.self, DocumentMessage<SettlementShare>.self,
+      DocumentMessage<VoucherQuery>.self, RecordMessage<SettlementShare>.self,
     ])
 
   /// Z3. Ends a settlement, and with it the use of its invoice.
@@ -83,7 +83,7 @@ extension SettlementFacts {
   fileprivate var shares: [Int64] { [pooledFen, accountFen, cashFen, otherFen] }
 
   /// Z1. Places, day, institution and insurance are well formed, and the shares make the total.
-  fileprivate func check() throws(Refusal) {
+  func check() throws(Refusal) {
     try carePlace.checkPlace("facts.care_place")
     try enrolmentPlace.checkPlace("facts.enrolment_place")
     try date.checkDate("facts.date")
@@ -102,15 +102,3 @@ extension SettlementFacts {
     }
   }
 }
-
-/// C09: an electronic settlement voucher.
-enum VoucherReport: DocumentKind { static let name = "voucher.report" }
-
-/// C25: a voucher of another place is asked for.
-enum VoucherQuery: DocumentKind {
-  static let name = "voucher.query"
-  static let act = DocumentAct.ask
-}
-
-/// C41: what was settled here for a person insured elsewhere.
-enum SettlementShare: DocumentKind { static let name = "settlement.share" }

@@ -51,11 +51,12 @@ public struct Keeper: Sendable {
   }
 
   /// Records that something happened to, from a position of the log on, and where to go on.
+  /// - Parameter others: Namespaces of further assets to tell of.
   public func news(
-    from position: UInt64
+    from position: UInt64, and others: Set<String> = []
   ) async throws(LedgerClientFault) -> (records: [AssetID], next: UInt64) {
     let news = try await ledger.news(
-      from: position, in: Set(readings.keys), most: Self.roundCount)
+      from: position, in: others.union(readings.keys), most: Self.roundCount)
     return (news.assets, news.next)
   }
 
@@ -133,10 +134,7 @@ public struct Keeper: Sendable {
         break
       case .refused(let refused) where Self.isOfRecord(refused.code):
         left.append(record.left(because: refused.code))
-      case .refused(let refused):
-        throw .refused(
-          code: refused.code, field: refused.field, value: refused.value,
-          remedy: BuiltinContracts.code(refused.code)?.remedy ?? "")
+      case .refused(let refused): throw LedgerClientFault(refused)
       }
     }
   }
@@ -178,7 +176,7 @@ extension LedgerClientFault {
   private static let codesOfContents = ["ledger.not_held", "query.unknown_attachment"]
 
   /// Whether opening another record may succeed where this one failed.
-  fileprivate var isOfOneRecord: Bool {
+  var isOfOneRecord: Bool {
     switch self {
     case .node(.refused(let report)):
       report.code.hasPrefix("record.") || Self.codesOfContents.contains(report.code)

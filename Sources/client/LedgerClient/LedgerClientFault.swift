@@ -1,4 +1,6 @@
+internal import BuiltinContracts
 public import Cryptography
+public import LedgerModel
 public import LightVerifier
 
 /// Why a client has no proven answer.
@@ -16,6 +18,13 @@ public enum LedgerClientFault: Error, Hashable, Sendable {
 }
 
 extension LedgerClientFault {
+  /// A contract's refusal with its remedy.
+  public init(_ refused: Receipt.Refused) {
+    self = .refused(
+      code: refused.code, field: refused.field, value: refused.value,
+      remedy: BuiltinContracts.code(refused.code)?.remedy ?? "")
+  }
+
   private static let codesOfThoseBehind = [
     "request.height_not_reached", "ledger.not_available", "query.unknown_use",
   ]

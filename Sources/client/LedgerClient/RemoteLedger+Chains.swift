@@ -25,21 +25,27 @@ extension RemoteLedger {
     _ type: M.Type, of assets: [AssetID]
   ) async throws(LedgerClientFault) -> [M?] {
     var messages: [M?] = []
-    while messages.count < assets.count {
-      let next = assets[messages.count...].prefix(Self.assetsAtOnce)
-      for value in try await values(of: Array(next)).values {
-        guard let value else {
-          messages.append(nil)
-          continue
-        }
-        do {
-          messages.append(try M(strict: value.value, limit: Limits.valueBytes))
-        } catch {
-          throw .notProven(.malformed(.wire(error)))
-        }
+    for value in try await allValues(of: assets) {
+      guard let value else {
+        messages.append(nil)
+        continue
+      }
+      do {
+        messages.append(try M(strict: value.value, limit: Limits.valueBytes))
+      } catch {
+        throw .notProven(.malformed(.wire(error)))
       }
     }
     return messages
+  }
+
+  /// The values of any number of assets, in order; `nil`: proven not to exist.
+  public func allValues(of assets: [AssetID]) async throws(LedgerClientFault) -> [ProvenValue?] {
+    var all: [ProvenValue?] = []
+    while all.count < assets.count {
+      all += try await values(of: Array(assets[all.count...].prefix(Self.assetsAtOnce))).values
+    }
+    return all
   }
 
   /// Most assets that one question is about.

@@ -22,6 +22,10 @@ extension ProvenValue {
   public var subjects: RecordSubjects? {
     closed.flatMap { try? RecordSubjects(strict: $0, limit: Limits.closedBytes) }
   }
+
+  fileprivate func concerns(_ tags: [Digest]) -> Bool {
+    subjects?.subjects.contains { tags.map(\.bytes).contains($0.tag.octets) } ?? false
+  }
 }
 
 /// Records that are in the same lists, proven to be all.
@@ -64,6 +68,16 @@ extension RemoteLedger {
       attachments: [])
   }
 
+  /// Submits one call.
+  /// - Throws: Its refusal, unless the ledger has the same from before.
+  func submitOne(_ call: PreparedCall, by identity: Identity) async throws(LedgerClientFault) {
+    let receipts = try await submit([call.call], attachments: call.attachments, by: identity)
+    guard case .refused(let refused) = receipts.first?.outcome,
+      BuiltinContracts.code(refused.code)?.isDoneAlready != true
+    else { return }
+    throw LedgerClientFault(refused)
+  }
+
   /// A document of a public record, as its value names it.
   public func document(
     _ content: RecordContent, of record: AssetID
@@ -83,7 +97,7 @@ extension RemoteLedger {
   /// Prepares the call that publishes something, or a new version of it: its documents are for
   /// everybody, as they are.
   public func preparePublic(
-    _ method: String, of contract: String, _ call: some Recording, documents: [PlainContent]
+    _ method: String, of contract: String, _ call: some Drafting, documents: [PlainContent]
   ) -> PreparedCall {
     var call = call
     let digests = documents.map { suite.hash(.attachment, $0.bytes) }
@@ -104,7 +118,7 @@ extension RemoteLedger {
   ///   - call: With everything but its contents and their owner.
   ///   - owner: Who can open them, and lets others read.
   public func prepare(
-    _ method: String, of contract: String, _ call: some Recording, sealing contents: [PlainContent],
+    _ method: String, of contract: String, _ call: some Drafting, sealing contents: [PlainContent],
     owner: Member, by identity: Identity
   ) throws(LedgerClientFault) -> PreparedCall {
     var call = call
@@ -149,7 +163,7 @@ extension RemoteLedger {
     _ attachment: [UInt8]? = nil, of record: AssetID, under use: AssetID, by identity: Identity,
     timeMs: UInt64
   ) async throws(LedgerClientFault) -> (value: ProvenValue, content: [UInt8]) {
-    let (value, ciphertext) = try await sealed(
+    let (value, packet, ciphertext) = try await sealed(
       record, attachment, under: use, by: identity, timeMs: timeMs)
     let head = try recordHead(value)
     let own = head.contents(readableBy: identity.member).first {
@@ -167,7 +181,7 @@ extension RemoteLedger {
     }
     if readable.packet != nil {
       let content = try await packetContent(
-        ciphertext, readable, from: head.origin.chain.octets, key: key, by: identity)
+        ciphertext, readable, in: packet, from: head.origin, key: key, by: identity)
       return (value, content)
     }
     do {
@@ -201,7 +215,7 @@ extension RemoteLedger {
   private func sealed(
     _ asset: AssetID, _ attachment: [UInt8]?, under use: AssetID, by identity: Identity,
     timeMs: UInt64
-  ) async throws(LedgerClientFault) -> (ProvenValue, ciphertext: [UInt8]) {
+  ) async throws(LedgerClientFault) -> (ProvenValue, packet: ProvenValue?, ciphertext: [UInt8]) {
     var body = WireQueryBody()
     body.chainID = genesis.chainID.bytes.data
     body.member = identity.member
@@ -220,19 +234,21 @@ extension RemoteLedger {
     guard case .value(let value) = verified.facts.first, value.asset == asset else {
       throw .notProven(.otherAnswer(expected: "\(asset)", found: "something else"))
     }
-    return (value, response.ciphertext.octets)
+    guard case .value(let packet) = verified.facts.dropFirst().first else {
+      return (value, nil, response.ciphertext.octets)
+    }
+    return (value, packet, response.ciphertext.octets)
   }
 
   /// The content of a record that another chain shared: it is sealed as its packet's content.
   private func packetContent(
-    _ ciphertext: [UInt8], _ readable: ReadableContent, from source: [UInt8], key: SecretBytes,
-    by identity: Identity
+    _ ciphertext: [UInt8], _ readable: ReadableContent, in packet: ProvenValue?,
+    from origin: RecordOrigin, key: SecretBytes, by identity: Identity
   ) async throws(LedgerClientFault) -> [UInt8] {
     guard let (channel, sequence) = readable.packet else { return [] }
     let asset = RelayContract.received(channel, sequence)
-    guard let received = try await message(RelayReceivedPacket.self, of: asset).message,
-      let id = Digest(source), let chain = try await trustedChain(id).record,
-      let source = SuiteID(name: chain.suite)
+    guard let packet, packet.asset == asset,
+      let received = try? RelayReceivedPacket(strict: packet.value, limit: Limits.valueBytes)
     else {
       throw .notProven(.otherAnswer(expected: "\(asset)", found: "nothing"))
     }
@@ -247,7 +263,7 @@ extension RemoteLedger {
     } catch {
       throw .sealing(.wrongKey(member: identity.member, grantor: readable.wrapper))
     }
-    guard content.isContent(of: received.packet, suite: source.suite) else {
+    guard content.isContent(of: received.packet, suite: try await self.suite(of: origin)) else {
       throw .sealing(.otherCommitment)
     }
     return content.plaintext
@@ -262,10 +278,26 @@ extension RemoteLedger {
     var listed = try await records(
       of: kind, in: tags.map { Records.list(of: kind, tag: $0.bytes, year: year) })
     // Some were found to concern somebody else.
-    listed.records = listed.records.filter { value in
-      value.subjects?.subjects.contains { tags.map(\.bytes).contains($0.tag.octets) } ?? false
-    }
+    listed.records = listed.records.filter { $0.concerns(tags) }
     return listed
+  }
+
+  /// The records of several kinds and years that concern a person or unit, each once.
+  public func records(
+    of kinds: [String], in years: ClosedRange<UInt32>, concerning tags: [Digest]
+  ) async throws(LedgerClientFault) -> [ProvenValue] {
+    var (found, known) = ([ProvenValue](), Set<AssetID>())
+    for kind in kinds {
+      let lists = years.flatMap { year in
+        tags.map { Records.list(of: kind, tag: $0.bytes, year: year) }
+      }.filter { BuiltinContracts.assets(in: $0.namespace) != nil }
+      // Most years have no list, and one answer proves that of all.
+      let present = try await allValues(of: lists).compactMap { $0?.asset }
+      found += try await records(of: kind, in: present).records.filter {
+        $0.concerns(tags) && known.insert($0.asset).inserted
+      }
+    }
+    return found
   }
 
   /// Records of a kind that are in these lists, each once, and the sums of those in force.
@@ -290,12 +322,8 @@ extension RemoteLedger {
     }
     // Each change of its sums lists a record again.
     var known: Set<AssetID> = []
-    var rest = names.filter { known.insert($0).inserted }[...]
-    while !rest.isEmpty {
-      let values = try await values(of: Array(rest.prefix(Self.assetsAtOnce))).values
-      rest = rest.dropFirst(values.count)
-      listed.records += values.compactMap(\.self)
-    }
+    listed.records = try await allValues(of: names.filter { known.insert($0).inserted })
+      .compactMap(\.self)
     return listed
   }
 

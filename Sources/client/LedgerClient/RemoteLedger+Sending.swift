@@ -77,6 +77,15 @@ extension RemoteLedger {
     try await message(RelayBusinessKeyUse.self, of: RelayContract.sentKey(type, key)).message
   }
 
+  /// Whether a packet with the same business key is under way or had effect.
+  public func isSent(_ packet: RelayPacket) async throws(LedgerClientFault) -> Bool {
+    guard let terms = try await terms(packet.channel).terms else { return false }
+    var packet = packet
+    (packet.sourceChain, packet.destinationChain) = (terms.localChain, terms.remoteChain)
+    guard let key = RelayContract.businessKey(of: packet) else { return false }
+    return try await sentPacket(of: packet.messageType, key: key)?.released == false
+  }
+
   private func seal(
     _ content: [UInt8], in packet: inout RelayPacket, to carriers: [Member]
   ) throws(CryptographyFault) -> (message: RelaySealed, ciphertext: [UInt8]) {

@@ -26,7 +26,7 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
     /// Ports; the ones after those of the nodes without these.
     public var linkPort: Int?
     public var statusPort: Int?
-    /// Who answers requests for invoices; nobody without this.
+    /// Who answers requests for invoices and forwards records; nobody without this.
     public var shares: [Shares]?
     /// Systems without a chain that it joins with its chain.
     public var gateways: [Gateway]?
@@ -48,8 +48,10 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
     public var systemKey: String
   }
 
-  /// Whom a chain releases invoices to.
+  /// Whom a chain releases records to.
   public struct Ground: Codable, Hashable, Sendable {
+    /// The kind of records that routers forward; without this, invoices that are asked for.
+    public var kind: String?
     /// The chain that they leave.
     public var chain: String
     /// A member of the other chain.

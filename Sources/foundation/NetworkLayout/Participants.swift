@@ -48,16 +48,20 @@ public struct Participants: Codable, Hashable, Sendable {
 
   /// Who records what from the start.
   /// - Parameter recorders: The role whose members record a kind. If no register names the kind,
-  ///   the organisation of the first such member gets it: all invoices, other names of its region.
+  ///   the organisation of the first such member gets all invoices, and that of the first in each
+  ///   region gets the other names there.
   public func registers(recorders: [(kind: String, role: String)]) -> [Register] {
     recorders.flatMap { kind, role -> [Register] in
       let named = (registers ?? []).filter { ($0.kind ?? Register.usualKind) == kind }
-      guard named.isEmpty, registers?.isEmpty != true,
-        let member = members.first(where: { $0.roles.contains(role) }),
-        let organisation = organisations.first(where: { $0.id == member.organisation })
-      else { return named }
-      let prefix = kind == Register.usualKind ? "" : organisation.regionPrefix
-      return [Register(kind: kind, prefix: prefix, organisation: organisation.id)]
+      guard named.isEmpty, registers?.isEmpty != true else { return named }
+      var prefixes: Set<String> = []
+      return members.filter { $0.roles.contains(role) }
+        .compactMap { member in organisations.first { $0.id == member.organisation } }
+        .map {
+          Register(
+            kind: kind, prefix: kind == Register.usualKind ? "" : $0.regionPrefix,
+            organisation: $0.id)
+        }.filter { prefixes.insert($0.prefix).inserted }
     }
   }
 

@@ -33,6 +33,13 @@ struct NodeRoutes: Sendable {
       Route(.post, "/v1/assets", handler: assets),
       Route(.get, "/v1/assets/{namespace}/{key}/trail", parameters: ["at_least"], handler: trail),
       Route(.get, "/v1/assets/{namespace}/{key}/contents/{digest}", handler: document),
+      Route(.get, "/v1/records/{namespace}/{key}", parameters: ["at_least"]) {
+        try await decoded($0, withTrail: false)
+      },
+      Route(.get, "/v1/records/{namespace}/{key}/trail", parameters: ["at_least"]) {
+        try await decoded($0, withTrail: true)
+      },
+      Route(.get, "/v1/contracts", handler: contracts),
       Route(.get, "/v1/trails/{position}", handler: trailPage),
       Route(.post, "/v1/sealed", handler: sealed),
       Route(.post, "/v1/packets", handler: packets),
@@ -90,6 +97,17 @@ struct NodeRoutes: Sendable {
       try await service.answering(call.question()).trail(
         namespace: call.text(0, "namespace"), key: call.text(1, "key"),
         atLeast: call.query["at_least"] ?? 0), as: call.form)
+  }
+
+  private func decoded(_ call: Call, withTrail: Bool) async throws -> Response {
+    let json = try await service.answering(call.question()).decoded(
+      namespace: call.text(0, "namespace"), key: call.text(1, "key"), withTrail: withTrail,
+      atLeast: call.query["at_least"] ?? 0)
+    return Answer.response(.ok, Form.json.contentType, ByteBuffer(bytes: json))
+  }
+
+  @Sendable private func contracts(_ call: Call) async throws -> Response {
+    Answer.response(.ok, Form.json.contentType, ByteBuffer(bytes: service.contractsDocument))
   }
 
   @Sendable private func document(_ call: Call) async throws -> Response {

@@ -35,6 +35,12 @@ public protocol NodeService: Sendable {
   func trail(
     namespace: String, key: String, atLeast height: UInt64
   ) async throws(Problem) -> WireProofBundle
+  /// The asset's value as decoded JSON beside its proof, and its newest events if they are wanted.
+  func decoded(
+    namespace: String, key: String, withTrail: Bool, atLeast height: UInt64
+  ) async throws(Problem) -> [UInt8]
+  /// The OpenAPI document of those answers, as the contracts declare them.
+  var contractsDocument: [UInt8] { get }
   /// A document that a public record has as it is now.
   func document(
     _ digest: Digest, of namespace: String, key: String

@@ -265,6 +265,10 @@ struct LedgerService: NodeService {
       response.bundle = anchor.bundle([
         try ledger.prove(question.asset, at: anchor, showsClosed: question.seesClosedPart)
       ])
+      // Readers and grantees need it to open the content, and may not ask for packets.
+      if let packet = question.packet {
+        response.bundle.items.append(try ledger.prove(packet, at: anchor, showsClosed: false))
+      }
       response.ciphertext = try ledger.content(question.attachment).data
       return response
     }
@@ -392,7 +396,7 @@ struct LedgerService: NodeService {
   }
 
   /// Runs blocking work on the workers.
-  private func work<Value: Sendable>(
+  func work<Value: Sendable>(
     _ body: @escaping @Sendable () throws(Problem) -> Value
   ) async throws(Problem) -> Value {
     let result: Result<Value, Problem>

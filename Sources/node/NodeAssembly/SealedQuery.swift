@@ -11,6 +11,8 @@ internal import Wire
 struct SealedQuery: Sendable {
   let asset: AssetID
   let attachment: Digest
+  /// The packet to which the content is bound, if it came from another chain.
+  let packet: AssetID?
   /// Whether the asker may see whom the record concerns.
   let seesClosedPart: Bool
   /// The height of the state in which the right to read was judged.
@@ -44,8 +46,10 @@ struct SealedQuery: Sendable {
     let use = AssetID(namespace: body.use.namespace, key: body.use.key)
     let readable = kind.contents(of: state.value, readableBy: member.id)
     // Who only has an authorisation gets the main content.
-    let main = Records.head(of: state.value)?.contents.first.flatMap {
-      Digest($0.attachment.octets)
+    let head = Records.head(of: state.value)
+    let main = head?.contents.first.flatMap { Digest($0.attachment.octets) }
+    packet = (head?.contents(readableBy: member.id).first?.packet ?? head?.packet).map {
+      RelayContract.received($0.channel, $0.sequence)
     }
     guard let contents = readable ?? main.map({ [$0] }) else {
       throw Problem(Refusal(Records.notReader, field: "member", value: member.id), status: 403)

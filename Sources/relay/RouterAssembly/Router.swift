@@ -15,7 +15,7 @@ internal import Wire
 
 /// A router beside one chain: the machine, its driver, the links and the state for operators.
 ///
-/// It keeps nothing on disk but the outboxes of its bridges: what it needs is on the chains.
+/// It needs nothing on disk but the outboxes of its bridges: what it needs is on the chains.
 public struct Router: Service {
   public static let version = Release.version
 
@@ -28,6 +28,7 @@ public struct Router: Service {
   private let links: PeerLinks
   private let driver: RouterDriver
   private let sharing: SharingDriver
+  private let forwarding: [ForwardingDriver]
   private let inbox: AsyncStream<LinkEvent>
   private let workers: NIOThreadPool
   private let status: StatusServer
@@ -83,6 +84,11 @@ public struct Router: Service {
     }
     sharing = SharingDriver(
       sharers: sharers, watch: watch, logger: logger, clock: RouterClock.now)
+    forwarding = sharers.map { channel, sharer in
+      ForwardingDriver(
+        channel: channel, sharer: sharer, home: home, workers: workers, watch: watch, logger: logger
+      )
+    }
     bridges = try parts.bridges(home: home, logger: logger)
     status = StatusServer(
       host: parts.configuration.statusHost, port: parts.configuration.statusPort,
@@ -114,6 +120,7 @@ public struct Router: Service {
           group.addTask { for await event in inbox { await driver.take(event) } }
           group.addTask { await tick() }
           group.addTask { await follow() }
+          for driver in forwarding { group.addTask { await driver.run() } }
           for bridge in bridges { group.addTask { await bridge.run() } }
           // Ends with the first that fails; starting the driver ends at once.
           while try await group.next() != nil {}

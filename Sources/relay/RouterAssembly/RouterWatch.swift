@@ -14,6 +14,10 @@ final class RouterWatch: Sendable {
     /// channel.
     var shared: [String: UInt64] = [:]
     var skipped: [String: UInt64] = [:]
+    /// Changes of records that the other chain has not acknowledged, by channel.
+    var waiting: [String: UInt64] = [:]
+    /// Those of them that failed before.
+    var failing: [String: UInt64] = [:]
   }
 
   private struct State {
@@ -52,6 +56,13 @@ final class RouterWatch: Sendable {
 }
 
 extension RouterWatch {
+  func setForwarding(_ channel: String, waiting: Int, failing: Int) {
+    state.withLock { state in
+      state.counts.waiting[channel] = UInt64(waiting)
+      state.counts.failing[channel] = UInt64(failing)
+    }
+  }
+
   func count(_ note: SharingCore.Note) {
     state.withLock { state in
       switch note {

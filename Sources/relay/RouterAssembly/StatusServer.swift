@@ -98,10 +98,14 @@ struct StatusServer: Sendable {
       "yilian_router_stalled{\(Self.label("channel", $0.channel))} "
         + (stalled.contains($0.channel) ? "1" : "0")
     }
-    for (name, counts) in [("shared", counts.shared), ("unshared", counts.skipped)] {
-      lines.append("# TYPE yilian_router_\(name)_total counter")
+    for (name, type, counts) in [
+      ("shared_total", "counter", counts.shared), ("unshared_total", "counter", counts.skipped),
+      ("forwarding_waiting", "gauge", counts.waiting),
+      ("forwarding_failing", "gauge", counts.failing),
+    ] {
+      lines.append("# TYPE yilian_router_\(name) \(type)")
       lines += counts.sorted { $0.key < $1.key }.map {
-        "yilian_router_\(name)_total{\(Self.label("channel", $0.key))} \($0.value)"
+        "yilian_router_\(name){\(Self.label("channel", $0.key))} \($0.value)"
       }
     }
     lines += Self.metrics(await gateways(), nowMs: RouterClock.now().wallMs)

@@ -58,6 +58,10 @@ struct ChangeOptions: ParsableArguments {
   var giveInvoices: [String] = []
   @Option(
     parsing: .upToNextOption,
+    help: "KIND PREFIX ORGANISATION: it speaks for the names of this kind that begin with PREFIX.")
+  var give: [String] = []
+  @Option(
+    parsing: .upToNextOption,
     help: "ORGANISATION SUCCESSOR: the successor acts for an organisation that cannot.")
   var succeed: [String] = []
   @Option(help: "RECORD to annul because it is wrong, e.g. invoice/CODE:NUMBER.")
@@ -98,6 +102,13 @@ struct ChangeOptions: ParsableArguments {
       .map { .setRegister($0) }
     kinds += try Self.registers(succeed, "--succeed", Registers.organisation).map {
       .setRegister($0)
+    }
+    guard give.count.isMultiple(of: 3) else {
+      throw Failure.usage("--give needs a kind, a prefix and an organisation")
+    }
+    for start in stride(from: 0, to: give.count, by: 3) {
+      kinds += try Self.registers([give[start + 1], give[start + 2]], "--give", give[start])
+        .map { .setRegister($0) }
     }
     kinds += annul.map { .annulRecord($0) }
     return try kinds.map { kind in WireChange.with { $0.kind = kind } } + others()

@@ -67,6 +67,7 @@ extension WireRegister {
   /// Who speaks for which names.
   var words: Words {
     guard kind == RecordKinds.invoice else {
+      guard chain.isEmpty else { return "accept \(kind) \(prefix)… from chain \(chain.octets.hex)" }
       return "let \(organisation) act for \(kind) \(prefix)"
     }
     let names: Words = prefix.isEmpty ? "all other invoices" : "invoices \(prefix)…"

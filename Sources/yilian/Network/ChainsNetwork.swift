@@ -183,9 +183,11 @@ extension ChainsNetwork {
     var terms = terms(channel, of: ledger)
     terms.remoteChain = remote.genesis.chainID.bytes.data
     terms.mechanism = channel.mechanismOrDefault
-    terms.grounds = (channel.grounds ?? []).filter { $0.chain == chain }.map { ground in
-      WireGround.with {
-        $0.kind = RecordKinds.invoice
+    terms.grounds = try (channel.grounds ?? []).filter { $0.chain == chain }.map { ground in
+      try WireGround.with {
+        $0.kind = try choice(
+          ground.kind ?? RecordKinds.invoice, "grounds.kind",
+          of: [RecordKinds.invoice] + RecordKinds.forwarded)
         $0.recipient = ground.recipient
         $0.region = ground.region ?? ""
         $0.purpose = ground.purpose

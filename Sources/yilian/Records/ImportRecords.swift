@@ -1,11 +1,14 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Cryptography
 internal import Documents
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import NetworkLayout
 internal import SwiftProtobuf
+internal import Wire
 internal import Wording
 
 /// Records what files say, of any size, in signed batches.
@@ -31,10 +34,19 @@ struct ImportRecords<Kind: RecordCommands>: AsyncParsableCommand {
     name: .customLong("operator"),
     help: "Who records them: a staff number or a desk, not a person's name.")
   var person: String?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: "Record new versions of records that are on the ledger with other content.")
+  var update = false
+  @OptionGroup var options: CallOptions
+
+  func validate() throws {
+    guard !update || Kind.contract.method("update") != nil else {
+      throw ValidationError(
+        "Records of this kind have no new versions: end one and record another.")
+    }
+  }
 
   func run() async throws {
+    let json = options.json
     var outcome = RecordImport<Kind>.Outcome()
     try await withLedger(connection) { ledger in
       let identity = try connection.identity(default: Kind.recorder)
@@ -47,6 +59,7 @@ struct ImportRecords<Kind: RecordCommands>: AsyncParsableCommand {
         owner: try await ledger.member(owner ?? identity.member),
         index: try await ledger.newestIndex(for: identity), person: person ?? "",
         reading: reading)
+      (records.updates, records.rehearses) = (update, options.rehearse)
       if !json { records.show = { Terminal.print($0, $1) } }
       for file in list.files { try await records.add(file, of: list) }
       outcome = try await records.finish()
@@ -56,6 +69,7 @@ struct ImportRecords<Kind: RecordCommands>: AsyncParsableCommand {
       "\(outcome.recorded) recorded, \(outcome.known) already on the ledger, "
       + "\(outcome.refused.count) refused"
     json ? Terminal.error(summary) : Terminal.print(summary)
+    if options.rehearse { Terminal.error("this was a rehearsal: nothing was submitted") }
     if outcome.withoutSubjects > 0 {
       Terminal.error(
         .withoutSubjects(
@@ -111,6 +125,9 @@ struct RecordImport<Kind: RecordCommands> {
   /// Who records, at the member.
   let person: String
   let reading: Kind.Reading
+  /// Whether records that are there get a new version.
+  var updates = false
+  var rehearses = false
   var show: (_ subject: Words, _ fact: Words) -> Void = { _, _ in }
 
   private var batch: [(place: String, record: NewRecord)] = []
@@ -134,18 +151,24 @@ struct RecordImport<Kind: RecordCommands> {
     do {
       let source = try list.source(of: file)
       if file.name.hasSuffix(".jsonl") { return try await add(lines: source, of: file.name) }
-      let content = try FileReader().read(source, in: list.folder(of: file)).content
-      guard var records = try reading.records(in: content) else {
+      let folder = list.folder(of: file)
+      let content = try FileReader().read(source, in: folder).content
+      guard var records = try reading.records(in: content, beside: folder) else {
         outcome.others += 1
         return show("other", "\(file.name): \(Words(finished: content.kind.words))")
       }
-      // A file with one record is its content.
-      if records.count == 1, records[0].contents.isEmpty, let schema = Kind.contentSchema {
+      // A file with one record is its main content.
+      if records.count == 1, let schema = Kind.contentSchema {
         let bytes = try OriginalFiles().read(file)
-        records[0].contents = [PlainContent(schema: schema, bytes)]
+        records[0].contents.insert(PlainContent(schema: schema, bytes), at: 0)
       }
       for record in records { try await add(record, from: file.name) }
     } catch let fault as DocumentFault {
+      // Scans and prints beside a package are read as its documents.
+      guard !reading.isEnclosure(file.name) else {
+        outcome.others += 1
+        return
+      }
       refuse(file.name, Failure(fault).message)
     } catch let fault as RecordFault {
       refuse(file.name, fault.reason)
@@ -169,6 +192,11 @@ struct RecordImport<Kind: RecordCommands> {
   }
 
   private mutating func add(_ record: NewRecord, from place: String) async throws {
+    guard record.contents.count <= Limits.attachmentsPerCall,
+      record.contents.allSatisfy({ $0.bytes.count <= SealedContent.bytesMax })
+    else {
+      return refuse(place, "a record has at most 4 files of 2 MiB each: divide it, or shrink them")
+    }
     let bytes = record.contents.reduce(0) { $0 + $1.bytes.count }
     let calls = batch.reduce(0) { $0 + 1 + $1.record.further.count } + 1 + record.further.count
     if !batch.isEmpty, calls > Self.batchCount || batchedBytes + bytes > Self.batchBytes {
@@ -189,41 +217,72 @@ struct RecordImport<Kind: RecordCommands> {
     let batch = batch
     self.batch = []
     batchedBytes = 0
-    var calls: [Transaction.Call] = []
-    var attachments: [[UInt8]] = []
-    for (_, record) in batch {
-      var call = record.call
-      if let index, !Kind.isPublic { call.draft.subjects = record.subjects(index) }
-      call.draft.operator = person
-      let method = Kind.beginning?.name ?? ""
-      let prepared =
-        try Kind.isPublic
-        ? ledger.preparePublic(method, of: Kind.name, call, documents: record.contents)
-        : ledger.prepare(
-          method, of: Kind.name, call, sealing: record.contents, owner: owner, by: identity)
+    var (calls, attachments) = ([Transaction.Call](), [[UInt8]]())
+    let records = batch.map(\.record)
+    for (record, prepared) in zip(records, try await prepare(records)) {
       calls += [prepared.call] + record.further
       attachments += prepared.attachments
     }
-    let receipts = try await ledger.submit(calls, attachments: attachments, by: identity)
-    var rest = receipts[...]
+    if let index { calls += try await Kind.companions(of: records, index, on: ledger) }
+    var rest = try await refusals(of: calls, attachments)[...]
     for (place, record) in batch {
-      guard let receipt = rest.first else { throw Failure.refused("the node gave no receipt") }
-      rest = rest.dropFirst(1 + record.further.count)
-      let result = ReceiptOutcome(receipt)
-      if result.already {
-        outcome.known += 1
-      } else if result.done {
+      switch rest.first ?? nil {
+      case nil:
         outcome.recorded += 1
         if index == nil, !record.persons.isEmpty { outcome.withoutSubjects += 1 }
-      } else {
-        refuse("\(place) \(record.call.draft.name)", result.sentence)
+      case let refused? where refused.isDoneAlready: outcome.known += 1
+      case let refused?:
+        refuse("\(place) \(record.call.draft.name)", Failure(LedgerClientFault(refused)).message)
       }
+      rest = rest.dropFirst(1 + record.further.count)
     }
-    for finding in try await Kind.findings(of: batch.map(\.record), on: ledger) {
+    for finding in try await Kind.findings(of: records, on: ledger) {
       outcome.findings.append("\(finding)")
       show("differ", finding)
     }
     Terminal.progress("\(outcome.recorded + outcome.known)")
+  }
+
+  /// Seals the records, on all cores.
+  private func prepare(_ records: [NewRecord]) async throws -> [PreparedCall] {
+    let names = updates ? records.map { Kind.asset($0.call.draft.name) } : []
+    let versions = try await ledger.allValues(of: names).map { value in
+      value.flatMap { BuiltinContracts.record($0.value, in: $0.asset.namespace) }
+        .flatMap { $0.isAnnulled ? nil : $0.head.version }
+    }
+    return try await Array(records.indices).mapOnAllCores {
+      [ledger, identity, owner, index, person, updates] place in
+      let (record, version) = (records[place], updates ? versions[place] : nil)
+      var call = record.call
+      (call.draft.operator, call.draft.version) = (person, version ?? 0)
+      if let subjects = index.map(record.subjects), version == nil, !Kind.isPublic {
+        if Kind.isNamedByTag {
+          call.draft.name = subjects.subjects.first?.tag.octets.hex ?? ""
+        } else {
+          call.draft.subjects = subjects
+        }
+      }
+      let method = version == nil ? Kind.beginning?.name ?? "" : "update"
+      return try Kind.isPublic
+        ? ledger.preparePublic(method, of: Kind.name, call, documents: record.contents)
+        : ledger.prepare(
+          method, of: Kind.name, call, sealing: record.contents, owner: owner, by: identity)
+    }
+  }
+
+  /// Why each call is refused; `nil` for one that is carried out.
+  private func refusals(
+    of calls: [Transaction.Call], _ attachments: [[UInt8]]
+  ) async throws -> [Receipt.Refused?] {
+    guard rehearses else {
+      return try await ledger.submit(calls, attachments: attachments, by: identity).map {
+        if case .refused(let refused) = $0.outcome { refused } else { nil }
+      }
+    }
+    var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: nowMs())
+    var refusals: [Receipt.Refused?] = []
+    for call in calls { refusals.append(try await rehearsal.run(call)) }
+    return refusals
   }
 
   private mutating func refuse(_ place: String, _ reason: Words) {
@@ -250,7 +309,8 @@ struct RecordLine<Kind: RecordCommands> {
 
   /// - Parameter folder: Where its files are.
   func record(in folder: URL) throws(RecordFault) -> NewRecord {
-    guard let name = object["name"] as? String, let facts = object["facts"] else {
+    guard let name = Kind.isNamedByTag ? "" : object["name"] as? String, let facts = object["facts"]
+    else {
       throw RecordFault(reason: "a record needs 'name' and 'facts'")
     }
     guard let type = Kind.beginning?.arguments as? any Recording.Type,

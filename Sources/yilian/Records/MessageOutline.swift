@@ -15,14 +15,15 @@ extension Outline {
 
   /// A message's fields in the order of its schema, under the names that forms have for them. What
   /// is not set is left out.
-  init(_ message: any Message, _ style: Style) throws {
+  init(_ message: any Message, _ style: Style, without left: Set<String> = []) throws {
     let json = try JSONSerialization.jsonObject(with: try message.jsonUTF8Data() as Data)
-    self.init(json as? [String: Any] ?? [:], type(of: message).protoMessageName, style)
+    self.init(json as? [String: Any] ?? [:], type(of: message).protoMessageName, style, left)
   }
 
-  private init(_ values: [String: Any], _ message: String, _ style: Style) {
+  private init(_ values: [String: Any], _ message: String, _ style: Style, _ left: Set<String> = [])
+  {
     self.init(
-      Schema.fields(of: message).compactMap { field in
+      Schema.fields(of: message).filter { !left.contains($0.name) }.compactMap { field in
         guard let value = values[field.name] ?? (style == .people ? field.usual : nil) else {
           return nil
         }
@@ -77,13 +78,5 @@ extension Schema.Field {
   /// Without the unit that people are shown the value in.
   fileprivate var shortName: String {
     isFen ? String(name.dropLast(3)) : name.hasSuffix("Bp") ? String(name.dropLast(2)) : name
-  }
-
-  /// Of an enumeration: the value that JSON leaves out.
-  fileprivate var usual: String? {
-    guard !isRepeated, let first = Schema.fields(of: type).first, first.type == "-" else {
-      return nil
-    }
-    return first.name
   }
 }

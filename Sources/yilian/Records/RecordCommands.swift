@@ -4,6 +4,7 @@ internal import Cryptography
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
@@ -23,6 +24,14 @@ protocol RecordCommands: Sendable {
 
   /// What people should know of records that were just imported.
   static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws -> [Words]
+
+  /// Calls that go with a batch of records and may be refused.
+  static func companions(
+    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
+  ) async throws -> [Transaction.Call]
+
+  /// Whether a record is named by the tag of its person or unit.
+  static var isNamedByTag: Bool { get }
 }
 
 extension RecordCommands {
@@ -32,7 +41,29 @@ extension RecordCommands {
     []
   }
 
+  static func companions(
+    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
+  ) async throws -> [Transaction.Call] { [] }
+
+  static var isNamedByTag: Bool { false }
+
   static var name: String { contract.name }
+
+  /// The commands that follow from the contract's declaration.
+  static var commands: [any ParsableCommand.Type] {
+    let isListed = BuiltinContracts.assets(in: Records.list(of: name, tag: [], year: 0).namespace)
+    let byMethod: [(method: String, command: any ParsableCommand.Type)] = [
+      ("addReader", AddRecordReader<Self>.self), ("removeReader", RemoveRecordReader<Self>.self),
+      ("attribute", AttributeRecord<Self>.self), (Annulment.method, AnnulRecord<Self>.self),
+      ("adopt", ForwardRecord<Self>.self), ("adopt", AdoptRecord<Self>.self),
+    ]
+    var commands: [any ParsableCommand.Type] = [
+      ImportRecords<Self>.self, ShowRecord<Self>.self, ShowRecordTrail<Self>.self,
+      StepRecord<Self>.self,
+    ]
+    if isListed != nil { commands.append(ListRecords<Self>.self) }
+    return commands + byMethod.filter { contract.method($0.method) != nil }.map { $0.command }
+  }
 
   static func asset(_ record: String) -> AssetID {
     let records = contract.assets.first { $0.value is any Recorded.Type }
@@ -54,12 +85,18 @@ extension RecordCommands {
 /// Reads files of the field as records, with options for what they leave out.
 protocol RecordReading: ParsableArguments {
   /// What a file says; `nil` if it is of another kind.
-  func records(in content: FileContent) throws(RecordFault) -> [NewRecord]?
+  func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
+  /// Whether a file of this name is only ever a part of a record, so that it need not be readable.
+  func isEnclosure(_ file: String) -> Bool
+}
+
+extension RecordReading {
+  func isEnclosure(_ file: String) -> Bool { false }
 }
 
 /// For kinds that no file of the field is about.
 struct LinesOnly: RecordReading {
-  func records(in content: FileContent) -> [NewRecord]? { nil }
+  func records(in content: FileContent, beside folder: FileFolder) -> [NewRecord]? { nil }
 }
 
 /// Why a file or line is no record.
@@ -109,11 +146,22 @@ extension RemoteLedger {
   func existingRecord(
     _ asset: AssetID
   ) async throws -> (record: any Recorded, header: BlockHeader) {
-    let (record, answer) = try await record(asset)
-    guard let record else {
+    let (value, header) = try await existingValue(asset)
+    guard let record = BuiltinContracts.record(value, in: asset.namespace), !record.isAnnulled
+    else {
+      throw Failure.refused(
+        "\(asset) was annulled by joint decision: proven at \(header.stateInWords)")
+    }
+    return (record, header)
+  }
+
+  /// The value of an asset, which must be there.
+  func existingValue(_ asset: AssetID) async throws -> (value: [UInt8], header: BlockHeader) {
+    let answer = try await value(of: asset)
+    guard let value = answer.fact?.value else {
       throw Failure.refused(
         "there is no \(asset): its absence is proven at \(answer.header.stateInWords)")
     }
-    return (record, answer.header)
+    return (value, answer.header)
   }
 }

@@ -36,11 +36,10 @@ struct ShowRecord<Kind: RecordCommands>: AsyncParsableCommand {
   func run() async throws {
     try await withLedger(connection) { ledger in
       let (record, header) = try await ledger.existingRecord(name.asset)
-      var view = RecordView(name.record, record, at: header)
-      view.facts = try Outline(record.facts, json ? .json : .people)
+      var view = try RecordView(name.record, record, at: header, json ? .json : .people)
       var refusal: (any Error)?
-      if Kind.isPublic, !facts, let files {
-        try await save(record.head.contents, to: URL(filePath: files), on: ledger)
+      if Kind.isPublic {
+        if !facts, files != nil { try save(await ledger.documents(of: name.asset, record.head)) }
       } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
         do {
           view.contents = try await contents(of: record, on: ledger)
@@ -55,14 +54,13 @@ struct ShowRecord<Kind: RecordCommands>: AsyncParsableCommand {
     }
   }
 
-  /// Writes the documents of a public record.
-  private func save(
-    _ contents: [RecordContent], to folder: URL, on ledger: RemoteLedger
-  ) async throws {
-    for (place, content) in contents.enumerated() {
-      let bytes = try await ledger.document(content, of: name.asset)
+  /// Writes the contents, if a folder was named.
+  private func save(_ contents: [[UInt8]]) throws {
+    guard let files else { return }
+    for (place, bytes) in contents.enumerated() {
       let file = "\(place + 1).\(FileForm(bytes).nameExtension)"
-      try Files.write(bytes, to: folder.appending(path: file))
+      try Files.write(
+        bytes, to: URL(filePath: files).appending(path: file), isSecret: !Kind.isPublic)
     }
   }
 
@@ -73,19 +71,18 @@ struct ShowRecord<Kind: RecordCommands>: AsyncParsableCommand {
     let identity = try connection.identity()
     let use = try await ledger.open(
       [name.asset], because: opening.reason("\(Kind.name) show", by: identity), by: identity)
-    var outlines: [Outline] = []
-    for (place, content) in record.head.contents(readableBy: identity.member).enumerated() {
+    var opened: [[UInt8]] = []
+    for content in record.head.contents(readableBy: identity.member) {
       let bytes = try await ledger.content(
         content.content.attachment.octets, of: name.asset, under: use, by: identity,
         timeMs: nowMs()
       ).content
-      if let files {
-        let file = "\(place + 1).\(FileForm(bytes).nameExtension)"
-        try Files.write(bytes, to: URL(filePath: files).appending(path: file), isSecret: true)
-      }
-      outlines.append((try? FileReader().read(ByteSource(bytes)))?.content.outline ?? Outline())
+      // A forwarded parcel may have one of documents inside.
+      opened += PlainContent(schema: content.content.schema, bytes).unpacked.flatMap(\.unpacked)
+        .map(\.bytes)
     }
-    return outlines
+    try save(opened)
+    return opened.compactMap { (try? FileReader().read(ByteSource($0)))?.content.outline }
   }
 }
 
@@ -95,14 +92,26 @@ struct RecordView: Encodable {
   var status: String
   private var statusLabel: String
   var version: UInt32
-  var facts = Outline()
+  var facts: Outline
+  /// What the kind keeps beside the facts.
+  var further: Outline
+  /// The chain that recorded it, if that is another.
+  var origin: String?
+  /// The packet whose contents are not adopted yet.
+  var packet: String?
   var owner: String
   var readers: [String]
   var proven: ProvenState
   /// What the member could open.
   var contents: [Outline]?
 
-  init(_ name: String, _ record: any Recorded, at header: BlockHeader) {
+  init(
+    _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
+  ) throws {
+    facts = try Outline(record.facts, style)
+    further = try Outline(record, style, without: ["head", "facts", "status"])
+    origin = record.head.hasOrigin ? record.head.origin.chain.octets.hex : nil
+    packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }
     self.record = name
     status = record.statusName
     statusLabel = record.statusLabel
@@ -115,7 +124,7 @@ struct RecordView: Encodable {
   private var statusInWords: String { Language.current == .chinese ? statusLabel : status }
 
   private enum CodingKeys: CodingKey {
-    case record, status, version, facts, owner, readers, proven, contents
+    case record, status, version, facts, further, origin, packet, owner, readers, proven, contents
   }
 
   func show(_ kind: String) {
@@ -124,7 +133,13 @@ struct RecordView: Encodable {
       ["owner", "\(owner)"],
       ["readers", readers.isEmpty ? "owner only" : "\(readers.joined(separator: ", "))"],
     ])
-    for line in OutlineText.lines(facts, indent: 0) { Terminal.print("\(line)") }
+    if let origin { Terminal.print("forwarded from chain \(origin)") }
+    if let packet {
+      Terminal.print("its contents came in packet \(packet) and are not adopted yet")
+    }
+    for line in [facts, further].flatMap({ OutlineText.lines($0, indent: 0) }) {
+      Terminal.print("\(line)")
+    }
     Terminal.print("proven", proven.words)
     for outline in contents ?? [] {
       Terminal.print("sealed content, opened with this member's own key, commitment checked:")

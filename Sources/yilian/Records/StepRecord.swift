@@ -32,8 +32,7 @@ struct StepRecord<Kind: RecordCommands>: AsyncParsableCommand {
   var person: String?
   @Option(help: "The version that the decision is based on. (default: the newest)")
   var basedOn: UInt32?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func validate() throws {
     guard Kind.steps.contains(where: { $0.name == step }) else {
@@ -54,14 +53,38 @@ struct StepRecord<Kind: RecordCommands>: AsyncParsableCommand {
       let status = Kind.contract.method(step)?.transition?.to ?? ""
       // Who repeats a command after a lost answer is done.
       if record.statusName == status, record.head.hands.last == identity.member {
-        guard !json else { return try Terminal.json(RecordView(name.record, record, at: header)) }
+        guard !options.json else {
+          return try Terminal.json(RecordView(name.record, record, at: header))
+        }
         return Terminal.print(
           "on the ledger already, proven at height \(header.executed.height): "
             + "\(name.record) is \(status)")
       }
-      try await perform(
+      try await options.run(
         ledger.prepare(Kind.name, step, call), by: identity, on: ledger,
-        done: "\(name.record) is \(status)", json: json)
+        done: "\(name.record) is \(status)")
+    }
+  }
+}
+
+/// Carries out the joint decision that a record is wrong.
+struct AnnulRecord<Kind: RecordCommands>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "annul", abstract: "Annuls a wrong record, as a governor.",
+      discussion: "The organisations decide first: 'yilian governance propose --annul KIND/NAME'.")
+  }
+
+  @OptionGroup var name: RecordName<Kind>
+  @OptionGroup var connection: ConnectionOptions
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      try await perform(
+        ledger.prepare(Kind.name, Annulment.method, RecordAnnul.with { $0.record = name.record }),
+        by: connection.identity(), on: ledger, done: "annulled \(name.record)", json: json)
     }
   }
 }
@@ -132,18 +155,21 @@ struct AttributeRecord<Kind: RecordCommands>: AsyncParsableCommand {
 
   @OptionGroup var name: RecordName<Kind>
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The person's identity number.")
-  var person: String
+  @OptionGroup var owner: AccountOwner
   @Flag(help: "One JSON document on standard output.")
   var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
       let identity = try connection.identity(default: Kind.recorder)
-      let index = try await ledger.blindIndex(for: identity)
+      let tag = try await owner.tags(for: identity, on: ledger).first ?? .zero
       let call = RecordAttribute.with {
         $0.record = name.record
-        $0.subjects.subjects = [RecordSubject.with { $0.tag = index.person(person).bytes.data }]
+        $0.subjects.subjects = [
+          RecordSubject.with {
+            ($0.part, $0.tag) = (owner.unit == nil ? .person : .unit, tag.bytes.data)
+          }
+        ]
       }
       try await perform(
         ledger.prepare(Kind.name, "attribute", call), by: identity, on: ledger,

@@ -143,6 +143,14 @@ struct TermsOptions: ParsableArguments {
       """)
   var release: [String] = []
 
+  @Option(
+    parsing: .upToNextOption,
+    help: """
+      KIND MEMBER REGION PURPOSE: routers forward these records of a region (0 for all) to a \
+      member of the other chain. It replaces what was forwarded before; 'none' ends forwarding.
+      """)
+  var forward: [String] = []
+
   /// Terms that are open, from those that hold.
   func terms(
     _ id: String, _ before: WireChannelRecord?, of genesis: Genesis
@@ -162,13 +170,21 @@ struct TermsOptions: ParsableArguments {
       guard release.count.isMultiple(of: 3) else {
         throw Failure.usage("--release needs a member, a region and a purpose")
       }
-      terms.grounds = stride(from: 0, to: release.count, by: 3).map { index in
-        WireGround.with {
-          $0.kind = RecordKinds.invoice
-          $0.recipient = release[index]
-          $0.region = release[index + 1] == "0" ? "" : release[index + 1]
-          $0.purpose = release[index + 2]
-        }
+      terms.grounds.removeAll { $0.kind == RecordKinds.invoice }
+      terms.grounds.insert(
+        contentsOf: stride(from: 0, to: release.count, by: 3).map {
+          Self.ground(RecordKinds.invoice, Array(release[$0...]))
+        }, at: 0)
+    }
+    if !forward.isEmpty {
+      guard forward.count.isMultiple(of: 4) || forward == ["none"] else {
+        throw Failure.usage("--forward needs a kind, a member, a region and a purpose")
+      }
+      terms.grounds.removeAll { $0.kind != RecordKinds.invoice }
+      terms.grounds += try stride(from: 0, to: forward.count - 1, by: 4).map {
+        Self.ground(
+          try choice(forward[$0], "--forward", of: RecordKinds.forwarded),
+          Array(forward[($0 + 1)...]))
       }
     }
     if let window { terms.window = window }
@@ -194,6 +210,14 @@ struct TermsOptions: ParsableArguments {
       try router.check(mechanism: terms.mechanism)
     }
     return terms
+  }
+
+  /// - Parameter words: Recipient, region and purpose come first.
+  private static func ground(_ kind: String, _ words: [String]) -> WireGround {
+    WireGround.with {
+      ($0.kind, $0.recipient, $0.purpose) = (kind, words[0], words[2])
+      $0.region = words[1] == "0" ? "" : words[1]
+    }
   }
 
   /// Terms of a channel to a place without a chain.

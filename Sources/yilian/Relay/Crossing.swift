@@ -38,6 +38,33 @@ struct CrossingOptions: ParsableArguments {
     return addressed(packet)
   }
 
+  /// The same for a command that does nothing without a channel.
+  func neededPacket(_ type: String, _ body: some Message) throws -> RelayPacket {
+    guard let packet = packet(type, body) else {
+      throw Failure.usage("name the channel with --channel, and the recipient there with --to")
+    }
+    return packet
+  }
+
+  /// Sends a sealed document as the next version of its key.
+  func send(
+    document content: [UInt8], _ type: String, key: String, by identity: Identity,
+    on ledger: RemoteLedger, json: Bool
+  ) async throws {
+    var document = RelayDocument.with { $0.key = key }
+    var packet = try neededPacket(type, document)
+    (packet.schema, packet.schemaVersion) = (1, 1)
+    // The end of a document counts on from the version that it ends.
+    var put = packet
+    put.messageType = type.replacing(".revoke", with: ".put")
+    repeat {
+      document.version += 1
+      (packet.body, put.body) = (document.encoded.data, document.encoded.data)
+    } while try await [ledger.isSent(packet), ledger.isSent(put)].contains(true)
+    try await cross(
+      packet, content: content, by: identity, on: ledger, done: "forwarded \(key)", json: json)
+  }
+
   /// The packet with where it goes and what for; `nil` without a channel.
   func addressed(_ packet: RelayPacket) -> RelayPacket? {
     guard let channel, let to else { return nil }

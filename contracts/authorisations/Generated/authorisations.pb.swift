@@ -60,6 +60,15 @@ public nonisolated struct AuthorisationFacts: Sendable {
   /// 渠道
   public var outlet: AuthorisationFacts.Outlet = .counter
 
+  /// 保管单位: an organisation that consents for its members' records
+  public var custodian: String = String()
+
+  /// 审批级数: approvals at the custodian before its consent, 0 to 4
+  public var levels: UInt32 = 0
+
+  /// 授权码: hash of the secret that the person showed, if any
+  public var code: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Outlet: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -153,7 +162,7 @@ public nonisolated struct AuthorisationAccept: Sendable {
 
   public var name: String = String()
 
-  /// of who consents
+  /// of who consents; empty for a custodian
   public var account: String = String()
 
   /// named instead of those that were asked for
@@ -164,7 +173,70 @@ public nonisolated struct AuthorisationAccept: Sendable {
   public init() {}
 }
 
-public nonisolated struct AuthorisationRefuse: Sendable {
+/// A consent that nobody asked for on the ledger.
+public nonisolated struct AuthorisationGrant: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var name: String = String()
+
+  public var facts: AuthorisationFacts {
+    get {_facts ?? AuthorisationFacts()}
+    set {_facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {self._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {self._facts = nil}
+
+  public var account: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _facts: AuthorisationFacts? = nil
+}
+
+/// A one-time code that the person shows.
+public nonisolated struct AuthorisationIssueCode: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// hash of the hash of its secret, in hexadecimal
+  public var name: String = String()
+
+  public var account: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `authorisation.code`. The person is in its closed part.
+public nonisolated struct AuthorisationCodeState: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 登记机构
+  public var registrar: String = String()
+
+  /// 有效期至
+  public var expiresMs: UInt64 = 0
+
+  /// 授权编号: the request that used it up
+  public var authorisation: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Of `approve`, `refuse` and `revoke`.
+public nonisolated struct AuthorisationDecision: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
@@ -179,33 +251,54 @@ public nonisolated struct AuthorisationRefuse: Sendable {
 }
 
 /// The value of an asset in namespace `authorisation`. Whose records they are is in its closed part.
-public nonisolated struct AuthorisationState: Sendable {
+public nonisolated struct AuthorisationState: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   public var facts: AuthorisationFacts {
-    get {_facts ?? AuthorisationFacts()}
-    set {_facts = newValue}
+    get {_storage._facts ?? AuthorisationFacts()}
+    set {_uniqueStorage()._facts = newValue}
   }
   /// Returns true if `facts` has been explicitly set.
-  public var hasFacts: Bool {self._facts != nil}
+  public var hasFacts: Bool {_storage._facts != nil}
   /// Clears the value of `facts`. Subsequent reads from it will return its default value.
-  public mutating func clearFacts() {self._facts = nil}
+  public mutating func clearFacts() {_uniqueStorage()._facts = nil}
 
-  public var status: AuthorisationState.Status = .requested
+  public var status: AuthorisationState.Status {
+    get {_storage._status}
+    set {_uniqueStorage()._status = newValue}
+  }
 
   /// 申请人: the member that asked
-  public var by: String = String()
+  public var by: String {
+    get {_storage._by}
+    set {_uniqueStorage()._by = newValue}
+  }
 
   /// 登记机构: the organisation that registered the consent
-  public var registrar: String = String()
+  public var registrar: String {
+    get {_storage._registrar}
+    set {_uniqueStorage()._registrar = newValue}
+  }
 
   /// 已调阅次数
-  public var used: UInt32 = 0
+  public var used: UInt32 {
+    get {_storage._used}
+    set {_uniqueStorage()._used = newValue}
+  }
 
   /// 授权时间
-  public var grantedMs: UInt64 = 0
+  public var grantedMs: UInt64 {
+    get {_storage._grantedMs}
+    set {_uniqueStorage()._grantedMs = newValue}
+  }
+
+  /// 审批人: one member for each level so far
+  public var approvers: [String] {
+    get {_storage._approvers}
+    set {_uniqueStorage()._approvers = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -261,7 +354,7 @@ public nonisolated struct AuthorisationState: Sendable {
 
   public init() {}
 
-  fileprivate var _facts: AuthorisationFacts? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// Who opens sealed contents, and why: the trail of each record keeps it.
@@ -441,7 +534,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.authorisations.v1"
 
 nonisolated extension AuthorisationFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Facts"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}grantee\0\u{1}kinds\0\u{1}records\0\u{3}from_date\0\u{3}until_date\0\u{1}purpose\0\u{3}expires_ms\0\u{1}uses\0\u{1}outlet\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}grantee\0\u{1}kinds\0\u{1}records\0\u{3}from_date\0\u{3}until_date\0\u{1}purpose\0\u{3}expires_ms\0\u{1}uses\0\u{1}outlet\0\u{1}custodian\0\u{1}levels\0\u{1}code\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -458,6 +551,9 @@ nonisolated extension AuthorisationFacts: SwiftProtobuf.Message, SwiftProtobuf._
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.expiresMs) }()
       case 8: try { try decoder.decodeSingularUInt32Field(value: &self.uses) }()
       case 9: try { try decoder.decodeSingularEnumField(value: &self.outlet) }()
+      case 10: try { try decoder.decodeSingularStringField(value: &self.custodian) }()
+      case 11: try { try decoder.decodeSingularUInt32Field(value: &self.levels) }()
+      case 12: try { try decoder.decodeSingularBytesField(value: &self.code) }()
       default: break
       }
     }
@@ -491,6 +587,15 @@ nonisolated extension AuthorisationFacts: SwiftProtobuf.Message, SwiftProtobuf._
     if self.outlet != .counter {
       try visitor.visitSingularEnumField(value: self.outlet, fieldNumber: 9)
     }
+    if !self.custodian.isEmpty {
+      try visitor.visitSingularStringField(value: self.custodian, fieldNumber: 10)
+    }
+    if self.levels != 0 {
+      try visitor.visitSingularUInt32Field(value: self.levels, fieldNumber: 11)
+    }
+    if !self.code.isEmpty {
+      try visitor.visitSingularBytesField(value: self.code, fieldNumber: 12)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -504,6 +609,9 @@ nonisolated extension AuthorisationFacts: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.expiresMs != rhs.expiresMs {return false}
     if lhs.uses != rhs.uses {return false}
     if lhs.outlet != rhs.outlet {return false}
+    if lhs.custodian != rhs.custodian {return false}
+    if lhs.levels != rhs.levels {return false}
+    if lhs.code != rhs.code {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -592,8 +700,127 @@ nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf.
   }
 }
 
-nonisolated extension AuthorisationRefuse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
-  public static let protoMessageName: String = _protobuf_package + ".Refuse"
+nonisolated extension AuthorisationGrant: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Grant"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}facts\0\u{1}account\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    try { if let v = self._facts {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationGrant, rhs: AuthorisationGrant) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs._facts != rhs._facts {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationIssueCode: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".IssueCode"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationIssueCode, rhs: AuthorisationIssueCode) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationCodeState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".CodeState"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}registrar\0\u{3}expires_ms\0\u{1}authorisation\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.registrar) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.expiresMs) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.authorisation) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.registrar.isEmpty {
+      try visitor.visitSingularStringField(value: self.registrar, fieldNumber: 1)
+    }
+    if self.expiresMs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.expiresMs, fieldNumber: 2)
+    }
+    if !self.authorisation.isEmpty {
+      try visitor.visitSingularStringField(value: self.authorisation, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationCodeState, rhs: AuthorisationCodeState) -> Bool {
+    if lhs.registrar != rhs.registrar {return false}
+    if lhs.expiresMs != rhs.expiresMs {return false}
+    if lhs.authorisation != rhs.authorisation {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationDecision: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Decision"
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}reason\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
@@ -619,7 +846,7 @@ nonisolated extension AuthorisationRefuse: SwiftProtobuf.Message, SwiftProtobuf.
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  public static func ==(lhs: AuthorisationRefuse, rhs: AuthorisationRefuse) -> Bool {
+  public static func ==(lhs: AuthorisationDecision, rhs: AuthorisationDecision) -> Bool {
     if lhs.name != rhs.name {return false}
     if lhs.reason != rhs.reason {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
@@ -629,58 +856,111 @@ nonisolated extension AuthorisationRefuse: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}status\0\u{1}by\0\u{1}registrar\0\u{1}used\0\u{3}granted_ms\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}status\0\u{1}by\0\u{1}registrar\0\u{1}used\0\u{3}granted_ms\0\u{1}approvers\0")
+
+  fileprivate class _StorageClass {
+    var _facts: AuthorisationFacts? = nil
+    var _status: AuthorisationState.Status = .requested
+    var _by: String = String()
+    var _registrar: String = String()
+    var _used: UInt32 = 0
+    var _grantedMs: UInt64 = 0
+    var _approvers: [String] = []
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _facts = source._facts
+      _status = source._status
+      _by = source._by
+      _registrar = source._registrar
+      _used = source._used
+      _grantedMs = source._grantedMs
+      _approvers = source._approvers
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
-      case 2: try { try decoder.decodeSingularEnumField(value: &self.status) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.by) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.registrar) }()
-      case 5: try { try decoder.decodeSingularUInt32Field(value: &self.used) }()
-      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.grantedMs) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
+        case 2: try { try decoder.decodeSingularEnumField(value: &_storage._status) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._by) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._registrar) }()
+        case 5: try { try decoder.decodeSingularUInt32Field(value: &_storage._used) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._grantedMs) }()
+        case 7: try { try decoder.decodeRepeatedStringField(value: &_storage._approvers) }()
+        default: break
+        }
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    try { if let v = self._facts {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-    } }()
-    if self.status != .requested {
-      try visitor.visitSingularEnumField(value: self.status, fieldNumber: 2)
-    }
-    if !self.by.isEmpty {
-      try visitor.visitSingularStringField(value: self.by, fieldNumber: 3)
-    }
-    if !self.registrar.isEmpty {
-      try visitor.visitSingularStringField(value: self.registrar, fieldNumber: 4)
-    }
-    if self.used != 0 {
-      try visitor.visitSingularUInt32Field(value: self.used, fieldNumber: 5)
-    }
-    if self.grantedMs != 0 {
-      try visitor.visitSingularUInt64Field(value: self.grantedMs, fieldNumber: 6)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._facts {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if _storage._status != .requested {
+        try visitor.visitSingularEnumField(value: _storage._status, fieldNumber: 2)
+      }
+      if !_storage._by.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._by, fieldNumber: 3)
+      }
+      if !_storage._registrar.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._registrar, fieldNumber: 4)
+      }
+      if _storage._used != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._used, fieldNumber: 5)
+      }
+      if _storage._grantedMs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._grantedMs, fieldNumber: 6)
+      }
+      if !_storage._approvers.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._approvers, fieldNumber: 7)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: AuthorisationState, rhs: AuthorisationState) -> Bool {
-    if lhs._facts != rhs._facts {return false}
-    if lhs.status != rhs.status {return false}
-    if lhs.by != rhs.by {return false}
-    if lhs.registrar != rhs.registrar {return false}
-    if lhs.used != rhs.used {return false}
-    if lhs.grantedMs != rhs.grantedMs {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._facts != rhs_storage._facts {return false}
+        if _storage._status != rhs_storage._status {return false}
+        if _storage._by != rhs_storage._by {return false}
+        if _storage._registrar != rhs_storage._registrar {return false}
+        if _storage._used != rhs_storage._used {return false}
+        if _storage._grantedMs != rhs_storage._grantedMs {return false}
+        if _storage._approvers != rhs_storage._approvers {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -150,6 +150,9 @@ extension Schema {
       expiresMs uint64 授权期限
       uses uint32 调阅次数上限; 0: no limit
       outlet yilian.authorisations.v1.Facts.Outlet 渠道
+      custodian string 保管单位: an organisation that consents for its members' records
+      levels uint32 审批级数: approvals at the custodian before its consent, 0 to 4
+      code bytes 授权码: hash of the secret that the person showed, if any
     enum yilian.authorisations.v1.Facts.Outlet
       COUNTER - 窗口
       WIDGET - 挂件
@@ -161,9 +164,20 @@ extension Schema {
       facts yilian.authorisations.v1.Facts
     message yilian.authorisations.v1.Accept
       name string
-      account string of who consents
+      account string of who consents; empty for a custodian
       records *string named instead of those that were asked for
-    message yilian.authorisations.v1.Refuse
+    message yilian.authorisations.v1.Grant
+      name string
+      facts yilian.authorisations.v1.Facts
+      account string
+    message yilian.authorisations.v1.IssueCode
+      name string hash of the hash of its secret, in hexadecimal
+      account string
+    message yilian.authorisations.v1.CodeState
+      registrar string 登记机构
+      expiresMs uint64 有效期至
+      authorisation string 授权编号: the request that used it up
+    message yilian.authorisations.v1.Decision
       name string
       reason string
     message yilian.authorisations.v1.State
@@ -173,6 +187,7 @@ extension Schema {
       registrar string 登记机构: the organisation that registered the consent
       used uint32 已调阅次数
       grantedMs uint64 授权时间
+      approvers *string 审批人: one member for each level so far
     enum yilian.authorisations.v1.State.Status
       REQUESTED - 待授权
       GRANTED - 已授权
@@ -400,6 +415,23 @@ extension Schema {
       timeMs uint64
       chain bytes the unit's, if it is another
       passage yilian.invoices.v1.Passage
+    message yilian.invoices.v1.Ask
+      name string 32 random hexadecimal digits, chosen by the caller
+      record string CODE:NUMBER
+      keeper string
+      checkCode bytes filled with zeros to 32 bytes, and wrapped to the keeper's sealing key
+    message yilian.invoices.v1.Reply
+      name string
+      verdict yilian.invoices.v1.Question.Verdict
+    message yilian.invoices.v1.Question
+      ask yilian.invoices.v1.Ask
+      member string
+      verdict yilian.invoices.v1.Question.Verdict
+    enum yilian.invoices.v1.Question.Verdict
+      OPEN - 待答复
+      AGREES - 一致
+      DIFFERS - 不一致
+      UNKNOWN - 无法核对: the invoice has no tag of its elements
     message yilian.publications.v1.Facts
       sort yilian.publications.v1.Facts.Sort 类别
       title string 标题
@@ -465,6 +497,13 @@ extension Schema {
       publication string
       code string 编码
       terms *yilian.publications.v1.Term in the order of their days, which do not overlap
+      version uint64 1 at first, one more with each change
+    message yilian.publications.v1.ForwardedItems
+      record string
+      codes *string 1 to 64
+      position uint64 in the source's log, of the change of the first code
+    message yilian.publications.v1.ToldItems
+      items *yilian.publications.v1.ItemState
     message yilian.records.v1.Head
       owner string 保管方: opens the contents and lets others read
       contents *yilian.records.v1.Content the main one first
@@ -474,6 +513,7 @@ extension Schema {
       openings *yilian.records.v1.Openings 调阅
       version uint32 1 at first, one more with each update and step; 0 of an invoice
       hands *string 经办: who put or updated it last, and who took a step since
+      after uint32 last version of an earlier record of this name; 0: there was none
     message yilian.records.v1.Common
       head yilian.records.v1.Head
     message yilian.records.v1.Content
@@ -499,6 +539,8 @@ extension Schema {
       chain bytes
       channel string
       sequence uint64
+      contents *bytes of a forwarded record: digests of the contents at its origin
+      adopted bool the contents are this chain's own now, and no longer the packet's
     message yilian.records.v1.Copy
       content yilian.records.v1.Content its owner key is the member's
       channel string the packet that brought it
@@ -545,6 +587,19 @@ extension Schema {
       version uint32 on which the decision is based
       reason string 审批意见
       operator string
+    message yilian.records.v1.Forwarded
+      record string
+      version uint32
+      copy uint32 0: no contents; 1: with them; above: again, in the place of what did not open
+    message yilian.records.v1.Parcel
+      parts *yilian.records.v1.Parcel.Part
+    message yilian.records.v1.Parcel.Part
+      schema uint32
+      content bytes
+    message yilian.records.v1.Adopt
+      draft yilian.records.v1.Draft name, owner, contents and subjects
+      channel string the packet that brought the contents
+      sequence uint64
     enum yilian.relay.v1.Fault
       FAULT_NONE -
       FAULT_DOES_NOT_OPEN - with the key that came with it, as this packet's

@@ -62,15 +62,7 @@ enum ShareMessage: PlainMessage {
       guard share.again == 0 else {
         throw Refusal(Records.notOwner, field: "again", value: scope.caller.id)
       }
-      let terms = try scope.terms(packet.channel)
-      guard
-        terms.grounds.contains(where: {
-          $0.isFor(packet.recipient, kind: InvoiceContract.name)
-            && $0.covers(region: share.facts.region)
-        })
-      else {
-        throw Refusal(RelayContract.noGround, field: "packet.recipient", value: packet.recipient)
-      }
+      try scope.checkGround(of: packet, kind: InvoiceContract.name, region: share.facts.region)
     }
   }
 
@@ -81,12 +73,8 @@ enum ShareMessage: PlainMessage {
     try packet.checkContent()
     // One chain records an invoice: two would both let it be reimbursed (D21).
     let name = asset(share.facts).key
-    let register = scope.standing.registers.register(InvoiceContract.name, for: name)
-    guard register?.chain == packet.sourceChain else {
-      let holder = register.map { $0.chain.isEmpty ? "this chain" : $0.chain.octets.prefix(4).hex }
-      throw Refusal(
-        .otherRegister, field: "facts.number", value: "\(name), of \(holder ?? "nobody")")
-    }
+    try scope.checkOrigin(
+      InvoiceContract.name, name, is: packet.sourceChain.octets, field: "facts.number")
     let copy = sealed.asCopy(of: packet, by: scope.caller.id)
     if let before {
       let isSame = before.facts.encoded == share.facts.encoded
@@ -155,22 +143,6 @@ extension CallScope {
   }
 }
 
-extension RelaySealed {
-  /// The packet's content as that of an invoice: nodes hand it to the owner and to whom it lets
-  /// read. It opens as packets' contents do.
-  fileprivate func asCopy(of packet: RelayPacket, by carrier: String) -> RecordCopy {
-    var copy = RecordCopy()
-    copy.content.attachment = attachment
-    copy.content.commitment = packet.commitment
-    copy.content.schema = packet.schema
-    if let key = keys.first { copy.content.ownerKey = key }
-    copy.content.sealer = carrier
-    copy.channel = packet.channel
-    copy.sequence = packet.sequence
-    return copy
-  }
-}
-
 /// `invoice.status`: an invoice that was shared is used otherwise than before: printed, exchanged
 /// for a paper one, locked, posted or reversed.
 enum StatusMessage: PlainMessage {
@@ -199,7 +171,9 @@ enum StatusMessage: PlainMessage {
   ) throws(Refusal) {
     let invoice = try scope.ownInvoice(status.code, status.number).1
     guard invoice.prints == status.prints, invoice.paper.code == status.paperCode,
-      invoice.paper.number == status.paperNumber
+      invoice.paper.number == status.paperNumber,
+      // Nobody uses up the business key of a change that is yet to come.
+      status.version <= scope.eventCount(of: asset(packet))
     else {
       throw Refusal(
         RelayContract.otherFacts, field: "packet.body", value: "\(status.code):\(status.number)")

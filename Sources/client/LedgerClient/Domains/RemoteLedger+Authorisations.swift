@@ -58,15 +58,4 @@ extension RemoteLedger {
     try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
     return true
   }
-
-  private func submitOne(
-    _ call: PreparedCall, by identity: Identity
-  ) async throws(LedgerClientFault) {
-    let receipts = try await submit([call.call], attachments: call.attachments, by: identity)
-    if case .refused(let refused) = receipts.first?.outcome {
-      throw .refused(
-        code: refused.code, field: refused.field, value: refused.value,
-        remedy: BuiltinContracts.code(refused.code)?.remedy ?? "")
-    }
-  }
 }

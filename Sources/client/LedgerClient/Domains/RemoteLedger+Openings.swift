@@ -31,11 +31,17 @@ extension RemoteLedger {
     }
     let call = prepare(AuthorisationContract.name, "use", use).call
     let receipts = try await submit([call], at: answer.header.height, by: identity)
-    if case .refused(let refused) = receipts.first?.outcome {
-      throw .refused(
-        code: refused.code, field: refused.field, value: refused.value,
-        remedy: BuiltinContracts.code(refused.code)?.remedy ?? "")
-    }
+    if case .refused(let refused) = receipts.first?.outcome { throw LedgerClientFault(refused) }
     return AuthorisationContract.asset(ofUse: use.name)
+  }
+
+  /// The same for records of which some or all are public, and so need no use.
+  /// - Parameter desk: Who opens them at the member.
+  public func openUnlessPublic(
+    _ records: [AssetID], for purpose: String, at desk: String, by identity: Identity
+  ) async throws(LedgerClientFault) -> AssetID? {
+    let sealed = records.filter { !$0.isPublic }
+    guard !sealed.isEmpty else { return nil }
+    return try await open(sealed, because: AuthorisationReason(purpose, by: desk), by: identity)
   }
 }

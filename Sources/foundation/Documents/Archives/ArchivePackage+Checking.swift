@@ -32,3 +32,21 @@ extension FileDigest {
     algorithm.map { [$0] } ?? (digits.utf8.count == 64 ? ["SHA256", "SM3"] : [])
   }
 }
+
+extension ArchivedFile {
+  /// What the catalogue says of this file alone.
+  public var entry: Outline { outline }
+
+  /// The documents that the entry names and that lie beside the package, and all in the folder that
+  /// is called after its number.
+  public func enclosures(in folder: FileFolder) throws(DocumentFault) -> [[UInt8]] {
+    let own = code.map { code in
+      folder.paths.filter { $0.split(separator: "/").dropLast().contains(code[...]) }.sorted()
+    }
+    var files: [[UInt8]] = []
+    for path in documents.compactMap(\.name) + (own ?? []) {
+      if let bytes = try folder.read(path), !files.contains(bytes) { files.append(bytes) }
+    }
+    return files
+  }
+}

@@ -230,10 +230,6 @@ extension Chinese {
     authentic: all five elements agree with the ledger, proven at {1}
     票据真实：五要素与账本全部一致，证明于{1}
 
-    only a member who may read {1} can compare its check code here; others compare it on the \
-    chain that recorded it: {2}
-    在本链只有可阅读 {1} 的成员才能核对其校验码；其他成员请在记录该票据的链上核对：{2}
-
     annulled {1}
     已作废 {1}
 

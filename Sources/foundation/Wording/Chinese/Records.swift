@@ -230,13 +230,120 @@ extension Chinese {
     the owners of the records have not answered use {1} yet: they run 'yilian authorisation serve'
     记录所有者尚未答复调阅 {1}：请其运行“yilian authorisation serve”
 
-    the person has no such records
-    此人没有此类记录
-
-    there is no authorisation {1}
-    没有授权 {1}
-
     authorisation {1} names no records: it is {2}, not granted
     授权 {1} 未列明任何记录：状态为 {2}，尚未同意
+
+    the account has no {1} {2}
+    该账户没有 {1} {2}
+
+    approved {1}
+    已审批 {1}
+
+    PURPOSE
+    用途
+
+    USES
+    调阅次数
+
+    this person did not grant {1}
+    授权 {1} 不是此人作出的
+
+    --code is not of this chain: its codes begin {1}
+    --code 不属于本链：本链的授权码以 {1} 开头
+
+    the person has {1} such records, and a consent names 1 to 64: ask for other days, or use \
+    --unnamed
+    此人有 {1} 条此类记录，而一项授权可指定 1 至 64 条：请调整日期范围，或使用 --unnamed
+
+    name the records to read, as KIND/NAME
+    请以 KIND/NAME 的形式指定要调阅的记录
+
+    chains {1} and {2} both record {3} {4}…: give each chain ranges of its own ('yilian \
+    register list')
+    链 {1} 与 {2} 都记录 {3} {4}…：请为每条链分配各自的号段（“yilian register list”）
+
+    asked {1} to compare the check code
+    已请 {1} 核对校验码
+
+    {1} has not replied: it must run 'yilian keeper serve', or name another --keeper
+    {1} 尚未答复：对方须运行“yilian keeper serve”，或用 --keeper 指定其他成员
+
+    {1} cannot compare the check code yet: 'yilian invoice attribute' comes first
+    {1} 暂时无法核对校验码：须先执行“yilian invoice attribute”
+
+    {1} is not in force: it is {2}
+    {1} 未生效：其状态为 {2}
+
+    {1} ended on {2}, before {3}
+    {1} 已于 {2} 失效，早于 {3}
+
+    --give needs a kind, a prefix and an organisation
+    --give 需要类别、前缀和机构
+
+    accept {1} {2}… from chain {3}
+    接受来自链 {3} 的 {1} {2}…
+
+    replied to question {1}
+    已答复询问 {1}
+
+    the contract would accept it; nothing was submitted
+    合约会接受此调用；未提交任何内容
+
+    METHOD
+    方法
+
+    {1}, by another member
+    {1}，须由另一成员办理
+
+    FACT
+    要素
+
+    TYPE
+    类型
+
+    NAMESPACE
+    命名空间
+
+    REMEDY
+    处理办法
+
+    forwarded {1}
+    已转发 {1}
+
+    {1} is adopted already
+    {1} 此前已接收
+
+    no contents of {1} came from another chain
+    {1} 没有来自其他链的内容
+
+    adopted {1}
+    已接收 {1}
+
+    packet {1} brought no record: see 'yilian packet list'
+    报文 {1} 未携带记录：请查看“yilian packet list”
+
+    this was a rehearsal: nothing was submitted
+    以上为预演：未提交任何内容
+
+    a record has at most 4 files of 2 MiB each: divide it, or shrink them
+    每条记录最多 4 个文件，每个不超过 2 MiB：请拆分记录或压缩文件
+
+    forwarded from chain {1}
+    转发自链 {1}
+
+    its contents came in packet {1} and are not adopted yet
+    其内容随报文 {1} 到达，尚未接收
+
+    --forward needs a kind, a member, a region and a purpose
+    --forward 需要类别、成员、地区和用途
+
+    name the channel with --channel, and the recipient there with --to
+    请用 --channel 指定通道，用 --to 指定对方链的接收方
+
+    packet {1} brought no document for {2}: records open with 'show'
+    报文 {1} 未携带发给 {2} 的文件：记录请用“show”打开
+
+    wrote {1} bytes to {2}, commitment checked
+    已将 {1} 字节写入 {2}，承诺值已核对
     """
 }

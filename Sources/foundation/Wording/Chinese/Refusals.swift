@@ -629,5 +629,32 @@ extension Chinese {
 
     a publication keeps the sort named: publish a new one
     公布件的类别不变：请另行发布新的公布件
+
+    a packet has room for 2 MiB: make several records of these files
+    每个报文最多 2 MiB：请将这些文件分为多条记录
+
+    install a newer release of this program
+    请安装本程序的新版本
+
+    use a namespace that /v1/contracts lists
+    请使用 /v1/contracts 列出的命名空间
+
+    ask /v1/assets for the value's bytes
+    请通过 /v1/assets 获取该值的原始字节
+
+    a code is good for one request within five minutes: ask the person for a new one
+    授权码仅限五分钟内申请一次：请本人重新出示
+
+    the request has another person's code: ask with a new one
+    申请所用的授权码属于他人：请凭新码重新申请
+
+    another reviewer of the custodian must approve it first
+    须先由保管单位的另一审核岗审批
+
+    the registrar of the person's account decides this, or a reviewer of the custodian
+    须由本人账户的登记机构或保管单位的审核岗决定
+
+    this packet did not bring the record's present contents: 'show' names the one that did
+    该记录的现有内容并非来自此报文：“show”会显示对应的报文
     """
 }

@@ -411,5 +411,140 @@ extension Chinese {
     The member who acts has the chain's index key and may read the record. A wrong person is \
     corrected by another member than the one who named them.
     操作的成员须持有本链的盲索引密钥，并可阅读该记录。登记有误时，须由另一成员更正。
+
+    The person's identity number, or a phone number or code that their account has.
+    本人的身份证号，或其账户关联的手机号码、参保人编码
+
+    Reports a standing to another chain, such as a filing for treatment elsewhere.
+    向另一条链报送一项登记，如异地就医备案
+
+    Its recipient reads it with 'yilian packet open', and sets the standing there.
+    接收方用“yilian packet open”读取，并在其链上登记
+
+    They passed the check for filing (四性检测): record that as well.
+    已通过归档环节的四性检测：一并记录检测结果
+
+    Approves a request at one level of its custodian (审批).
+    在保管单位完成一级审批
+
+    Lists a person's consents of the last 30 years, proven to be complete.
+    列出本人近 30 年的授权，并证明没有遗漏
+
+    Reports a consent or its end to a registrar of another chain.
+    向另一条链的登记机构报送授权或其撤销
+
+    Its recipient reads it with 'yilian packet open', and grants the same there.
+    接收方用“yilian packet open”读取，并在其链上登记相同的授权
+
+    Where the person consents (渠道): counter, widget, qrCode, app or terminal.
+    授权渠道：counter、widget、qrCode、app 或 terminal
+
+    Prints a one-time code that a person shows to a unit (授权码).
+    生成一次性授权码，供本人向单位出示
+
+    The unit asks with it within five minutes: 'yilian authorisation request --code CODE'. Only \
+    this person can then consent, and the code alone opens nothing.
+    单位须在五分钟内凭码申请：“yilian authorisation request --code CODE”。此后只有本人可以同意；仅凭授权码无法调阅任何内容。
+
+    The one-time code that the person showed.
+    本人出示的一次性授权码
+
+    Ask this organisation for its members' records, instead of a person (保管单位).
+    向此保管单位（而非个人）申请调阅其成员的记录
+
+    Approvals at the custodian before its consent, 0 to 4 (审批级数).
+    保管单位同意之前的审批级数，0 至 4
+
+    A reviewer of a custodian names no person.
+    保管单位的审核岗无须指定个人
+
+    Registers a verified identity check and a consent without a request (授权).
+    登记已通过的身份核验，并直接登记授权，无须事先申请
+
+    The organisation that may read (授权单位).
+    可以调阅的授权单位
+
+    Name no records: the consent covers later ones too, whose names the reader knows.
+    不指定记录：授权也涵盖此后的记录，调阅方须知道其名称
+
+    The year of the records. (default: the last 30 years)
+    记录所属年度（默认：近 30 年）
+
+    The member to ask if this one cannot compare check codes. (default: the owner)
+    本成员无法核对校验码时向谁询问（默认：保管方）
+
+    Benefits, mappings and thresholds are lines of JSON in a file FILE.jsonl, such as {"code": \
+    "310", "term": {"fromDate": 20260101, "benefit": {"tiers": [{"ratioBp": 8000}]}}}.
+    待遇、对照和阈值写在 FILE.jsonl 中，每行一条 JSON，例如 {"code": "310", "term": {"fromDate": 20260101, \
+    "benefit": {"tiers": [{"ratioBp": 8000}]}}}
+
+    KIND PREFIX ORGANISATION: it speaks for the names of this kind that begin with PREFIX.
+    KIND PREFIX ORGANISATION：该类记录中以 PREFIX 开头的名称由此机构负责
+
+    Also tells members without the index key whether the check code of an invoice is right.
+    同时为没有索引密钥的成员核对票据校验码
+
+    Only check whether the contract would accept it: nothing is submitted (预演).
+    预演：只检查合约是否会接受，不提交
+
+    Shows what the contracts declare.
+    显示各合约的声明
+
+    Shows the methods, roles, steps, facts, packets and refusals of a contract.
+    显示合约的方法、角色、步骤、要素、跨链报文和拒绝代码
+
+    The contract. (default: a line for each)
+    合约名称（默认：每个合约一行）
+
+    Sends a record to another chain, as it is now.
+    将记录的当前版本发送到另一条链
+
+    Routers forward by themselves what a channel's terms release. An owner uses this command to \
+    answer a query, or to replace contents that did not open there.
+    通道条款允许的记录由路由器自动转发。保管方可用此命令答复查询，或替换对方无法打开的内容。
+
+    Takes over the contents of a record from another chain.
+    接收来自另一条链的记录内容
+
+    Facts and status follow the origin by themselves. The packet's recipient adopts the \
+    contents: they get this chain's keys and an owner, and the record joins a person's lists.
+    要素和状态自动跟随来源链。内容由报文的接收方接收：改用本链密钥密封，指定保管方，并将记录归户。
+
+    The packet as CHANNEL:SEQUENCE, or the record as PLACE:NUMBER.
+    报文（CHANNEL:SEQUENCE）或记录（PLACE:NUMBER）
+
+    The member who owns it here. (default: the one who adopts)
+    在本链的保管方（默认：办理接收的成员）
+
+    Record new versions of records that are on the ledger with other content.
+    账本上已有但内容不同的记录，记为新版本
+
+    Records of this kind have no new versions: end one and record another.
+    此类记录没有新版本：请终止原记录，再另行记录
+
+    Annuls a wrong record, as a governor.
+    以治理成员身份注销错误的记录
+
+    The organisations decide first: 'yilian governance propose --annul KIND/NAME'.
+    须先由各机构共同决定：“yilian governance propose --annul KIND/NAME”
+
+    KIND MEMBER REGION PURPOSE: routers forward these records of a region (0 for all) to a \
+    member of the other chain. It replaces what was forwarded before; 'none' ends forwarding.
+    KIND MEMBER REGION PURPOSE：路由器将某地区（0 表示全部）的此类记录转发给对方链的成员。替换原有的转发设置；“none”表示停止转发。
+
+    Sends a sealed document or query, such as voucher.report or policy.query.
+    发送密封的文件或查询，如 voucher.report、policy.query
+
+    The type of the message.
+    消息类型
+
+    What both chains call it. A newer document replaces an older one of this key.
+    两条链共用的名称。同名的新文件替换旧文件。
+
+    Saves a notice or document that came for this member.
+    保存发给本成员的通知或文件
+
+    Write the content here.
+    将内容写入此文件
     """
 }

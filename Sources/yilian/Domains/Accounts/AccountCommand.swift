@@ -13,16 +13,24 @@ struct AccountCommand: ParsableCommand {
     commandName: "account",
     abstract: "Keeps accounts of persons and units: identity, lists, enrolments, rights (数字账户).",
     subcommands: [
-      OpenAccount.self, ShowAccount.self, ShowAccountTrail.self, CheckIdentity.self,
-      TagAccount.self,
-      SetStanding.self, ConfirmStanding.self, EndStanding.self, MoveEnrolment.self,
-      CloseAccount.self, ListStandings.self,
+      OpenAccount.self, ImportRecords<Accounts>.self, ShowAccount.self, ShowAccountTrail.self,
+      CheckIdentity.self, TagAccount.self, SetStanding.self, ConfirmStanding.self,
+      EndStanding.self, MoveEnrolment.self, ShareStanding.self, CloseAccount.self,
+      ListStandings.self,
     ])
+}
+
+enum Accounts: RecordCommands {
+  static let contract = AccountContract.contract
+  static let recorder = "insurance"
+  /// Schema 20: the profile.
+  static let contentSchema: UInt32? = 20
+  static let isNamedByTag = true
 }
 
 /// Whose account it is. Only a member with the chain's index key can tell which one that is.
 struct AccountOwner: ParsableArguments {
-  @Option(help: "The person's identity number.")
+  @Option(help: "The person's identity number, or a phone number or code that their account has.")
   var person: String?
   @Option(help: "The unit's code.")
   var unit: String?
@@ -33,13 +41,23 @@ struct AccountOwner: ParsableArguments {
     }
   }
 
-  func tag(_ index: BlindIndex) -> Digest {
-    person.map(index.person) ?? index.unit(unit ?? "")
+  /// The main tags under each index key; only the account's, if a further tag leads there.
+  func tags(for identity: Identity, on ledger: RemoteLedger) async throws -> [Digest] {
+    let indexes = try await ledger.blindIndexes(for: identity)
+    guard let person else { return indexes.map { $0.unit(unit ?? "") } }
+    let own = indexes.map { $0.person(person) }
+    // An identity number is nobody's further tag, whatever a registrar says.
+    guard !(15...18 ~= person.count) else { return own }
+    let further = indexes.flatMap { [$0.phone(person), $0.insuredPerson(person)] }
+    let led = try await ledger.messages(
+      AccountTagged.self, of: further.map { AccountContract.tagged($0.hex) }
+    ).compactMap { $0.flatMap { [UInt8](hex: $0.account) }.flatMap { Digest($0) } }
+    return led.isEmpty ? own : [led[0]]
   }
 
   /// The account's name: under the newest index key, or under a former one if it is there.
   func name(for identity: Identity, on ledger: RemoteLedger) async throws -> String {
-    let tags = try await ledger.blindIndexes(for: identity).map(tag)
+    let tags = try await tags(for: identity, on: ledger)
     for tag in tags where try await ledger.record(AccountContract.asset(of: tag)).record != nil {
       return tag.hex
     }
@@ -49,23 +67,20 @@ struct AccountOwner: ParsableArguments {
 
 /// Options of every command about an account.
 struct AccountOptions: ParsableArguments {
-  static let recorder = "insurance"
-
   @OptionGroup var owner: AccountOwner
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   /// Calls a method with the account's name.
   func call(
     _ method: String, done: Words, _ arguments: (_ account: String) throws -> any Message
   ) async throws {
     try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Self.recorder)
+      let identity = try connection.identity(default: Accounts.recorder)
       let name = try await owner.name(for: identity, on: ledger)
-      try await perform(
+      try await options.run(
         ledger.prepare(AccountContract.name, method, try arguments(name)), by: identity, on: ledger,
-        done: done, json: json)
+        done: done)
     }
   }
 }
@@ -102,16 +117,16 @@ struct CloseAccount: AsyncParsableCommand {
 
   func run() async throws {
     try await withLedger(account.connection) { ledger in
-      let identity = try account.connection.identity(default: AccountOptions.recorder)
+      let identity = try account.connection.identity(default: Accounts.recorder)
       let name = try await account.owner.name(for: identity, on: ledger)
       let asset = AssetID(namespace: AccountContract.name, key: name)
       var call = RecordStep()
       call.record = name
       call.version = try await ledger.existingRecord(asset).record.head.version
       call.reason = reason
-      try await perform(
+      try await account.options.run(
         ledger.prepare(AccountContract.name, "close", call), by: identity, on: ledger,
-        done: "closed the account", json: account.json)
+        done: "closed the account")
     }
   }
 }
@@ -123,18 +138,18 @@ struct ShowAccount: AsyncParsableCommand {
     abstract: "Shows an account, proven: standings, lists, the latest identity check.",
     discussion: "What it does not show is not so: that somebody is on no black list, for example.")
 
-  @OptionGroup var account: AccountOptions
+  @OptionGroup var owner: AccountOwner
+  @OptionGroup var connection: ConnectionOptions
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
 
   func run() async throws {
-    try await withLedger(account.connection) { ledger in
-      let identity = try account.connection.identity(default: AccountOptions.recorder)
-      let name = try await account.owner.name(for: identity, on: ledger)
-      let (record, header) = try await ledger.existingRecord(
-        AssetID(namespace: AccountContract.name, key: name))
-      guard var state = record as? AccountState else { return }
-      state.clearHead()
-      let outline = try Outline(state, account.json ? .json : .people)
-      if account.json { return try Terminal.json(outline) }
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity(default: Accounts.recorder)
+      let name = try await owner.name(for: identity, on: ledger)
+      let (record, header) = try await ledger.existingRecord(Accounts.asset(name))
+      let outline = try Outline(record, json ? .json : .people, without: ["head"])
+      if json { return try Terminal.json(outline) }
       for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
       Terminal.print("proven", ProvenState(header).words)
     }
@@ -152,7 +167,7 @@ struct ShowAccountTrail: AsyncParsableCommand {
 
   func run() async throws {
     try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: AccountOptions.recorder)
+      let identity = try connection.identity(default: Accounts.recorder)
       let name = try await owner.name(for: identity, on: ledger)
       try await trail.show(
         AssetID(namespace: AccountContract.name, key: name), called: "account", on: ledger)
@@ -211,15 +226,15 @@ struct TagAccount: AsyncParsableCommand {
 
   func run() async throws {
     try await withLedger(account.connection) { ledger in
-      let identity = try account.connection.identity(default: AccountOptions.recorder)
+      let identity = try account.connection.identity(default: Accounts.recorder)
       let index = try await ledger.blindIndex(for: identity)
       var call = AccountChangeTag()
       call.record = try await account.owner.name(for: identity, on: ledger)
       call.tag.kind = phone == nil ? .insuredCode : .phone
       call.tag.tag = (phone.map(index.phone) ?? index.insuredPerson(insuredCode ?? "")).hex
-      try await perform(
+      try await account.options.run(
         ledger.prepare(AccountContract.name, end ? "endTag" : "addTag", call), by: identity,
-        on: ledger, done: end ? "ended the tag" : "added the tag", json: account.json)
+        on: ledger, done: end ? "ended the tag" : "added the tag")
     }
   }
 }

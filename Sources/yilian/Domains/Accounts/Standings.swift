@@ -1,6 +1,8 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
+internal import Documents
+internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -126,6 +128,52 @@ struct MoveEnrolment: AsyncParsableCommand {
   }
 }
 
+/// Tells another chain or system of a standing.
+struct ShareStanding: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "share",
+    abstract: "Reports a standing to another chain, such as a filing for treatment elsewhere.",
+    discussion: "Its recipient reads it with 'yilian packet open', and sets the standing there.")
+
+  @OptionGroup var standing: StandingName
+  @OptionGroup var owner: AccountOwner
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var crossing: CrossingOptions
+  @Flag(help: "One JSON document on standard output.")
+  var json = false
+
+  func run() async throws {
+    let kind = try standing.kindValue()
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity(default: Accounts.recorder)
+      let name = try await owner.name(for: identity, on: ledger)
+      let account = try await ledger.existingRecord(Accounts.asset(name)).record as? AccountState
+      guard
+        let found = account?.standings.first(where: {
+          $0.kind == kind && $0.number == standing.number
+        })
+      else { throw Failure.refused("the account has no \(standing.kind) \(standing.number)") }
+      let key = ledger.suite.hash(Array("\(name):\(kind):\(found.number)".utf8).span)
+      try await crossing.send(
+        document: owner.document(found), "standing.share", key: String(key.hex.prefix(32)),
+        by: identity, on: ledger, json: json)
+    }
+  }
+}
+
+extension AccountOwner {
+  /// JSON that names the person or unit beside a value: tags mean nothing on other chains.
+  func document(_ value: any Message) throws -> [UInt8] {
+    struct Document: Encodable {
+      var person: String?
+      var unit: String?
+      var value: Outline
+    }
+    let document = Document(person: person, unit: unit, value: try Outline(value, .json))
+    return Array(try JSONEncoder().encode(document))
+  }
+}
+
 /// Who is on a list of a place.
 struct ListStandings: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
@@ -147,14 +195,16 @@ struct ListStandings: AsyncParsableCommand {
 
   func run() async throws {
     try await withLedger(connection) { ledger in
+      let list = try choice(list, "LIST", of: ["black", "white"])
       let asset = AssetID(namespace: AccountContract.listed, key: "\(list):\(place)")
       let answer = try await ledger.trail(of: asset)
-      var accounts: [String] = []
+      var entries: [String: Int] = [:]
       for event in answer.fact?.events ?? [] {
         let account = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
-        accounts.removeAll { $0 == account }
-        if event.operation == "list" { accounts.append(account) }
+        entries[account, default: 0] += event.operation == "list" ? 1 : -1
       }
+      // A person with two entries stays on the list when one ends.
+      let accounts = entries.filter { $0.value > 0 }.keys.sorted()
       let result = Answer(accounts: accounts, proven: ProvenState(answer.header))
       if json { return try Terminal.json(result) }
       for account in accounts { Terminal.print("\(account)") }

@@ -1,20 +1,19 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Cryptography
 internal import Documents
+internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
+internal import Wire
 internal import Wording
 
 struct ArchiveCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "archive", abstract: "Files, checks, shows and reads archives (电子档案).",
-    subcommands: [
-      ImportRecords<Archives>.self, ShowRecord<Archives>.self, ShowRecordTrail<Archives>.self,
-      ListRecords<Archives>.self, StepRecord<Archives>.self, CheckArchive.self,
-      AddRecordReader<Archives>.self, RemoveRecordReader<Archives>.self,
-      AttributeRecord<Archives>.self,
-    ], defaultSubcommand: StepRecord<Archives>.self)
+    subcommands: Archives.commands + [CheckArchive.self],
+    defaultSubcommand: StepRecord<Archives>.self)
 }
 
 /// Archives as packages of DA/T 48 and catalogues of DA/T 93 have them.
@@ -23,6 +22,28 @@ enum Archives: RecordCommands {
   static let recorder = "insurance"
   /// Schema 30: structured data.
   static let contentSchema: UInt32? = 30
+
+  /// C52. A person or unit gets an account with their first archive.
+  static func companions(
+    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
+  ) async throws -> [Transaction.Call] {
+    // After the index key was replaced, the account may be there under a former tag.
+    guard index.generation == 0 else { return [] }
+    var tags: Set<String> = []
+    let accounts = records.flatMap { record in
+      record.subjects(index).subjects.map { subject in
+        AccountOpen.with {
+          $0.draft.name = subject.tag.octets.hex
+          $0.facts.type = subject.part == .unit ? .unitCode : .idCard
+          $0.facts.place = String(record.call.draft.name.prefix(6))
+        }
+      }
+    }.filter { tags.insert($0.draft.name).inserted }
+    let known = try await ledger.allValues(of: accounts.map { Accounts.asset($0.draft.name) })
+    return zip(accounts, known).filter { $1 == nil }.map {
+      ledger.prepare(Accounts.name, "open", $0.0).call
+    }
+  }
 
   struct Reading: RecordReading {
     @Option(help: "The place of the authority that gave the number (档号): six digits.")
@@ -33,21 +54,43 @@ enum Archives: RecordCommands {
     var channel = "窗口"
     @Option(help: "Whom the files are about: an identity number.")
     var about: String?
+    @Flag(help: "They passed the check for filing (四性检测): record that as well.")
+    var checked = false
 
-    func records(in content: FileContent) throws(RecordFault) -> [NewRecord]? {
+    func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]? {
+      let (files, created, creator): ([ArchivedFile], CalendarDate?, String?)
       switch content {
       case .archive(let package):
-        var records: [NewRecord] = []
-        for file in package.files {
-          records.append(try record(file, or: package.created?.date, package.creator))
-        }
-        return records
+        (files, created, creator) = (package.files, package.created?.date, package.creator)
       case .transfer(let transfer):
-        var records: [NewRecord] = []
-        for file in transfer.files { records.append(try record(file, or: nil, transfer.sender)) }
-        return records
+        (files, created, creator) = (transfer.files, nil, transfer.sender)
       default: return nil
       }
+      return try files.map { file in
+        var record = try record(file, or: created, creator)
+        record.contents = try documents(of: file, in: folder)
+        // A reader of one archive must not get the entries of the others.
+        if files.count > 1 {
+          let encoder = JSONEncoder()
+          encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+          let entry = PlainContent(schema: 30, Array(try encoder.encode(file.entry)))
+          record.contents.insert(entry, at: 0)
+        }
+        return record
+      }
+    }
+
+    func isEnclosure(_ file: String) -> Bool {
+      !["xml", "eep", "jsonl", "zip"].contains(URL(filePath: file).pathExtension.lowercased())
+    }
+
+    /// Prints and scans, each by itself if the record has room for that.
+    private func documents(of file: ArchivedFile, in folder: FileFolder) throws -> [PlainContent] {
+      let documents = try file.enclosures(in: folder).map { bytes in
+        PlainContent(schema: ["ofd": 31, "pdf": 32][FileForm(bytes).nameExtension] ?? 33, bytes)
+      }
+      return documents.count < Limits.attachmentsPerCall
+        ? documents : [PlainContent(packing: documents)]
     }
 
     private func record(
@@ -78,6 +121,16 @@ enum Archives: RecordCommands {
       if category == .matter { put.facts.matter.channel = channel }
       var record = NewRecord(call: put)
       if let about { record.persons = [NewRecord.Person(part: .person, identifier: about)] }
+      if checked {
+        let check = ArchiveCheckCall.with {
+          $0.record = put.draft.name
+          ($0.check.authentic, $0.check.complete) = (true, true)
+          ($0.check.usable, $0.check.secure) = (true, true)
+        }
+        record.further = [
+          Transaction.Call(contract: Archives.name, method: "check", arguments: check.encoded)
+        ]
+      }
       return record
     }
   }

@@ -34,13 +34,13 @@ struct ReadUnderAuthorisation: AsyncParsableCommand {
   func run() async throws {
     try await withLedger(connection) { ledger in
       let identity = try connection.identity()
-      let (state, _) = try await ledger.message(
-        AuthorisationState.self, of: AuthorisationContract.asset(number))
-      guard let state else { throw Failure.refused("there is no authorisation \(number)") }
+      let state = try await ledger.authorisation(number).state
       let names = records.isEmpty ? state.facts.records : records
       guard !names.isEmpty else {
-        throw Failure.refused(
-          "authorisation \(number) names no records: it is \(state.status), not granted")
+        throw state.status == .granted
+          ? Failure.usage("name the records to read, as KIND/NAME")
+          : Failure.refused(
+            "authorisation \(number) names no records: it is \(state.status), not granted")
       }
       let use = try await ledger.ask(
         for: names, under: number, because: person.reason(state.facts.purpose, by: identity),
@@ -64,12 +64,12 @@ struct ReadUnderAuthorisation: AsyncParsableCommand {
 
   private func wait(for use: String, on ledger: RemoteLedger) async throws {
     let asset = AuthorisationContract.asset(ofUse: use)
-    for _ in 0..<(Self.patience * 4) {
-      switch try await ledger.message(AuthorisationUseState.self, of: asset).message?.status {
-      case .answered: return
-      case .denied: throw Failure.refused("an owner of the records does not release their keys")
-      default: try await Task.sleep(for: .milliseconds(250))
-      }
+    let state = try await ledger.wait(seconds: Self.patience, for: asset) {
+      (use: AuthorisationUseState) in use.status != .asked
+    }
+    guard state?.status != .answered else { return }
+    guard state == nil else {
+      throw Failure.refused("an owner of the records does not release their keys")
     }
     throw Failure.refused(
       "the owners of the records have not answered use \(use) yet: they run 'yilian authorisation "
@@ -116,6 +116,9 @@ struct ServeAuthorisations: AsyncParsableCommand {
             {
               // Revoked or answered meanwhile: the others go on.
               Terminal.error(.refusal(code, field, value, remedy))
+            } catch LedgerClientFault.sealing(let fault) {
+              // One key that does not open must not hold up the other uses.
+              Terminal.error(Failure(LedgerClientFault.sealing(fault)).message)
             }
           }
           return next
@@ -133,8 +136,8 @@ struct ListReadings: AsyncParsableCommand {
 
   @OptionGroup var owner: AccountOwner
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The year of the records.")
-  var year: UInt32
+  @Option(help: "The year of the records. (default: the last 30 years)")
+  var year: UInt32?
   @Flag(help: "One JSON document on standard output.")
   var json = false
 
@@ -148,15 +151,17 @@ struct ListReadings: AsyncParsableCommand {
 
   func run() async throws {
     try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: AccountOptions.recorder)
-      let tags = try await ledger.blindIndexes(for: identity).map(owner.tag)
+      let identity = try connection.identity(default: Accounts.recorder)
+      let tags = try await owner.tags(for: identity, on: ledger)
+      let now = today().number / 10_000
+      let kinds = BuiltinContracts.all.map(\.name).filter { kind in
+        BuiltinContracts.assets(in: kind)?.hasContents ?? false
+      }
       var readings: [Reading] = []
-      for contract in BuiltinContracts.all
-      where BuiltinContracts.assets(in: contract.name)?.hasContents ?? false {
-        let listed = try await ledger.records(of: contract.name, in: year, concerning: tags)
-        for record in listed.records {
-          readings += try await self.readings(of: record.asset, on: ledger)
-        }
+      for record in try await ledger.records(
+        of: kinds, in: (year ?? now - 29)...(year ?? now), concerning: tags)
+      {
+        readings += try await self.readings(of: record.asset, on: ledger)
       }
       readings.sort { ($0.time, $0.record) < ($1.time, $1.record) }
       if json { return try Terminal.json(readings) }

@@ -11,6 +11,9 @@ internal import Wire
 struct ReadingOptions: ParsableArguments {
   @OptionGroup var dialects: DialectOptions
 
+  /// The namespace of what members ask keepers.
+  static let questions = InvoiceContract.question("").namespace
+
   /// Whom records concern, as their contents say.
   func readings() throws -> [String: Keeper.Reading] {
     let parser = try dialects.parser()

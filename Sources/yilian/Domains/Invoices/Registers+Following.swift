@@ -8,10 +8,12 @@ internal import Wording
 /// What registers and grounds call the kinds of records that commands speak of.
 enum RecordKinds {
   static var invoice: String { InvoiceContract.name }
+  /// The kinds that routers forward by themselves.
+  static var forwarded: [String] { RecordRoute.namespaces.keys.sorted() }
 }
 
 extension Registers {
-  /// What this chain must decide so that it takes the invoices that another one records from there.
+  /// What this chain must decide so that it takes the records that another one records from there.
   /// - Parameters:
   ///   - other: The other chain's registers.
   ///   - genesis: Of the other chain.
@@ -21,12 +23,19 @@ extension Registers {
   ) throws -> [WireRegister] {
     var missing: [WireRegister] = []
     for range in other.recorded {
-      let known = register(InvoiceContract.name, for: range.prefix)
+      let known = register(range.kind, for: range.prefix)
       guard known?.chain.octets != genesis.chainID.bytes else { continue }
       // The register without a prefix is of all invoices that no other one names.
       let isFree = known.map { $0.prefix.isEmpty && $0.chain.isEmpty && !range.prefix.isEmpty }
-      let clash = recorded.first { !range.prefix.isEmpty && $0.prefix.hasPrefix(range.prefix) }
+      let clash = recorded.first {
+        $0.kind == range.kind && !range.prefix.isEmpty && $0.prefix.hasPrefix(range.prefix)
+      }
       guard isFree ?? true, clash == nil else {
+        guard range.kind == InvoiceContract.name else {
+          throw Failure.refused(
+            "chains \(own.name) and \(genesis.name) both record \(range.kind) \(range.prefix)…: "
+              + "give each chain ranges of its own ('yilian register list')")
+        }
         let names: Words = range.prefix.isEmpty ? "all invoices" : "invoices \(range.prefix)…"
         throw Failure.refused(
           "chains \(own.name) and \(genesis.name) both record \(names), so that each could "
@@ -35,7 +44,7 @@ extension Registers {
       }
       missing.append(
         WireRegister.with {
-          $0.kind = InvoiceContract.name
+          $0.kind = range.kind
           $0.prefix = range.prefix
           $0.chain = genesis.chainID.bytes.data
         })
@@ -43,8 +52,12 @@ extension Registers {
     return missing
   }
 
-  /// Ranges of invoices that this chain records itself.
+  /// Ranges that this chain records itself and can pass on. Names of other records than invoices
+  /// begin with a place, and a register without one claims nothing against other chains.
   private var recorded: [WireRegister] {
-    records.filter { $0.kind == InvoiceContract.name && $0.chain.isEmpty }
+    records.filter { range in
+      let isForwarded = RecordRoute.namespaces[range.kind] != nil && !range.prefix.isEmpty
+      return range.chain.isEmpty && (range.kind == InvoiceContract.name || isForwarded)
+    }
   }
 }

@@ -111,6 +111,9 @@ struct AuthenticateInvoice: AsyncParsableCommand {
   @Option(help: "The amount (金额) in yuan.")
   var amount: String
 
+  @Option(help: "The member to ask if this one cannot compare check codes. (default: the owner)")
+  var keeper: String?
+
   @OptionGroup var opening: OpeningOptions
 
   @Flag(help: "One JSON document on standard output.")
@@ -136,7 +139,7 @@ struct AuthenticateInvoice: AsyncParsableCommand {
       if let state, state.status != .annulled {
         if state.facts.issueDate != date { result.differs.append("date") }
         if state.facts.amountFen != fen.rawValue { result.differs.append("amount") }
-        if try await !isCheckCode(of: state, answer.fact?.subjects, by: identity, on: ledger) {
+        if try await !isCheckCode(of: state, by: identity, on: ledger) {
           result.differs.append("check code")
         }
         result.authentic = result.differs.isEmpty
@@ -169,33 +172,34 @@ struct AuthenticateInvoice: AsyncParsableCommand {
   }
 
   /// Whether the check code is the invoice's. Its tag says so to who has the chain's index key; who
-  /// may read the invoice compares its file.
+  /// may read the invoice compares its file; others ask a keeper.
   private func isCheckCode(
-    of state: InvoiceState, _ subjects: RecordSubjects?, by identity: Identity,
-    on ledger: RemoteLedger
+    of state: InvoiceState, by identity: Identity, on ledger: RemoteLedger
   ) async throws -> Bool {
-    if let subjects, !subjects.elements.isEmpty,
-      try await ledger.newestIndex(for: identity) != nil,
-      let index = try await ledger.blindIndexes(for: identity).first(where: {
-        $0.generation == subjects.elements.first
-      })
-    {
-      let tag = index.elements(
-        code: invoice.code, number: invoice.number, checkCode: checkCode,
-        date: state.facts.issueDate, amountFen: state.facts.amountFen)
-      return tag.bytes == subjects.elements.octets
-    }
-    do {
+    let own = try await ledger.compare(checkCode: checkCode, with: invoice.asset, by: identity)
+    guard own == .unknown else { return own == .agrees }
+    guard state.head.contents(readableBy: identity.member).isEmpty else {
       let use = try await ledger.open(
         [invoice.asset], because: opening.reason("invoice authenticate", by: identity),
         by: identity)
       let (_, file) = try await ledger.read(
         code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
       return try InvoiceParser().parse(file).checkCode == checkCode
-    } catch {
-      throw Failure.refused(
-        "only a member who may read \(invoice.text) can compare its check code here; others "
-          + "compare it on the chain that recorded it: \(Failure(error).message)")
     }
+    let keeper = keeper ?? state.head.owner
+    let question = try await ledger.ask(keeper, about: checkCode, of: invoice.asset, by: identity)
+    Terminal.error("asked \(keeper) to compare the check code")
+    let answered = try await ledger.wait(seconds: 20, for: question) { (asked: InvoiceQuestion) in
+      asked.verdict != .open
+    }
+    guard let verdict = answered?.verdict else {
+      throw Failure.refused(
+        "\(keeper) has not replied: it must run 'yilian keeper serve', or name another --keeper")
+    }
+    guard verdict != .unknown else {
+      throw Failure.refused(
+        "\(keeper) cannot compare the check code yet: 'yilian invoice attribute' comes first")
+    }
+    return verdict == .agrees
   }
 }

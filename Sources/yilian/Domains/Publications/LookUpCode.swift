@@ -45,11 +45,6 @@ struct LookUpCode: AsyncParsableCommand {
     }
     return day
   }
-
-  /// In the time of the chain's people.
-  private func today() -> CalendarDate {
-    CalendarDate(daysSince1970: Int((nowMs() / 1_000 + 8 * 3_600) / 86_400))
-  }
 }
 
 /// Divides an invoice by a catalogue: what is within the policy's scope, and what is not.
@@ -182,7 +177,14 @@ extension RemoteLedger {
   fileprivate func publishedTerms(
     of codes: [String], in publication: String, on day: CalendarDate
   ) async throws -> (terms: [PublicationTerm?], header: BlockHeader?) {
-    _ = try await existingRecord(Publications.asset(publication))
+    let record = try await existingRecord(Publications.asset(publication)).record
+    guard let state = record as? PublicationState, state.status == .inForce else {
+      throw Failure.refused("\(publication) is not in force: it is \(record.statusName)")
+    }
+    let facts = state.facts
+    guard facts.untilDate == 0 || day.number <= facts.untilDate else {
+      throw Failure.refused("\(publication) ended on \(facts.untilDate), before \(day)")
+    }
     return try await terms(of: codes, in: publication, on: day)
   }
 }

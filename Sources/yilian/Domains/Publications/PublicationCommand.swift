@@ -5,17 +5,15 @@ internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
+internal import SwiftProtobuf
 internal import Wording
 
 struct PublicationCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "publication",
     abstract: "Publishes and looks up policies, catalogues, codes and rules (公布件).",
-    subcommands: [
-      Publish.self, SetPublicationItems.self, LookUpCode.self, DivideInvoice.self,
-      ShowRecord<Publications>.self, ShowRecordTrail<Publications>.self,
-      StepRecord<Publications>.self, ImportRecords<Publications>.self,
-    ], defaultSubcommand: StepRecord<Publications>.self)
+    subcommands: [Publish.self, SetPublicationItems.self, LookUpCode.self, DivideInvoice.self]
+      + Publications.commands, defaultSubcommand: StepRecord<Publications>.self)
 }
 
 enum Publications: RecordCommands {
@@ -47,8 +45,7 @@ struct Publish: AsyncParsableCommand {
   var to: UInt32 = 0
   @Option(help: "The document itself; everybody can read it.")
   var file: [String] = []
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -66,10 +63,10 @@ struct Publish: AsyncParsableCommand {
       let documents = try file.map {
         PlainContent(schema: 0, try Files.read(URL(filePath: $0)))
       }
-      try await perform(
+      try await options.run(
         ledger.preparePublic(
           known == nil ? "put" : "update", of: Publications.name, put, documents: documents),
-        by: identity, on: ledger, done: "published \(name.record)", json: json)
+        by: identity, on: ledger, done: "published \(name.record)")
     }
   }
 }
@@ -82,6 +79,8 @@ struct SetPublicationItems: AsyncParsableCommand {
     discussion: """
       Of a code that comes again the newest version counts. A code has one meaning on each day: a \
       new one ends the one before it. Repeating is safe.
+      Benefits, mappings and thresholds are lines of JSON in a file FILE.jsonl, such as \
+      {"code": "310", "term": {"fromDate": 20260101, "benefit": {"tiers": [{"ratioBp": 8000}]}}}.
       """)
 
   /// Codes of one call, and calls under one signature: a block takes some more.
@@ -112,6 +111,9 @@ struct SetPublicationItems: AsyncParsableCommand {
       var (items, count): ([PublicationItem], Int) = ([], 0)
       func add(_ entry: CatalogueEntry) async throws {
         guard let item = PublicationItem(entry, from: first, classB: classB * 100) else { return }
+        try await add(item: item)
+      }
+      func add(item: PublicationItem) async throws {
         items.append(item)
         if items.count == Self.itemsOfCall * Self.callsAtOnce { try await send() }
       }
@@ -121,7 +123,16 @@ struct SetPublicationItems: AsyncParsableCommand {
         items = []
         Terminal.progress("\(count) codes")
       }
-      for file in list.files {
+      for file in list.files where file.name.hasSuffix(".jsonl") {
+        var lines = try TextLines(list.source(of: file))
+        var number = 0
+        while let line = try lines.next() {
+          number += 1
+          if !line.isEmpty { try await add(item: item(line, at: "\(file.name):\(number)")) }
+        }
+        try await send()
+      }
+      for file in list.files where !file.name.hasSuffix(".jsonl") {
         switch try FileReader().read(list.source(of: file)).content {
         case .catalogue(let catalogue):
           let index = try CatalogueIndex(catalogue)
@@ -143,13 +154,32 @@ struct SetPublicationItems: AsyncParsableCommand {
     }
   }
 
+  private func item(_ line: [UInt8], at place: String) throws -> PublicationItem {
+    do {
+      var item = try PublicationItem(jsonUTF8Bytes: line)
+      item.code = RecordNumber.of(item.code)
+      return item
+    } catch {
+      throw Failure.refused("\(place) cannot be read: \(error)")
+    }
+  }
+
   private func set(
     _ items: [PublicationItem], by identity: Identity, on ledger: RemoteLedger
   ) async throws {
-    let calls = stride(from: 0, to: items.count, by: Self.itemsOfCall).map { start in
-      var call = PublicationSetItems()
-      call.record = name.record
-      call.items = Array(items[start...].prefix(Self.itemsOfCall))
+    var groups: [[PublicationItem]] = []
+    for item in items {
+      // A call has each code once, and a file may have several periods of it.
+      if let last = groups.last, last.count < Self.itemsOfCall,
+        !last.contains(where: { $0.code == item.code })
+      {
+        groups[groups.count - 1].append(item)
+      } else {
+        groups.append([item])
+      }
+    }
+    let calls = groups.map { items in
+      let call = PublicationSetItems.with { ($0.record, $0.items) = (name.record, items) }
       return ledger.prepare(Publications.name, "setItems", call).call
     }
     let receipts = try await ledger.submit(calls, by: identity)

@@ -11,13 +11,8 @@ internal import Wording
 struct SettlementCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "settlement", abstract: "Records, shows, compares and ends settlements (结算).",
-    subcommands: [
-      ImportRecords<Settlements>.self, ShowRecord<Settlements>.self,
-      ShowRecordTrail<Settlements>.self, ListRecords<Settlements>.self,
-      StepRecord<Settlements>.self, LinkSettlement.self, ReconcileSettlements.self,
-      AddRecordReader<Settlements>.self, RemoveRecordReader<Settlements>.self,
-      AttributeRecord<Settlements>.self,
-    ], defaultSubcommand: StepRecord<Settlements>.self)
+    subcommands: Settlements.commands + [LinkSettlement.self, ReconcileSettlements.self],
+    defaultSubcommand: StepRecord<Settlements>.self)
 }
 
 /// Settlements as the national interface tells them: 2207, 2304, 4101, 4101A, 4103 and vouchers.
@@ -40,7 +35,7 @@ enum Settlements: RecordCommands {
     @Option(help: "The kind of insurance (险种), if the files do not say.")
     var insurance = ""
 
-    func records(in content: FileContent) throws(RecordFault) -> [NewRecord]? {
+    func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]? {
       switch content {
       case .settlement(let settlement): [try record(settlement)]
       case .settlementList(let list): [try record(list.settlement)]

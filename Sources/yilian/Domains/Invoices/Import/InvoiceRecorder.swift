@@ -67,13 +67,14 @@ struct InvoiceRecorder {
 
   /// Records invoices; one that is there with another file is for the last round.
   private func submit(_ batch: [(Inbox.Reading, Invoice)], _ done: inout Done) async throws {
-    let calls = try batch.map { reading, invoice in
+    let calls = try await batch.mapOnAllCores { reading, invoice in
       try ledger.prepare(
         invoice, file: reading.bytes, owner: owner, index: index,
         signed: signers.judge(invoice, readBy: parser), by: identity)
     }
+    let links = await ledger.links(of: batch.map(\.1))
     let receipts = try await ledger.submit(
-      calls.map(\.call), attachments: calls.flatMap(\.attachments), by: identity)
+      calls.map(\.call) + links, attachments: calls.flatMap(\.attachments), by: identity)
     let outcomes = receipts.map { ReceiptOutcome($0) }
     let known = zip(batch, outcomes).filter { $1.code == "record.conflict" }.map { $0.0.1 }
     let use = await open(known)

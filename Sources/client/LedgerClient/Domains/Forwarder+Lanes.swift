@@ -1,0 +1,94 @@
+internal import BuiltinContracts
+internal import LedgerModel
+internal import SwiftProtobuf
+internal import Wire
+
+extension Forwarder {
+  /// All that the channel's terms ask of this member; nothing while the channel is closed.
+  public var lanes: [Lane] {
+    guard !way.terms.closed else { return [] }
+    let records = way.terms.grounds.compactMap { ground in
+      guard ground.kind == PublicationContract.name else {
+        return lane(for: ground, belongings: nil)
+      }
+      return lane(
+        for: ground, belongings: (PublicationContract.items, { @Sendable in codes($0, on: ground) })
+      )
+    }
+    let getsPublications = registers.records.contains {
+      $0.kind == PublicationContract.name && $0.chain == way.terms.remoteChain
+    }
+    return records + (getsPublications ? [adoption] : [])
+      + (way.terms.messageTypes.contains(Self.statusType) ? [invoiceStatus] : [])
+  }
+
+  /// Codes that fit a packet even with all the terms that each can have.
+  private static let fewCodes = 4
+
+  /// P6. The codes that one call changed.
+  private func codes(_ change: LogChange, on ground: WireGround) -> Dispatch? {
+    let names = change.assets.map { $0.key.split(separator: ":").map(String.init) }
+    guard names.allSatisfy({ $0.count == 3 }), ground.covers(region: names[0][0]) else {
+      return nil
+    }
+    func packet(from start: Int, count: Int) -> RelayPacket {
+      let body = PublicationForwardedItems.with {
+        $0.record = "\(names[0][0]):\(names[0][1])"
+        $0.codes = names[start...].prefix(count).map { $0[2] }
+        $0.position = change.position + UInt64(start)
+      }
+      return self.packet(
+        PublicationContract.itemsMessage, body, to: ground.recipient, for: ground.purpose)
+    }
+    return Dispatch(
+      packet: packet(from: 0, count: names.count),
+      parts: stride(from: 0, to: names.count, by: Self.fewCodes).map {
+        packet(from: $0, count: Self.fewCodes)
+      })
+  }
+
+  private static let statusType = "invoice.status"
+  /// Events after which an invoice may be used otherwise than before.
+  private static let uses: Set = [
+    "lock", "unlock", "post", "unpost", "print", "exchangePaper", "reverse", "restore", "send",
+    "receive", "acknowledge", "compensate",
+  ]
+
+  /// I21. The copy of a shared invoice follows its origin.
+  private var invoiceStatus: Lane {
+    Lane(
+      name: [way.terms.id, identity.member, Self.statusType].joined(separator: " "),
+      concerns: { $0.asset.namespace == InvoiceContract.name && Self.uses.contains($0.operation) },
+      handle: { changes in
+        let shares = try await fates(of: changes.map { share(of: $0.assets[0]) })
+        var dispatches: [Dispatch?] = []
+        for (change, share) in zip(changes, shares) {
+          dispatches.append(try await status(after: change, sharedBy: share))
+        }
+        return try await deliver(dispatches)
+      })
+  }
+
+  private func share(of invoice: AssetID) -> RelayPacket {
+    let name = invoice.key.split(separator: ":").map(String.init)
+    let share = InvoiceShare.with {
+      ($0.facts.code, $0.facts.number) = (name.first ?? "", name.last ?? "")
+    }
+    return packet("invoice.share", share, to: "", for: "")
+  }
+
+  private func status(
+    after change: LogChange, sharedBy share: RelaySentMessage?
+  ) async throws -> Dispatch? {
+    guard let share, share.status != .undelivered,
+      let sent = try await ledger.message(
+        RelaySentPacket.self, of: RelayContract.sent(share.channel, share.sequence)
+      ).message?.packet,
+      // A later share has told of the change already.
+      sent.sentMs <= change.timeMs, try await ledger.record(change.assets[0]).record != nil
+    else { return nil }
+    var status = try await ledger.status(of: change.assets[0])
+    status.version = change.sequence + 1
+    return Dispatch(packet: packet(Self.statusType, status, to: sent.recipient, for: sent.purpose))
+  }
+}

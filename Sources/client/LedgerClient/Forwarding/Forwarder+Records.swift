@@ -1,0 +1,91 @@
+internal import BuiltinContracts
+internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+
+// Lanes for records of any kind that declares how it travels.
+
+extension Forwarder {
+  /// Events that change neither a record's version nor who can open it.
+  private static let idle: Set = ["use", "send", "acknowledge", "compensate", "receive", "adopt"]
+
+  /// The records that a ground releases; `nil` if their kind is not forwarded.
+  /// - Parameter belongings: The namespace of assets that travel with them, and their packets.
+  func lane(
+    for ground: WireGround,
+    belongings: (namespace: String, dispatch: @Sendable (LogChange) -> Dispatch?)?
+  ) -> Lane? {
+    guard let namespace = RecordRoute.namespaces[ground.kind] else { return nil }
+    let own = registers.records.filter { $0.kind == ground.kind && speaks(for: $0.prefix, ground) }
+    let name = [way.terms.id, identity.member, ground.kind, ground.region, ground.recipient]
+    return Lane(
+      name: (name + own.map(\.prefix)).joined(separator: " "),
+      concerns: { event in
+        [namespace, belongings?.namespace].contains(event.asset.namespace)
+          && !Self.idle.contains(event.operation) && speaks(for: event.asset.key, ground)
+      },
+      handle: { changes in
+        let values = try await ledger.allValues(of: changes.map { $0.assets[0] })
+        return try await deliver(
+          zip(changes, values).map { change, value in
+            change.assets[0].namespace == namespace
+              ? value.flatMap { dispatch($0, on: ground) } : belongings?.dispatch(change)
+          })
+      })
+  }
+
+  /// Unseals the documents of public records that came over the channel for this member. Files of
+  /// persons wait for people.
+  var adoption: Lane {
+    let namespaces = Set(RecordRoute.namespaces.values)
+    return Lane(
+      name: [way.terms.id, identity.member, "adopt"].joined(separator: " "),
+      concerns: {
+        $0.asset.isPublic && $0.operation == "receive" && namespaces.contains($0.asset.namespace)
+      },
+      handle: { changes in
+        var outcomes: [Outcome] = []
+        for change in changes { outcomes.append(try await adopt(change.assets[0])) }
+        return outcomes
+      })
+  }
+
+  private func speaks(for name: String, _ ground: WireGround) -> Bool {
+    guard let register = registers.register(ground.kind, for: name) else { return false }
+    return register.chain.isEmpty && registers.speaks(organisation, for: register.organisation)
+  }
+
+  private func dispatch(_ value: ProvenValue, on ground: WireGround) -> Dispatch? {
+    guard let record = BuiltinContracts.record(value.value, in: value.asset.namespace),
+      let route = RecordRoute(record, named: value.asset.key), ground.covers(region: route.place)
+    else { return nil }
+    var body = RecordForwarded.with {
+      ($0.record, $0.version) = (value.asset.key, record.head.version)
+    }
+    let facts = packet(route.messageType, body, to: ground.recipient, for: ground.purpose)
+    let canOpen = value.asset.isPublic || !record.head.contents(readableBy: identity.member).isEmpty
+    guard route.isInForce, canOpen, !record.head.contents.isEmpty else {
+      return Dispatch(packet: facts)
+    }
+    body.copy = 1
+    return Dispatch(
+      packet: packet(route.messageType, body, to: ground.recipient, for: ground.purpose),
+      contents: (value.asset, facts))
+  }
+
+  private func adopt(_ asset: AssetID) async throws -> Outcome {
+    guard let head = try await ledger.record(asset).record?.head, head.owner == identity.member,
+      head.packet?.channel == way.terms.id
+    else { return .done }
+    do throws(LedgerClientFault) {
+      let call = try await ledger.prepareAdoption(
+        of: asset, head, under: nil, by: identity, timeMs: nowMs())
+      try await ledger.submitOne(call, by: identity)
+      return .done
+    } catch {
+      guard error.isOfOneRecord else { throw error }
+      return .failed(reason: "\(error)")
+    }
+  }
+}

@@ -1,0 +1,188 @@
+internal import BuiltinContracts
+public import LedgerModel
+internal import SwiftProtobuf
+internal import Wire
+
+/// Sends what changed on a chain over a channel, as a member who speaks for the records.
+///
+/// Each packet has a business key that follows from what it says, and the chain keeps what became
+/// of each key. So asking twice sends once, and several routers can forward side by side.
+/// - Source: docs/spec/21-routers.md, "Forwarding".
+public struct Forwarder: Sendable {
+  /// How far a change has come. The worst of its packets decides.
+  public enum Outcome: Comparable, Sendable {
+    /// The other chain has it, or it is not for that chain.
+    case done
+    /// It is under way, or the channel has no room for it now.
+    case waiting
+    case failed(reason: String)
+  }
+
+  /// One sort of changes. Lanes do not hold each other up.
+  public struct Lane: Sendable {
+    /// A lane with another name reads the log from its beginning.
+    public let name: String
+    public let concerns: @Sendable (AssetEvent) -> Bool
+    /// Does what up to 64 changes still need, and says how far each has come.
+    public let handle: @Sendable ([LogChange]) async throws -> [Outcome]
+  }
+
+  /// A packet that the other chain should get.
+  struct Dispatch: Sendable {
+    var packet: RelayPacket
+    /// The record whose contents it carries, and the packet that says the same without them.
+    var contents: (record: AssetID, without: RelayPacket)?
+    /// Smaller packets that say the same, if the contract finds this one too large.
+    var parts: [RelayPacket] = []
+  }
+
+  /// Bytes of contents under one signature.
+  private static let contentBytes = 8 << 20
+
+  let ledger: RemoteLedger
+  let identity: Identity
+  let organisation: String
+  let way: PacketWay
+  let registers: Registers
+  let nowMs: @Sendable () -> UInt64
+  private let policy: String
+
+  /// Looks up the channel's terms and the registers as they are now.
+  public init(
+    over channel: String, on ledger: RemoteLedger, as identity: Identity, policy: String,
+    nowMs: @escaping @Sendable () -> UInt64
+  ) async throws(LedgerClientFault) {
+    (self.ledger, self.identity, self.policy, self.nowMs) = (ledger, identity, policy, nowMs)
+    way = try await ledger.way(over: channel)
+    organisation = try await ledger.member(identity.member).organisation
+    registers = try await ledger.registers().registers
+  }
+
+  func packet(
+    _ type: String, _ body: some Message, to recipient: String, for purpose: String
+  ) -> RelayPacket {
+    RelayPacket.with {
+      ($0.sourceChain, $0.destinationChain) = (way.terms.localChain, way.terms.remoteChain)
+      ($0.channel, $0.messageType, $0.body) = (way.terms.id, type, body.encoded.data)
+      ($0.recipient, $0.policy, $0.purpose) = (recipient, policy, purpose)
+      $0.timeoutMs = nowMs() + way.terms.maxTimeoutMs / 2
+    }
+  }
+
+  /// What became of each packet; `nil` if it was never sent.
+  func fates(of packets: [RelayPacket]) async throws -> [RelaySentMessage?] {
+    let unknown = RelayContract.sent(way.terms.id, 0)
+    return try await ledger.messages(
+      RelaySentMessage.self, of: packets.map { RelayContract.origin(named: $0) ?? unknown })
+  }
+
+  /// Sends those that are neither delivered nor under way.
+  /// - Parameter dispatches: One for each change; `nil` if it needs none.
+  func deliver(_ dispatches: [Dispatch?]) async throws -> [Outcome] {
+    var outcomes: [Outcome] = dispatches.map { $0 == nil ? .done : .waiting }
+    let wanted = dispatches.enumerated().compactMap { place, one in one.map { (place, $0) } }
+    var unsent: [(place: Int, dispatch: Dispatch)] = []
+    for ((place, dispatch), fate) in zip(wanted, try await fates(of: wanted.map(\.1.packet))) {
+      // Several changes of one record need one packet.
+      guard !unsent.contains(where: { $0.dispatch.packet.body == dispatch.packet.body }) else {
+        continue
+      }
+      switch fate?.status {
+      case .delivered: outcomes[place] = .done
+      case .undelivered:
+        outcomes[place] = .failed(reason: fate?.reason ?? "")
+        if let retry = try await retry(dispatch) { unsent.append((place, retry)) }
+      case nil: unsent.append((place, dispatch))
+      case .underWay, .UNRECOGNIZED: break
+      }
+    }
+    guard !unsent.isEmpty else { return outcomes }
+    let sent = try await send(unsent.prefix(room()).map(\.dispatch))
+    for ((place, _), outcome) in zip(unsent, sent) {
+      outcomes[place] = outcome == .done ? .done : max(outcomes[place], outcome)
+    }
+    return outcomes
+  }
+
+  /// A patient's file is opened again only once the facts alone have got through.
+  private func retry(_ dispatch: Dispatch) async throws -> Dispatch? {
+    guard let facts = dispatch.contents?.without else { return dispatch }
+    return switch try await fates(of: [facts])[0]?.status {
+    case .delivered: dispatch
+    case .undelivered, nil: Dispatch(packet: facts)
+    case .underWay, .UNRECOGNIZED: nil
+    }
+  }
+
+  /// What the organisation may send now, less a reserve for what its people send.
+  private func room() async throws -> Int {
+    let asset = RelayContract.channel(way.terms.id)
+    let state = try await ledger.message(RelayChannelState.self, of: asset).message
+    let room = (state ?? RelayChannelState()).room(for: organisation, window: way.terms.window)
+    return max(0, room - Int(way.terms.window) / 8)
+  }
+
+  /// Sends the first so many that one signature has room for.
+  private func send(_ dispatches: [Dispatch]) async throws -> [Outcome] {
+    var (calls, outcomes, bytes) = ([PreparedCall](), [Outcome](), 0)
+    let use = try await open(dispatches)
+    for dispatch in dispatches where bytes < Self.contentBytes {
+      var (packet, content, outcome) = (dispatch.packet, [UInt8]?.none, Outcome.waiting)
+      if let (record, facts) = dispatch.contents {
+        do throws(LedgerClientFault) {
+          let shared: AssetID? =
+            if let use { use } else { try await open([record], for: packet.purpose) }
+          content = try await ledger.pack(
+            record, into: &packet, under: shared, by: identity, timeMs: nowMs())
+        } catch {
+          guard error.isOfOneRecord else { throw error }
+          (packet, outcome) = (facts, .failed(reason: "\(error)"))
+        }
+      }
+      calls.append(try ledger.prepareSend(packet, content: content, over: way, by: identity))
+      outcomes.append(outcome)
+      bytes += content?.count ?? 0
+    }
+    guard !calls.isEmpty else { return [] }
+    let receipts = try await ledger.submit(
+      calls.map(\.call), attachments: calls.flatMap(\.attachments), by: identity)
+    for (place, receipt) in receipts.enumerated() {
+      guard case .refused(let refused) = receipt.outcome, !Self.passing.contains(refused.code)
+      else { continue }
+      let parts = refused.field == "packet.told" ? dispatches[place].parts : []
+      outcomes[place] =
+        try await deliver(parts.map { Dispatch(packet: $0) }).max()
+        ?? .failed(reason: "\(LedgerClientFault(refused))")
+    }
+    return outcomes
+  }
+
+  /// Refusals that say only that somebody else was quicker.
+  private static let passing = [
+    "relay.business_key_used", "relay.window_full", "record.newer_version", "message.other_facts",
+  ]
+
+  /// One use for all contents; `nil` if none is needed, or one record is in the way of the others.
+  private func open(_ dispatches: [Dispatch]) async throws -> AssetID? {
+    do throws(LedgerClientFault) {
+      return try await open(
+        dispatches.compactMap(\.contents?.record), for: dispatches.first?.packet.purpose ?? "")
+    } catch {
+      guard error.isOfOneRecord else { throw error }
+      return nil
+    }
+  }
+
+  private func open(
+    _ records: [AssetID], for purpose: String
+  ) async throws(LedgerClientFault) -> AssetID? {
+    try await ledger.openUnlessPublic(records, for: purpose, at: way.terms.id, by: identity)
+  }
+}
+
+extension RelaySentMessage {
+  /// Why it is undelivered: the destination's refusal, or the kind of failure.
+  fileprivate var reason: String {
+    failure == .effect ? String(decoding: result.octets, as: UTF8.self) : "\(failure)"
+  }
+}

@@ -1,0 +1,125 @@
+internal import Cryptography
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import Logging
+internal import NIOPosix
+internal import NetworkLayout
+internal import RouterCore
+internal import Wire
+
+/// Follows the own chain's log and forwards over one channel what its terms release.
+///
+/// The chain knows what was sent. The positions that are kept in the router's home only save a
+/// search from the beginning.
+/// - Source: docs/spec/21-routers.md, "Forwarding".
+actor ForwardingDriver {
+  /// Changes that are handled together.
+  private static let roundCount = 64
+  private static let (pause, pauseAfterFailure) = (Duration.milliseconds(500), Duration.seconds(2))
+
+  private let channel: String
+  private let sharer: SharingDriver.Sharer
+  private let folder: URL
+  private let workers: NIOThreadPool
+  private let watch: RouterWatch
+  private let logger: Logger
+  /// By the name of their lane.
+  private var queues: [String: ForwardingQueue<LogChange>] = [:]
+  /// The channel as it was when the log had this size.
+  private var seen: (logSize: UInt64, forwarder: Forwarder)?
+
+  init(
+    channel: String, sharer: SharingDriver.Sharer, home: URL, workers: NIOThreadPool,
+    watch: RouterWatch, logger: Logger
+  ) {
+    self.channel = channel
+    self.sharer = sharer
+    folder = home.appending(path: "forwarding")
+    self.workers = workers
+    self.watch = watch
+    var logger = logger
+    logger[metadataKey: "channel"] = "\(channel)"
+    self.logger = logger
+  }
+
+  func run() async {
+    var isStalled = false
+    while !Task.isCancelled {
+      do {
+        let isBusy = try await round()
+        if isStalled { logger.info("forwarding resumed") }
+        isStalled = false
+        if !isBusy { try? await Task.sleep(for: Self.pause) }
+      } catch {
+        if !isStalled, !Task.isCancelled {
+          logger.warning("forwarding stalled", metadata: ["reason": "\(wordsForOperators(error))"])
+        }
+        (isStalled, seen) = (true, nil)
+        sharer.chain.moveOn()
+        try? await Task.sleep(for: Self.pauseAfterFailure)
+      }
+    }
+  }
+
+  /// - Returns: Whether more is to be done at once.
+  private func round() async throws -> Bool {
+    let ledger = sharer.chain.ledger
+    let logSize = try await ledger.status().logSize
+    if seen?.logSize != logSize {
+      let forwarder = try await Forwarder(
+        over: channel, on: ledger, as: sharer.chain.identity, policy: sharer.policy,
+        nowMs: { RouterClock.now().wallMs })
+      seen = (logSize, forwarder)
+    }
+    guard let lanes = seen?.forwarder.lanes else { return false }
+    queues = queues.filter { name, _ in lanes.contains { $0.name == name } }
+    var isBusy = false
+    for lane in lanes where try await advance(lane, upTo: logSize, on: ledger) { isBusy = true }
+    watch.setForwarding(
+      channel, waiting: queues.values.reduce(0) { $0 + $1.count },
+      failing: queues.values.reduce(0) { $0 + $1.failing })
+    return isBusy
+  }
+
+  private func advance(
+    _ lane: Forwarder.Lane, upTo logSize: UInt64, on ledger: RemoteLedger
+  ) async throws -> Bool {
+    let name = ledger.genesis.chainID.bytes + Array(lane.name.utf8)
+    let file = folder.appending(path: String(ledger.suite.hash(name.span).hex.prefix(32)))
+    var queue =
+      if let queue = queues[lane.name] { queue } else {
+        ForwardingQueue<LogChange>(from: try await position(in: file, atMost: logSize))
+      }
+    defer { queues[lane.name] = queue }
+    let (before, room) = (queue.resumption, ForwardingQueue<LogChange>.capacity - queue.count)
+    if room > 0, queue.unread < logSize {
+      let (changes, next) = try await ledger.changes(
+        in: queue.unread..<logSize, most: room, where: lane.concerns)
+      queue.add(changes.map { ($0.position, $0) }, next: next)
+    }
+    let due = queue.takeDue(atMs: RouterClock.now().steadyMs, most: Self.roundCount)
+    for (change, outcome) in zip(due, due.isEmpty ? [] : try await lane.handle(due)) {
+      switch outcome {
+      case .done: queue.finish(change.position)
+      case .waiting: break
+      case .failed(let reason):
+        queue.fail(change.position, atMs: RouterClock.now().steadyMs)
+        logger.warning(
+          "forwarding failed, retrying",
+          metadata: ["record": "\(change.assets[0])", "reason": "\(reason)"])
+      }
+    }
+    if queue.resumption != before {
+      let text = Array("\(queue.resumption)".utf8)
+      // A disk that fails costs a longer search after the next start, and nothing else.
+      try? await workers.runIfActive { try Files.write(text, to: file) }
+    }
+    return due.count == Self.roundCount
+  }
+
+  private func position(in file: URL, atMost logSize: UInt64) async throws -> UInt64 {
+    let text = try await workers.runIfActive { (try? Files.read(file)) ?? [] }
+    return UInt64(String(decoding: text, as: UTF8.self)).flatMap { $0 <= logSize ? $0 : nil } ?? 0
+  }
+}

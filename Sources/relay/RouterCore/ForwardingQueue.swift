@@ -1,0 +1,56 @@
+/// Changes in a chain's log that another chain may not have yet. Pure: time comes from outside.
+///
+/// A change leaves the queue when its packets are acknowledged. One that fails is retried less and
+/// less often, and the others pass it.
+/// - Source: docs/spec/21-routers.md, "Forwarding".
+public struct ForwardingQueue<Change: Sendable>: Sendable {
+  private struct Entry {
+    let position: UInt64
+    let change: Change
+    var dueMs: UInt64 = 0
+    var restMs: UInt64 = 0
+  }
+
+  /// Most changes in memory: the log is read further when some are done.
+  public static var capacity: Int { 1_024 }
+  /// Milliseconds until a change is looked at again, at first and after many failures.
+  private static var restMs: ClosedRange<UInt64> { 1_000...3_600_000 }
+
+  /// In the order of the log.
+  private var entries: [Entry] = []
+  /// The position of the log from which nothing was read yet.
+  public private(set) var unread: UInt64
+
+  public init(from position: UInt64) { unread = position }
+
+  /// The position at which a restarted router misses nothing.
+  public var resumption: UInt64 { entries.first?.position ?? unread }
+  /// Changes that are not acknowledged.
+  public var count: Int { entries.count }
+  /// Those of them that failed before.
+  public var failing: Int { entries.count { $0.restMs > 0 } }
+
+  /// Takes what the log has from `unread` to before `next`.
+  public mutating func add(_ changes: [(position: UInt64, change: Change)], next: UInt64) {
+    entries += changes.map { Entry(position: $0.position, change: $0.change) }
+    unread = next
+  }
+
+  /// The changes that have waited longest, new ones first. They are due again a little later.
+  public mutating func takeDue(atMs now: UInt64, most: Int) -> [Change] {
+    let due = entries.indices.filter { entries[$0].dueMs <= now }
+      .sorted { entries[$0].dueMs < entries[$1].dueMs }.prefix(most).sorted()
+    for place in due { entries[place].dueMs = now + Self.restMs.lowerBound }
+    return due.map { entries[$0].change }
+  }
+
+  /// The other chain has this change, or it is not for that chain.
+  public mutating func finish(_ position: UInt64) { entries.removeAll { $0.position == position } }
+
+  /// The change did not arrive: it rests twice as long as the last time.
+  public mutating func fail(_ position: UInt64, atMs now: UInt64) {
+    guard let place = entries.firstIndex(where: { $0.position == position }) else { return }
+    let restMs = min(max(2 * entries[place].restMs, Self.restMs.lowerBound), Self.restMs.upperBound)
+    (entries[place].restMs, entries[place].dueMs) = (restMs, now + restMs)
+  }
+}

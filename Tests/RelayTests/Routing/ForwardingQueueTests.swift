@@ -1,0 +1,36 @@
+import RouterCore
+import Testing
+
+struct ForwardingQueueTests {
+  private func queue(_ positions: ClosedRange<UInt64>) -> ForwardingQueue<UInt64> {
+    var queue = ForwardingQueue<UInt64>(from: 0)
+    queue.add(positions.map { ($0, $0) }, next: 100)
+    return queue
+  }
+
+  @Test("A restart begins at the first change that is not acknowledged")
+  func resumption() {
+    var queue = queue(5...7)
+    for (finished, resumption) in [(6, 5), (5, 7), (7, 100)] as [(UInt64, UInt64)] {
+      queue.finish(finished)
+      #expect(queue.resumption == resumption)
+    }
+  }
+
+  @Test("Changes that wait do not keep later ones from their turn, however slow a round is")
+  func turns() {
+    var queue = queue(1...6)
+    let rounds = (1...4).map { queue.takeDue(atMs: $0 * 60_000, most: 2) }
+    #expect(rounds == [[1, 2], [3, 4], [5, 6], [1, 2]])
+  }
+
+  @Test("A change that keeps failing is retried less often, but once an hour for ever")
+  func rests() {
+    var (queue, tries) = (queue(1...1), [UInt64]())
+    for second in UInt64(0)..<20_000 where !queue.takeDue(atMs: second * 1_000, most: 1).isEmpty {
+      tries.append(second)
+      queue.fail(1, atMs: second * 1_000)
+    }
+    #expect(tries.prefix(5) == [0, 1, 3, 7, 15] && tries.suffix(2) == [14_895, 18_495])
+  }
+}

@@ -1,0 +1,89 @@
+internal import LedgerModel
+internal import Wire
+
+/// P6. `catalogue.items`: the source's contract writes what some codes mean into the packet, and
+/// the destination's sets them. No member there can change another place's prices.
+enum ItemsMessage: PlainMessage {
+  static let name = PublicationContract.itemsMessage
+
+  static func businessKey(_ packet: RelayPacket, _ body: PublicationForwardedItems) -> String {
+    packet.key(body.record, "\(body.position)", "\(body.codes.count)")
+  }
+
+  /// Counts the codes that came: the publication's own trail stays short.
+  static func delivery(_ packet: RelayPacket) -> AssetID {
+    AssetID(namespace: PublicationContract.received, key: body(of: packet)?.record ?? "")
+  }
+
+  static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID] {
+    guard let body = body(of: packet) else { return [] }
+    return [PublicationContract.publications.asset(body.record)] + body.assets
+  }
+
+  static func check(_ body: PublicationForwardedItems) throws(Refusal) {
+    try body.record.checkRecordName("packet.body.record")
+    guard 1...PublicationContract.Limit.items ~= body.codes.count else {
+      throw Refusal(Records.malformed, field: "packet.body.codes", value: "\(body.codes.count)")
+    }
+    for code in body.codes {
+      try code.checkElement("packet.body.codes", atMost: Records.Limit.numberBytes)
+    }
+  }
+
+  static func checkSent(
+    _ packet: RelayPacket, _ body: PublicationForwardedItems, _ scope: CallScope
+  ) throws(Refusal) {
+    try scope.checkRegister(PublicationContract.name, body.record, field: "packet.body.record")
+    try scope.checkGround(of: packet, kind: PublicationContract.name, region: body.record.place)
+    if let missing = body.assets.first(where: { scope.bytes(of: $0) == nil }) {
+      throw Refusal(Records.notFound, field: "packet.body.codes", value: missing.key)
+    }
+  }
+
+  static func told(_ packet: RelayPacket, _ scope: CallScope) -> [UInt8] {
+    var told = PublicationToldItems()
+    told.items = (body(of: packet)?.assets ?? []).compactMap {
+      scope.value(of: $0, as: PublicationItemState.self)
+    }
+    return told.encoded
+  }
+
+  static func received(
+    _ packet: RelayPacket, _ sealed: RelaySealed, _ body: PublicationForwardedItems,
+    _ before: RecordTotals?, _ scope: inout CallScope
+  ) throws(Refusal) -> RecordTotals {
+    let field = "packet.body.record"
+    try scope.checkOrigin(
+      PublicationContract.name, body.record, is: packet.sourceChain.octets, field: field)
+    let publication = try scope.record(body.record, of: PublicationContract.publications).1
+    guard publication.head.origin.chain == packet.sourceChain else {
+      throw Refusal(Records.conflict, field: field, value: body.record)
+    }
+    let limit = RelayContract.Limit.toldBytes
+    guard let items = try? PublicationToldItems(strict: packet.told.octets, limit: limit).items,
+      items.count == body.codes.count
+    else {
+      throw Refusal(Records.malformed, field: "packet.told", value: "\(packet.told.count) bytes")
+    }
+    var totals = before ?? RecordTotals()
+    for (code, var item) in zip(body.codes, items) {
+      try item.checkTerms("packet.told")
+      (item.publication, item.code) = (body.record, code)
+      let asset = PublicationContract.item(code, of: body.record)
+      let known = scope.value(of: asset, as: PublicationItemState.self)
+      guard item.version > known?.version ?? 0 else { continue }
+      if known == nil { totals.records += 1 }
+      try scope.append(to: asset, "receive", value: item, details: packet.name)
+    }
+    return totals
+  }
+
+  static func answer(_ delivery: RecordTotals) -> [UInt8] { [] }
+}
+
+extension PublicationForwardedItems {
+  /// Bounded also before anybody has checked the packet.
+  fileprivate var assets: [AssetID] {
+    codes.prefix(PublicationContract.Limit.items).map { PublicationContract.item($0, of: record) }
+  }
+}
