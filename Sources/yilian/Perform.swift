@@ -2,20 +2,33 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wording
 
 /// Submits one call and says what became of it; a refusal is exit code 1, unless the ledger has the
 /// same from before: who repeats a command after a lost answer is done.
-/// - Parameter repeats: Whether a refusal says so by its value.
+/// - Parameters:
+///   - before: The asset whose trail has the first of such calls, with its arguments as details.
+///   - repeats: Whether a refusal says so by its value.
 func perform(
   _ call: PreparedCall, by identity: Identity, on ledger: RemoteLedger, done: Words, json: Bool,
-  repeats: (ReceiptOutcome) -> Bool = { _ in false }
+  before asset: AssetID? = nil, repeats: (ReceiptOutcome) -> Bool = { _ in false }
 ) async throws {
   let receipts = try await ledger.submit([call.call], attachments: call.attachments, by: identity)
   guard let receipt = receipts.first else { throw Failure.refused("the node gave no receipt") }
   var outcome = ReceiptOutcome(receipt)
   if repeats(outcome) { (outcome.done, outcome.already) = (true, true) }
+  if outcome.already, let asset,
+    let first = try await ledger.receipt(ofEarlier: call.call, by: identity, in: asset)
+  {
+    outcome = ReceiptOutcome(first)
+    outcome.already = true
+    guard !json else { return try Terminal.json(outcome) }
+    return Terminal.print(
+      "on the ledger already: \(done) at height \(first.height), transaction "
+        + "\(first.transactionID), proven")
+  }
   if json { try Terminal.json(outcome) }
   guard outcome.done else { throw Failure.refused(outcome.sentence) }
   if !json {
@@ -54,10 +67,12 @@ struct CallOptions: ParsableArguments {
   }
 
   func run(
-    _ call: PreparedCall, by identity: Identity, on ledger: RemoteLedger, done: Words
+    _ call: PreparedCall, by identity: Identity, on ledger: RemoteLedger, done: Words,
+    before asset: AssetID? = nil, repeats: (ReceiptOutcome) -> Bool = { _ in false }
   ) async throws {
     guard rehearse else {
-      return try await perform(call, by: identity, on: ledger, done: done, json: json)
+      return try await perform(
+        call, by: identity, on: ledger, done: done, json: json, before: asset, repeats: repeats)
     }
     var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: nowMs())
     let refused = try await rehearsal.run(call.call).flatMap { $0.isDoneAlready ? nil : $0 }
@@ -78,6 +93,17 @@ extension Receipt.Refused {
 }
 
 extension RemoteLedger {
+  /// The receipt of the member's earlier call with the same arguments; `nil` if no node holds one.
+  fileprivate func receipt(
+    ofEarlier call: Transaction.Call, by identity: Identity, in asset: AssetID
+  ) async throws -> Receipt? {
+    let event = try await trail(of: asset).fact?.events.last {
+      $0.operation == call.method && $0.details == call.arguments && $0.actor == identity.member
+    }
+    guard let event else { return nil }
+    return try? await receipts(of: event.transactionID).first { $0.callIndex == event.callIndex }
+  }
+
   /// Waits until another member has answered in an asset.
   /// - Returns: `nil` if that did not happen in time.
   func wait<Value: Message>(

@@ -77,6 +77,64 @@ extension EndToEnd {
       #expect(try await done("authorisation", "list", patient[0], patient[1]).contains("revoked"))
     }
 
+    @Test("A grantee gets an archive's documents, and can resume the one use that it has")
+    func documents() async throws {
+      let folder = network.folder.url
+      for name in ["one", "two"] { try Data(name.utf8).write(to: folder.appending(path: name)) }
+      let line = """
+        {"name": "460000:D1", "facts": {"date": 20250301, "institution": "局"}, "person": "P3", \
+        "files": ["one", "two"]}
+        """
+      try Data(line.utf8).write(to: folder.appending(path: "a.jsonl"))
+      try await done("archive", "import", folder.path + "/a.jsonl")
+      let granted = try await done(
+        "authorisation", "grant", "--person", "P3", "--grantee", "commercial-insurer", "--kinds",
+        "archive", "--from", "20250101", "--purpose", "-", "--means", "sms", "--provider", "me",
+        "--uses", "1")
+      let owner = try ChildProcess(
+        Programs.yilian, ["authorisation", "serve", "--as", "insurance", "--dir", network.path],
+        log: folder.appending(path: "documents.log"))
+      defer { owner.send(SIGKILL) }
+      for attempt in ["first", "again"] {
+        try await done(
+          "authorisation", "use", String(granted.split(separator: " ")[1]), "--as", "insurer",
+          "--files", "\(folder.path)/\(attempt)")
+        #expect(
+          try FileManager.default.contentsOfDirectory(atPath: "\(folder.path)/\(attempt)").count
+            == 2)
+      }
+    }
+
+    @Test("An owner denies what a registrar granted whom it does not trust")
+    func untrusted() async throws {
+      let person = try #require(try Samples.invoice("0011").payer.identifier)
+      try await done("account", "open", "--person", person, "--place", "460200")
+      let granted = try await done(
+        "authorisation", "grant", "--person", person, "--grantee", "commercial-insurer", "--kinds",
+        "invoice", "--from", "20250101", "--purpose", "-", "--means", "sms", "--provider", "me")
+      let owner = try ChildProcess(
+        Programs.yilian,
+        [
+          "authorisation", "serve", "--as", "finance", "--registrars", "other", "--dir",
+          network.path,
+        ],
+        log: network.folder.url.appending(path: "wary.log"))
+      defer { owner.send(SIGKILL) }
+      let number = String(granted.split(separator: " ")[1])
+      let read = try await network.run(["authorisation", "use", number, "--as", "insurer"])
+      #expect(read.error.contains("does not release"), "\(read)")
+    }
+
+    @Test("A posting that is repeated gets its first receipt")
+    func repeatedPosting() async throws {
+      let post = "invoice post 46060225 7766385917 --as insurance --amount 1 --posting V --json"
+        .split(separator: " ").map(String.init)
+      let (first, again) = (try await network.run(post).json(), try await network.run(post).json())
+      #expect(
+        first["transaction"].text?.count == 64
+          && first["transaction"].text == again["transaction"].text)
+    }
+
     @Test("An insurer who can open nothing learns from a keeper whether a check code is right")
     func checkCode() async throws {
       let invoice = try Samples.invoice("0011")

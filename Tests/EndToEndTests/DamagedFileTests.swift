@@ -36,10 +36,34 @@ extension EndToEnd {
       }
     }
 
+    @Test("Damage that a client's read meets is logged and repaired without a restart")
+    func metByRead() async throws {
+      try await ValidatorNetwork.with(isolated: false) { network in
+        try await network.start()
+        let (code, number) = try await network.record("0000")
+        try await network.settle()
+        await network.kill(0)
+        try FileManager.default.removeItem(at: network.log(0))
+        try network.launch(0)
+        try await network.eventually("the search after the start is over") {
+          network.logText(0).contains("every stored block was looked at")
+        }
+        try #require(try !damage(".blob", network, of: 0).isEmpty)
+
+        try await network.eventually("it is repaired") {
+          try await network.yilian("invoice", "show", code, number, "--as", "finance")
+          return network.logText(0).contains("a damaged block is repaired")
+        }
+        #expect(network.logText(0).contains("a read failed"))
+      }
+    }
+
     /// Flips a bit in the middle of every file of a kind, in place, as a disk does.
-    private func damage(_ kind: String, _ network: ValidatorNetwork) throws -> [URL] {
+    private func damage(_ kind: String, _ network: ValidatorNetwork, of node: Int = victim) throws
+      -> [URL]
+    {
       let files = try FileManager.default.contentsOfDirectory(
-        at: network.data(Self.victim), includingPropertiesForKeys: nil
+        at: network.data(node), includingPropertiesForKeys: nil
       ).filter { $0.lastPathComponent.hasPrefix(kind) || $0.lastPathComponent.hasSuffix(kind) }
       return try files.filter { file in
         let handle = try FileHandle(forUpdating: file)

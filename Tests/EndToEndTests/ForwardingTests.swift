@@ -83,6 +83,12 @@ extension EndToEnd {
       try await chains.until(
         "hainan", "settlement revoke \(visitor) --rehearse", says: "record.wrong_status")
       try await chains.until("beijing", year, says: "0 in force")
+
+      // What its owner sent without a ground ends there as well.
+      try await chains.done(
+        "hainan", "settlement forward \(local) --channel hainan-beijing --to insurance")
+      try await chains.done("hainan", "settlement void \(local)")
+      try await chains.until("beijing", "settlement show \(local)", says: "void, version 2")
     }
 
     /// The government's chain does not take archives at first.

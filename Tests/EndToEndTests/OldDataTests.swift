@@ -11,8 +11,10 @@ extension EndToEnd {
   /// Validators whose data is older than their last vote.
   @Suite("Old data")
   struct OldData {
-    @Test("An old copy of a home that is put back makes no second block where one was acknowledged")
-    func copyPutBack() async throws {
+    @Test(
+      "An old copy of a home that is put back makes no second block where one was acknowledged",
+      arguments: [false, true])
+    func copyPutBack(overTheHome: Bool) async throws {
       try await ValidatorNetwork.with(isolated: false, count: 3) { network in
         try await network.start()
         try await network.record("0000")
@@ -34,8 +36,8 @@ extension EndToEnd {
         let hashes = try await hashes(network, 1, upTo: height)
         for node in [0, 1] { await network.stop(node) }
 
-        try FileManager.default.removeItem(at: home)
-        try FileManager.default.moveItem(at: copy, to: home)
+        try FileManager.default.removeItem(at: overTheHome ? network.data(0) : home)
+        _ = try await Programs.run(URL(filePath: "/bin/cp"), ["-aT", copy.path, home.path])
         for node in [0, 2] { try network.launch(node) }
         try await network.eventually("node-0 says that it does not vote") {
           try await network.status(0).why.contains("does not vote, as its data may be older")

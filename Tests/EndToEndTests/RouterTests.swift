@@ -40,6 +40,34 @@ extension EndToEnd {
       }
     }
 
+    @Test("A packet that no carrier can open fails in seconds, and the next one arrives")
+    func unreadable() async throws {
+      try await TwoChains.with(starting: true, withRouters: true) { chains in
+        let source = try await chains.ledger("a")
+        let clerk = try chains.identity("clerk", on: source)
+        for key in ["bad", "good"] {
+          let prepared = try await source.prepareSend(
+            TwoChains.notice(key), content: [1], by: clerk)
+          var send = try RelaySend(strict: prepared.call.arguments, limit: Limits.argumentBytes)
+          // The ciphertext is bound to the packet as it was.
+          if key == "bad" { send.packet.purpose = "another" }
+          let call = Transaction.Call(
+            contract: "relay", method: "send", arguments: send.encoded,
+            attachments: prepared.call.attachments)
+          _ = try await source.submit([call], attachments: prepared.attachments, by: clerk)
+        }
+        var states: [RelaySentPacket.State?] = []
+        for _ in 0..<300 where states != [.compensated, .acknowledged] {
+          try await Task.sleep(for: .milliseconds(200))
+          states = try await source.messages(
+            RelaySentPacket.self, of: [1, 2].map { RelayContract.sent("ab", $0) }
+          ).map { $0?.state }
+        }
+        await source.connection.close()
+        #expect(states == [.compensated, .acknowledged])
+      }
+    }
+
     /// Starts each router as a child, then kills one after the other and starts it again.
     private func kill(_ chains: TwoChains) async throws -> [String: ChildProcess] {
       for name in TwoChains.routers { try await stop(name, chains) }

@@ -33,6 +33,21 @@ extension EndToEnd {
       try await reconciled()
     }
 
+    @Test("The list, the answer and the voucher of a settlement are all taken")
+    func messages() async throws {
+      let paths = ["list", "reply", "voucher"].map {
+        "\(files.path)/../files/settlement-\($0).json"
+      }
+      let known =
+        "--care-place 970200 --enrolment-place 970200 --institution H97020100003 "
+        + "--institution-name 虚构县人民医院"
+      for path in paths {
+        let imported = try await network.run(
+          ["settlement", "import", path] + known.split(separator: " ").map(String.init))
+        #expect(imported.status == 0, "\(imported)")
+      }
+    }
+
     /// A refunded settlement leaves its invoice good for nothing but its reversal.
     private func ended(_ code: String, _ number: String) async throws {
       let name = "460000:4600202509065721519345"
@@ -40,6 +55,7 @@ extension EndToEnd {
       #expect(refunded.status == 0, "\(refunded)")
       let again = try await network.run(["settlement", "refund", name])
       #expect(again.status == 0 && again.output.contains("already"), "\(again)")
+      #expect(try await network.run(["settlement", "trail", name]).output.contains("退费"))
       let posted = try await network.run(
         ["invoice", "post", code, number, "--amount", "1", "--posting", "1", "--as", "insurance"])
       #expect(posted.status == 1 && posted.error.contains("settlement_ended"), "\(posted)")

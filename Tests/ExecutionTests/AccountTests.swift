@@ -113,11 +113,19 @@ struct AccountTests {
       "desk-2", chain.standingStep("confirmStanding", 1, .enrolment, "E2"))
     #expect(twice.map(\.refused?.code) == ["account.enrolled"])
 
-    try chain.given("desk", chain.standingStep("moveEnrolment", 1, .enrolment, "E2"))
+    let move = chain.standingStep("moveEnrolment", 1, .enrolment, "E2")
+    #expect(try chain.submit("desk", move).map(\.refused?.code) == ["record.same_member"])
+    try chain.given("desk-2", move)
 
     let account = try chain.accountState(1)
     #expect(account.facts.place == "460200")
     #expect(account.standings.filter { $0.status == .inForce }.map(\.number) == ["E2"])
+  }
+
+  @Test("An authority that has used up its room leaves another one its own")
+  func room() throws {
+    var chain = try given { chain in (1...16).map { ("desk", chain.stand(1, .filing, "F\($0)")) } }
+    try chain.given("rival", chain.stand(1, .filing, "G1") { $0.place = "520100" })
   }
 
   @Test("An authority leaves alone what another one says")

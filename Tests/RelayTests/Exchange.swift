@@ -9,7 +9,7 @@ import Wire
 /// carries all there is.
 final class Exchange {
   private let crossing: Crossing
-  private let channel: String
+  let channel: String
   let finance: RelayChain
   let province: RelayChain
 
@@ -100,6 +100,16 @@ extension Exchange {
       try destination.given("router", receive(sequence, from: source, evidence))
     }
     try destination.run()
+  }
+
+  /// A second router brings the newest packet that the first has brought already.
+  /// - Returns: Whether it had any effect.
+  func race(from source: RelayChain) throws -> Bool {
+    let destination = other(than: source)
+    let sequence = try destination.channel(channel).received
+    guard sequence > 0 else { return false }
+    let evidence = try Crossing.sync(source, to: destination)
+    return try destination.submit("router-2", receive(sequence, from: source, evidence)).isDone
   }
 
   private func receive(

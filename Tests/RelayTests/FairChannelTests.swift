@@ -31,6 +31,86 @@ struct FairChannelTests {
     #expect(try story.here.sent(1)?.state == .compensated)
   }
 
+  @Test("What all its carriers gave up is passed over at once, and nothing by the word of one")
+  func givenUp() throws {
+    let story = try Crossing()
+    try story.givenSent("N1")
+    var call = RelayGiveUp()
+    (call.channel, call.sequence) = (Crossing.channel, 1)
+    let giveUp = Exchange.call("giveUp", call, of: RelayContract.name)
+    try #require(Crossing.carriers.count > 1)
+    for carrier in Crossing.carriers {
+      try story.here.given(carrier, giveUp)
+      #expect(try !story.here.submit(carrier, giveUp).isDone)
+      let proof = try Crossing.sync(story.here, to: story.there)
+      let skipped = try story.there.submit("router", story.skip(1, proof))
+      #expect(skipped.isDone == (carrier == Crossing.carriers.last))
+    }
+    #expect(try story.there.received(1)?.outcome.failure == .content)
+  }
+
+  @Test("A packet that another chain sent at the end of time stops no node")
+  func endOfTime() throws {
+    let story = try Crossing()
+    var packet = story.packet("N1")
+    (packet.sequence, packet.sentMs) = (1, .max)
+    try story.here.given("sender", Forge.put(packet, at: 1))
+    try story.here.run()
+    let proof = try Crossing.sync(story.here, to: story.there)
+    #expect(
+      Expected(try story.there.submit("router", story.skip(1, proof)))?.code == "relay.not_late")
+  }
+
+  @Test("The copy of an annulled invoice ends, and the right invoice takes its place")
+  func annulled() throws {
+    let story = try Exchange()
+    try story.givenShared("1")
+    var (annul, status, share) = (RecordAnnul(), InvoiceUpdate(), InvoiceShare())
+    annul.record = "\(Exchange.code):1"
+    (status.code, status.number, status.version) = (Exchange.code, "1", 2)
+    (share.facts, share.again) = (Exchange.facts("1"), 1)
+    try story.finance.decide([WireChange(.annulRecord("invoice/\(annul.record)"))])
+    try story.finance.given("governor", Exchange.call("annul", annul))
+    try story.givenRecorded("1", on: story.finance)
+    for (packet, expected) in [
+      (
+        story.packet(
+          "invoice.status", status, by: "sender", from: story.finance, hasContent: false),
+        InvoiceState.Status.annulled
+      ), (story.packet("invoice.share", share, by: "patient", from: story.finance), .recorded),
+    ] {
+      try story.givenSent(packet, from: story.finance)
+      try story.settle(from: story.finance)
+      #expect(try story.province.invoice("1")?.status == expected)
+    }
+  }
+
+  @Test("A hospital issues nothing in another's name, also within its own range")
+  func institution() throws {
+    let story = try Exchange()
+    for (number, code, holder) in [("1", "hospital-1", "insurance"), ("2", "hospital-2", "office")]
+    {
+      var register = WireRegister()
+      (register.kind, register.prefix, register.organisation) = ("institution", code, holder)
+      try story.finance.decide([WireChange(.setRegister(register))])
+      // At first the office is a platform, which records for all.
+      #expect(((try? story.givenRecorded(number, on: story.finance)) != nil) == (number == "1"))
+    }
+  }
+
+  @Test("Nobody shares a file that it cannot open, or takes the name of a status to come")
+  func squatting() throws {
+    let story = try Exchange()
+    try story.givenRecorded("1", on: story.finance)
+    var (share, status) = (story.share("1"), InvoiceUpdate())
+    share.sender = "insurer"
+    (status.code, status.number, status.version) = (Exchange.code, "1", 2)
+    let early = story.packet(
+      "invoice.status", status, by: "insurer", from: story.finance, hasContent: false)
+    #expect(Expected(try story.send(share, from: story.finance))?.code == "record.not_reader")
+    #expect(Expected(try story.send(early, from: story.finance))?.code == "message.other_facts")
+  }
+
   @Test("Who fills the window leaves room for others")
   func window() throws {
     let story = try Crossing()

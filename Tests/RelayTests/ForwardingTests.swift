@@ -110,6 +110,37 @@ struct ForwardingTests {
     #expect(try settlement(on: copies).head.packet?.sequence == 2)
   }
 
+  @Test("A copy learns of its end without a ground, and nothing of the record after it")
+  func ends() throws {
+    try settle()
+    #expect(try forward() == "" && adopt(1) == "")
+    try origin.decide([WireChange(.annulRecord("settlement/\(Self.name)"))])
+    let annul = RecordAnnul.with { $0.record = Self.name }
+    try origin.given("governor", Exchange.call("annul", annul, of: "settlement"))
+    try settle(enrolledIn: "460100")
+
+    #expect(try forward(version: 3, copy: 0, by: "sender") == "message.no_ground")
+    #expect(try forward(version: 2, copy: 0, by: "sender") == "")
+
+    let copy = try settlement(on: copies)
+    #expect(copy.status == .annulled && copy.facts.enrolmentPlace == "110100")
+    #expect(try copies.value(of: Self.list, as: RecordTotals.self)?.records == 0)
+  }
+
+  @Test("A rival who may send does not read a record's facts in its packet")
+  func hidden() throws {
+    try settle()
+    #expect(try forward() == "")
+    let asset = RelayContract.sent(Crossing.channel, 1)
+    let value = try origin.sent(1)?.encoded
+    for member in origin.genesis.members where ["insurer", "fund"].contains(member.id) {
+      let question = AssetKind.Question(
+        asker: member, asset: asset, value: value, standing: .init())
+      #expect(
+        BuiltinContracts.assets(in: asset.namespace)?.answers(question) == (member.id == "fund"))
+    }
+  }
+
   @Test("A chain that lies gets no record in that `put` would refuse, and none back in time")
   func lies() throws {
     try settle()

@@ -1,6 +1,7 @@
 import BuiltinContracts
 import Cryptography
 import LedgerModel
+import SwiftProtobuf
 import TestLedger
 import Testing
 
@@ -18,28 +19,33 @@ struct MoneyTests {
     let third = try RelayChain("national", .sm, number: 3, validators: 1, registers: [])
     let national = try Exchange(joining: third, to: province, over: "finance-national")
     let finance = province.finance
-    for number in Self.numbers {
-      try province.givenRecorded(number, on: finance)
-      for exchange in [province, national] {
-        try exchange.givenSent(exchange.share(number), from: finance)
-      }
+    for number in Self.numbers { try province.givenRecorded(number, on: finance) }
+    // The other invoice is shared at some time, or never.
+    for exchange in [province, national] {
+      try exchange.givenSent(exchange.share("1"), from: finance)
     }
+    var naive = NaiveInvoices(amount: Self.amount)
     try province.settle(from: finance)
     try national.settle(from: finance)
 
     var postings = 0
-    for step in 0..<80 {
+    for step in 0..<100 {
       let exchange = random.chance(50) ? province : national
       let number = Self.numbers[random.number(0..<2)]
       let member = random.chance(50) ? "fund" : "insurer"
       let id = "V\(random.number(0..<3))"
       let amount = Int64(random.number(1..<8_000))
-      switch random.number(0..<14) {
-      case 0: _ = try finance.submit(member, Exchange.post(number, amount, id))
-      case 1: _ = try finance.submit(member, Self.unpost(number, id))
+      switch random.number(0..<18) {
+      case 0:
+        _ = try finance.submit(member, Exchange.post(number, amount, id))
+        naive.post(number, amount, as: "\(member) \(id)")
+      case 1:
+        _ = try finance.submit(member, Self.unpost(number, id))
+        naive.postings[number]?["\(member) \(id)"] = nil
       // Late, so that there was something to reimburse before.
       case 2 where step > 50:
         _ = try? exchange.givenRecorded("R\(step)", reversing: number, on: finance)
+        naive.reverse(number)
       case 2...7:
         _ = try exchange.send(
           Self.post(number, amount, id, by: member, over: exchange), from: exchange.province)
@@ -53,9 +59,18 @@ struct MoneyTests {
           from: exchange.province)
         if late.isDone { try exchange.timeOut(from: exchange.province) }
       case 10...11: try exchange.carry(from: exchange.province)
+      case 12...13:
+        _ = try exchange.send(exchange.share("2"), from: finance)
+        try exchange.settle(from: finance)
+      case 14: #expect((try? exchange.givenRecorded(number, on: exchange.province)) == nil)
+      case 15: #expect(try !exchange.race(from: exchange.province))
       default: try exchange.settle(from: exchange.province)
       }
+      try naive.follow(exchange)
       for number in Self.numbers {
+        let origin = try #require(try finance.invoice(number))
+        #expect(origin.postedFen == naive.posted(number), "seed \(seed), step \(step)")
+        #expect((origin.status == .reversed) == naive.reversed.contains(number))
         postings += try Self.check(
           number, [finance, province.province, national.province], "seed \(seed), step \(step)")
       }
@@ -106,5 +121,43 @@ struct MoneyTests {
     return exchange.packet(
       "invoice.unpost", unpost, by: member, from: exchange.province, to: "clerk",
       hasContent: false, lasting: 36_000_000)
+  }
+}
+
+/// The invoices at their origin, as a clerk with one sheet of paper would keep them.
+private struct NaiveInvoices {
+  let amount: Int64
+  var postings: [String: [String: Int64]] = [:]
+  var reversed: Set<String> = []
+  /// The newest packet that was read, by channel.
+  var read: [String: UInt64] = [:]
+
+  func posted(_ number: String) -> Int64 { postings[number, default: [:]].values.reduce(0, +) }
+
+  mutating func post(_ number: String, _ fen: Int64, as name: String) {
+    guard !reversed.contains(number), postings[number]?[name] == nil, posted(number) + fen <= amount
+    else { return }
+    postings[number, default: [:]][name] = fen
+  }
+
+  mutating func reverse(_ number: String) { if posted(number) == 0 { reversed.insert(number) } }
+
+  /// Reads the packets that arrived in time, but not what the contract made of them.
+  mutating func follow(_ exchange: Exchange) throws {
+    let channel = exchange.channel
+    let newest = try exchange.finance.channel(channel).received
+    for sequence in stride(from: read[channel, default: 0] + 1, through: newest, by: 1) {
+      guard let packet = try exchange.finance.received(sequence, over: channel)?.packet else {
+        continue
+      }
+      if packet.messageType == "invoice.post" {
+        let act = try InvoiceRemotePost(serializedBytes: packet.body)
+        post(act.number, act.amountFen, as: "\(channel) \(act.unit) \(act.postingID)")
+      } else {
+        let act = try InvoiceRemoteUnpost(serializedBytes: packet.body)
+        postings[act.number]?["\(channel) \(act.unit) \(act.postingID)"] = nil
+      }
+    }
+    read[channel] = newest
   }
 }

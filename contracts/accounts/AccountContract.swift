@@ -29,6 +29,9 @@ public enum AccountContract {
       accounts.step(
         "close", by: registrar, [.open], to: .closed, besides: { $0.tags.map { tagged($0.tag) } },
         effect: close),
+      accounts.annul(
+        besides: { $0.tags.map { tagged($0.tag) } + $0.standings.flatMap(lists(of:)) },
+        effect: empty),
     ],
     codes: [
       tagTaken, standingsFull, enrolled, changedThisMonth, otherList, unknownStanding, notProposed,
@@ -66,6 +69,17 @@ public enum AccountContract {
     if !facts.insurance.isEmpty {
       try facts.insurance.checkElement("facts.insurance", atMost: Records.Limit.codeBytes)
     }
+  }
+
+  /// A7. An account that the wrong registrar opened ends with all that is in it.
+  @Sendable private static func empty(
+    _ name: String, _ account: inout AccountState, _ scope: inout CallScope
+  ) throws(Refusal) {
+    for standing in account.standings where standing.status == .inForce {
+      try scope.list(standing, of: name, by: -1)
+    }
+    account.standings = []
+    try close(&account, &scope)
   }
 
   /// A6. What is open keeps an account open; its tags are free again.

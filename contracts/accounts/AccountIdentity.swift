@@ -71,9 +71,9 @@ extension AccountContract {
   /// Bounds, each far above what an account meets.
   enum Limit {
     static let tags = 16
-    /// In force or proposed, of each kind.
+    /// In force or proposed, of each kind and authority.
     static let standings = 16
-    /// The newest that ended, of each kind.
+    /// The newest that ended.
     static let ended = 64
   }
 }

@@ -31,7 +31,14 @@ extension AccountContract {
       if next.status == .inForce { try account.admit(next) }
       if let place { account.standings.remove(at: place) }
       account.standings.append(next)
-      try account.forget(on: scope.today, next.kind)
+      account.forget(on: scope.today)
+      // Each authority has its own room: nobody fills an account for the others.
+      let own = account.standings.count {
+        $0.kind == next.kind && $0.status != .ended && (try? scope.checkRegister(of: $0)) != nil
+      }
+      guard own <= Limit.standings else {
+        throw Refusal(standingsFull, field: "standing.kind", value: "\(next.kind)")
+      }
       try scope.write(account, of: accounts, at: asset, "setStanding", details: call)
       if next.status == .inForce { try scope.list(next, of: call.record, by: 1) }
     })
@@ -86,7 +93,10 @@ extension AccountContract {
         })
       else { throw Refusal(unknownStanding, field: "number", value: "enrolment in \(insurance)") }
       try scope.checkSpeaker(for: account.standings[old])
-      account.standings[old].end(on: scope.today)
+      guard account.standings[next].by != scope.caller.id else {
+        throw Refusal(Records.sameMember, field: "member", value: scope.caller.id)
+      }
+      account.standings[old].end(on: account.standings[next].fromDate.dayBefore)
       account.standings[next].status = .inForce
       account.facts.place = account.standings[next].place
       account.facts.insurance = insurance
@@ -94,7 +104,7 @@ extension AccountContract {
     })
 
   /// Who is on a list, of those that have one: `account.listed/KIND:PLACE`.
-  private static func lists(of standing: AccountStanding) -> [AssetID] {
+  static func lists(of standing: AccountStanding) -> [AssetID] {
     guard standing.kind.isList else { return [] }
     return [AssetID(namespace: listed, key: standing.register)]
   }
@@ -111,7 +121,7 @@ extension AccountContract {
 
 extension AccountStanding.Kind {
   /// Whether another member confirms it.
-  fileprivate var needsAnother: Bool { [.enrolment, .benefit, .black, .white].contains(self) }
+  public var needsAnother: Bool { [.enrolment, .benefit, .black, .white].contains(self) }
 
   /// Whether there is a list of all who have it.
   fileprivate var isList: Bool { self == .black || self == .white }
@@ -198,19 +208,11 @@ extension AccountState {
   }
 
   /// What ended over a year ago, or before many others, is in the trail only.
-  fileprivate mutating func forget(
-    on day: UInt32, _ kind: AccountStanding.Kind
-  ) throws(Refusal) {
+  fileprivate mutating func forget(on day: UInt32) {
     standings.removeAll { $0.status == .ended && $0.untilDate + 10_000 < day }
-    let ended = standings.indices.filter {
-      standings[$0].kind == kind && standings[$0].status == .ended
-    }
+    let ended = standings.indices.filter { standings[$0].status == .ended }
     for place in ended.dropLast(AccountContract.Limit.ended).reversed() {
       standings.remove(at: place)
-    }
-    let count = standings.count { $0.kind == kind && $0.status != .ended }
-    guard count <= AccountContract.Limit.standings else {
-      throw Refusal(AccountContract.standingsFull, field: "standing.kind", value: "\(kind)")
     }
   }
 }
@@ -218,6 +220,11 @@ extension AccountState {
 extension CallScope {
   /// A4. Registers say who sets which standing where: no hospital blacklists a patient.
   fileprivate func checkSpeaker(for standing: AccountStanding) throws(Refusal) {
+    try checkRegister(of: standing)
+    try checkRegion(standing.place, field: "standing.place")
+  }
+
+  fileprivate func checkRegister(of standing: AccountStanding) throws(Refusal) {
     // A register of the kind comes before that of the place, which is for all other kinds.
     let ofKind = self.standing.registers.register(AccountContract.standing, for: standing.register)
     let ofPlace = self.standing.registers.register(AccountContract.standing, for: standing.place)
@@ -225,11 +232,10 @@ extension CallScope {
     try checkRegister(
       AccountContract.standing, isOfPlace ? standing.place : standing.register,
       field: "standing.place")
-    try checkRegion(standing.place, field: "standing.place")
   }
 
   /// Adds an account to its list, or takes it out.
-  fileprivate mutating func list(
+  mutating func list(
     _ standing: AccountStanding, of account: String, by change: Int
   ) throws(Refusal) {
     guard standing.kind.isList else { return }

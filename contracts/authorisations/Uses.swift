@@ -35,6 +35,7 @@ extension AuthorisationContract {
       state.status = call.authorisation.isEmpty ? .answered : .asked
       state.timeMs = scope.timeMs
       let consent = try call.authorisation.isEmpty ? nil : scope.takeConsent(for: call)
+      state.registrar = consent?.registrar ?? ""
       var opened: Set<AssetID> = []
       for (index, name) in call.records.enumerated() {
         let field = "records[\(index)]"
@@ -96,7 +97,12 @@ extension AuthorisationContract {
         guard content.digest.bytes == state.contents[place].octets else {
           throw Refusal(notAsked, field: "\(field).record", value: key.record)
         }
-        try scope.check(key.key, recipient: reader, field: "\(field).key")
+        guard key.further.count < Limits.attachmentsPerCall else {
+          throw Refusal(.tooLarge, field: "\(field).further", value: "\(key.further.count)")
+        }
+        for key in [key.key] + key.further {
+          try scope.check(key, recipient: reader, field: "\(field).key")
+        }
         state.keys.append(key)
       }
       if state.keys.count == state.use.records.count {
@@ -119,6 +125,7 @@ extension AuthorisationContract {
 struct Consent {
   let facts: AuthorisationFacts
   let grantor: RecordSubjects
+  let registrar: String
 }
 
 extension CallScope {
@@ -127,7 +134,7 @@ extension CallScope {
     guard let state = value(of: asset, as: AuthorisationState.self),
       state.isInForce(atMs: timeMs)
     else { throw Refusal(AuthorisationContract.expired, field: "authorisation", value: name) }
-    return Consent(facts: state.facts, grantor: subjects(of: asset))
+    return Consent(facts: state.facts, grantor: subjects(of: asset), registrar: state.registrar)
   }
 
   /// U2. One use less of an authorisation of the caller's organisation.
@@ -212,11 +219,11 @@ extension AuthorisationUseState {
     }
   }
 
-  /// The key that a record's owner released, and who that was.
-  public func key(of record: String) -> (key: RecordWrappedKey, wrapper: String)? {
+  /// The keys that a record's owner released, and who that was.
+  public func keys(of record: String) -> (keys: [RecordWrappedKey], wrapper: String)? {
     guard let place = use.records.firstIndex(of: record), owners.indices.contains(place),
       let key = keys.first(where: { $0.record == record })
     else { return nil }
-    return (key.key, owners[place])
+    return ([key.key] + key.further, owners[place])
   }
 }

@@ -37,6 +37,12 @@ public struct Contract: Sendable {
     self.messages = messages
   }
 
+  /// The facts of its records; none if it keeps no records.
+  public var facts: [Schema.Field] {
+    let value = Schema.fields(of: assets.first?.value?.protoMessageName ?? "")
+    return Schema.fields(of: value.first { $0.name == "facts" }?.type ?? "")
+  }
+
   /// The types of its packets.
   public var messageNames: [String] { messages.map { $0.name } }
 

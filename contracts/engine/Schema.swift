@@ -12,7 +12,7 @@ public enum Schema {
     public let comment: String
 
     /// What forms call it, e.g. 总金额; empty if they have no name for it.
-    public var label: String { Schema.label(in: comment) }
+    public var label: String { ["facts": "要素", "status": "状态"][name] ?? Schema.label(in: comment) }
 
     /// The value of an enumeration that JSON leaves out; `nil` for other fields.
     public var usual: String? {
@@ -33,7 +33,7 @@ public enum Schema {
   }
 
   /// What forms call a record's status.
-  static func label(ofStatus status: String, of message: String) -> String {
+  public static func label(ofStatus status: String, of message: String) -> String {
     // `selfPaid` is `SELF_PAID` in the schema.
     let name = status.map { $0.isUppercase ? "_\($0)" : $0.uppercased() }.joined()
     return label(of: name, in: "\(message).Status")

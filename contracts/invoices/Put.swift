@@ -85,7 +85,9 @@ extension CallScope {
     try checkRegion(facts.region, field: "facts.region")
     let asset = InvoiceContract.invoices.asset(facts.name)
     try checkRegister(InvoiceContract.name, asset.key, field: "facts.number")
-    if let known = value(of: asset, as: InvoiceState.self), known.status != .annulled {
+    try checkInstitution(facts.institution)
+    let known = value(of: asset, as: InvoiceState.self)
+    if let known, known.status != .annulled {
       // Commitments are deterministic for one submitter, so equal content is recognised sealed.
       // What is found of its signatures changes with the certificates that the chain trusts.
       var before = known.facts
@@ -100,9 +102,22 @@ extension CallScope {
     try check(content, owner: owner, field: "content")
     var invoice = InvoiceState()
     invoice.facts = facts
+    invoice.head.after = known.map { $0.head.after + 1 } ?? 0
     invoice.head.owner = owner.id
     invoice.head.contents = [content.sealed(by: caller)]
     return invoice
+  }
+
+  /// An organisation that speaks for institutions issues for no other's. A finance platform speaks
+  /// for none, and records for all.
+  private func checkInstitution(_ code: String) throws(Refusal) {
+    let (kind, registers) = ("institution", standing.registers)
+    guard registers.register(kind, for: code) != nil,
+      registers.records.contains(where: {
+        $0.organisation == caller.organisation && $0.kind == kind
+      })
+    else { return }
+    try checkRegister(kind, code, field: "facts.institution")
   }
 
   /// J6. Appends to the invoice's trail and to its payer's lists, so that those are complete.

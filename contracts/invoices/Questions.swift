@@ -41,7 +41,10 @@ extension InvoiceContract {
       }
       var (asset, invoice) = try scope.record(call.record, of: invoices)
       _ = try invoice.takeTurn(of: Party(id: scope.caller.organisation))
-      try scope.write(invoice, of: invoices, at: asset, "ask", details: call)
+      // Other reimbursers see this trail, and could ask with the wrapped code.
+      var details = call
+      details.checkCode = [UInt8]().data
+      try scope.write(invoice, of: invoices, at: asset, "ask", details: details)
       var asked = InvoiceQuestion()
       (asked.ask, asked.member) = (call, scope.caller.id)
       try scope.append(to: question(call.name), "ask", value: asked, details: call)

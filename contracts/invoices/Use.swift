@@ -4,6 +4,8 @@ extension CallScope {
   /// What the invoice is used for now, for all units together.
   func use(of invoice: InvoiceState) -> InvoiceUse {
     var use = InvoiceUse()
+    (use.annulled, use.after) = (invoice.isAnnulled, invoice.head.after)
+    use.events = eventCount(of: InvoiceContract.invoices.asset(invoice.facts.name))
     use.postedFen = invoice.postedFen
     use.lockedUntilMs = hold(of: invoice)?.expiresMs ?? 0
     if invoice.status == .reversed {
@@ -18,9 +20,16 @@ extension InvoiceState {
   /// The copy says what its origin told last. It is reversed as that is, also before the red
   /// invoice itself arrives.
   mutating func follow(_ use: InvoiceUse) {
+    // Packets of two channels overtake each other.
+    guard use.events >= self.use.events else { return }
     self.use = use
-    guard !use.redNumber.isEmpty else { return }
-    status = .reversed
+    guard !use.annulled, use.after == head.after else {
+      status = .annulled
+      return
+    }
+    guard !use.redNumber.isEmpty || status == .reversed else { return }
+    // A red invoice that was annulled reverses nothing.
+    status = use.redNumber.isEmpty ? .recorded : .reversed
     relatedCode = use.redCode
     relatedNumber = use.redNumber
   }

@@ -26,12 +26,6 @@ extension Recorded {
   /// The status in the words of the schema, such as `confirmed`.
   public var statusName: String { "\(status)" }
 
-  /// What forms call the status, such as 已确认; the same as `statusName` if they have no name.
-  public var statusLabel: String {
-    let label = Schema.label(ofStatus: statusName, of: Self.protoMessageName)
-    return label.isEmpty ? statusName : label
-  }
-
   /// Whether a joint decision ended it: for readers it is not there.
   public var isAnnulled: Bool { status == .annulled }
 }
@@ -110,11 +104,11 @@ extension RecordHead {
       ?? []).map { ReadableContent(content: $0, key: $1, wrapper: $2, packet: packet) }
   }
 
-  /// The main content for a member who got its key for one use.
-  public func mainContent(
-    with key: RecordWrappedKey, wrappedBy wrapper: String
-  ) -> ReadableContent? {
-    contents.first.map { content in
+  /// The contents for a member who got their keys for one use.
+  public func contents(
+    with keys: [RecordWrappedKey], wrappedBy wrapper: String
+  ) -> [ReadableContent] {
+    zip(contents, keys).map { content, key in
       ReadableContent(content: content, key: key, wrapper: wrapper, packet: packet)
     }
   }

@@ -38,6 +38,7 @@ extension RecordKind {
         // The right record goes on where an annulled one ended.
         record.head.version = known?.head.version ?? 0
         record.head.after = record.head.version
+        record.head.destinations = known?.head.destinations ?? []
         try scope.fill(&record.head, from: call.draft, isPublic: isPublic)
         var subjects = call.draft.subjects
         if !subjects.subjects.isEmpty { subjects.by = scope.caller.id }
@@ -132,7 +133,8 @@ extension RecordKind {
   /// - Parameter effect: Refuses while others rest on the record, or frees what it holds.
   func annul(
     besides: @escaping @Sendable (State) -> [AssetID] = { _ in [] },
-    effect: @escaping @Sendable (inout State, inout CallScope) throws(Refusal) -> Void = { _, _ in }
+    effect: (@Sendable (_ name: String, inout State, inout CallScope) throws(Refusal) -> Void)? =
+      nil
   ) -> Method {
     Method(
       Annulment.method, roles: [Governance.governor], arguments: RecordAnnul.self,
@@ -146,7 +148,11 @@ extension RecordKind {
       },
       perform: { (call, scope) throws(Refusal) in
         var (asset, record) = try scope.record(call.record, of: self)
-        try effect(&record, &scope)
+        // A copy ends at its origin.
+        guard !record.head.hasOrigin else {
+          throw Refusal(.otherRegister, field: "record", value: call.record)
+        }
+        try effect?(call.record, &record, &scope)
         try scope.useAnnulment(of: asset)
         record.status = .annulled
         record.head.pass(through: scope.caller.id)

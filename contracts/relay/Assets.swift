@@ -8,13 +8,16 @@ extension RelayContract {
     [
       // Names of the other chain are never taken for members of this one that are called the same.
       .restricted("relay.sent") { question in
-        question.asker.carriesPackets
-          || question.value.flatMap {
-            try? RelaySentPacket(strict: $0, limit: Limits.valueBytes).packet
-          }?.organisation == question.asker.organisation
+        let packet = question.value.flatMap {
+          try? RelaySentPacket(strict: $0, limit: Limits.valueBytes).packet
+        }
+        return question.asker.sees(packet) || packet?.organisation == question.asker.organisation
       },
-      received("relay.received") {
-        try? RelayReceivedPacket(strict: $0, limit: Limits.valueBytes).packet.recipient
+      .restricted("relay.received") { question in
+        let packet = question.value.flatMap {
+          try? RelayReceivedPacket(strict: $0, limit: Limits.valueBytes).packet
+        }
+        return question.asker.sees(packet) || packet?.recipient == question.asker.id
       },
       received("notice.received") {
         try? RelayReceivedNotice(strict: $0, limit: Limits.valueBytes).recipient
@@ -41,6 +44,13 @@ extension RelayContract {
 }
 
 extension Member {
+  /// Whether the member may see a packet of others. One that tells of a record is for routers, and
+  /// for senders who may see every record anyway.
+  fileprivate func sees(_ packet: RelayPacket?) -> Bool {
+    roles.contains(RelayContract.router)
+      || carriesPackets && (isKeeper || packet?.told.isEmpty ?? true)
+  }
+
   /// Whether the member sends packets or carries them.
   var carriesPackets: Bool {
     roles.contains(RelayContract.router) || roles.contains(RelayContract.sender)

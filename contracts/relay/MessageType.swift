@@ -32,6 +32,8 @@ protocol MessageType: Sendable {
   static func derived(_ packet: RelayPacket, from delivery: AssetState?) -> [AssetID]
   /// A record of the source whose trail shows the packet's way as well.
   static func traced(_ packet: RelayPacket) -> [AssetID]
+  /// Appends to that record's trail that the packet is sent.
+  static func trace(_ packet: RelayPacket, _ body: Body, _ scope: inout CallScope) throws(Refusal)
 
   /// Checks the public part by itself; both chains do.
   static func check(_ body: Body) throws(Refusal)
@@ -69,6 +71,8 @@ extension MessageType {
 
   static func traced(_ packet: RelayPacket) -> [AssetID] { [] }
 
+  static func trace(_ packet: RelayPacket, _ body: Body, _ scope: inout CallScope) {}
+
   /// The packet's public part, if it is one of this type at all.
   static func body(of packet: RelayPacket) -> Body? {
     try? Body(strict: packet.body.octets, limit: RelayContract.Limit.bodyBytes)
@@ -103,7 +107,7 @@ extension MessageType {
     let asset = origin(packet)
     let after = try sent(packet, body, scope.value(of: asset, as: Origin.self), scope)
     try scope.append(to: asset, "send", value: after, details: packet.step)
-    for record in traced(packet) { scope.note(in: record, "send", details: packet.step) }
+    try trace(packet, body, &scope)
   }
 
   /// - Returns: Why the packet has no effect, `.none` if it has; and the type's answer or code.
@@ -151,7 +155,7 @@ extension MessageType {
 
 extension RelayPacket {
   /// What the trail of an asset says of the packet that changed it.
-  fileprivate var step: RelayStep {
+  var step: RelayStep {
     var step = RelayStep()
     step.channel = channel
     step.sequence = sequence

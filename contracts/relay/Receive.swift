@@ -61,9 +61,7 @@ extension RelayContract {
       let (terms, sent) = try scope.next(call.channel, call.header, call.proof.octets)
       let packet = sent.packet
       guard scope.timeMs < packet.timeoutMs else { return try scope.pass(packet, "skip") }
-      // By the source's own clock: routers that work bring content within seconds.
-      let waited = try scope.header(call.header, of: terms).timeMs
-      guard sent.hasSealed, waited >= packet.sentMs + Limit.withheldMs else {
+      guard sent.isAbandoned(atMs: try scope.header(call.header, of: terms).timeMs) else {
         throw Refusal(notLate, field: "packet.timeout_ms", value: "\(packet.timeoutMs)")
       }
       var record = RelayReceivedPacket()

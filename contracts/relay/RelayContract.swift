@@ -61,7 +61,7 @@ public enum RelayContract {
     name,
     methods: [
       update, send, receive, skip, acknowledge, timeOut, decide, lapse, blame, recognise, revoke,
-      deposit, settle,
+      deposit, settle, giveUp,
     ], codes: codes + messageCodes,
     assets: assets,
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)

@@ -12,23 +12,41 @@ extension SettlementContract {
       [settlements.asset(call.record), InvoiceContract.invoices.asset(call.invoice)]
     },
     derives: { call, state in
-      settlements.record(in: state(settlements.asset(call.record))).map(invoice) ?? []
+      let paper = InvoiceContract.invoices.asset(call.invoice)
+      let linked = InvoiceContract.invoices.record(in: state(paper))?.link.settlement ?? ""
+      return [settlements.asset(linked)]
+        + (settlements.record(in: state(settlements.asset(call.record))).map(invoice) ?? [])
     },
     perform: { (call, scope) throws(Refusal) in
-      var (asset, settlement) = try scope.record(call.record, of: settlements)
       var (paper, invoice) = try scope.record(call.invoice, of: InvoiceContract.invoices)
+      let linked = scope.value(
+        of: settlements.asset(invoice.link.settlement), as: SettlementState.self)
+      let isFree = !invoice.isSettled && linked?.isInForce != true
+      if isFree, invoice.hasLink, invoice.link.settlement == call.record {
+        // A settlement that differed has ended: the fund paid nothing by it.
+        invoice.clearLink()
+        return try scope.write(
+          invoice, of: InvoiceContract.invoices, at: paper, "unsettle", details: call)
+      }
+      var (asset, settlement) = try scope.record(call.record, of: settlements)
       guard valid.contains(settlement.status) else {
         throw Refusal(Records.wrongStatus, field: "status", value: "\(settlement.status)")
       }
       try invoice.checkUsable()
-      guard settlement.names(call.invoice) || invoice.names(call.record) else {
+      // The answer 2207 names no invoice: its settler learns that from the voucher.
+      let isVouched =
+        settlement.facts.invoice.isEmpty && invoice.facts.settled.id.isEmpty
+        && settlement.head.hands.contains(scope.caller.id)
+        && invoice.facts.amountFen == settlement.facts.totalFen
+      guard settlement.names(call.invoice) || invoice.names(call.record) || isVouched else {
         throw Refusal(otherInvoice, field: "invoice", value: call.invoice)
       }
       // What other places settle, or what is settled again, changes nothing about an invoice.
-      guard invoice.facts.isOf(placeOf: call.record), !settlement.head.hasOrigin else {
+      guard scope.mayLink(invoice, toPlace: call.record.place), !settlement.head.hasOrigin else {
         throw Refusal(otherInvoice, field: "record", value: call.record)
       }
-      guard invoice.link.settlement == call.record || !invoice.isSettled else {
+      // The fund has paid by a settlement in force, also by one that differs.
+      guard invoice.link.settlement == call.record || isFree else {
         throw Refusal(otherInvoice, field: "record", value: invoice.link.settlement)
       }
       if !settlement.invoice.isEmpty, settlement.invoice != call.invoice,
@@ -63,7 +81,7 @@ extension SettlementContract {
 
   /// Z3. The invoice of an annulled settlement waits for the right one.
   static func freeInvoice(
-    of settlement: inout SettlementState, _ scope: inout CallScope
+    _ name: String, of settlement: inout SettlementState, _ scope: inout CallScope
   ) throws(Refusal) {
     try changeInvoice(of: settlement, &scope) { $0.clearLink() }
   }
@@ -75,7 +93,8 @@ extension SettlementContract {
   ) throws(Refusal) {
     guard !settlement.invoice.isEmpty else { return }
     let asset = InvoiceContract.invoices.asset(settlement.invoice)
-    guard var invoice = scope.value(of: asset, as: InvoiceState.self), invoice.status == .recorded
+    guard var invoice = scope.value(of: asset, as: InvoiceState.self), invoice.status == .recorded,
+      invoice.isSettled
     else { return }
     if let posting = invoice.postings.first {
       throw Refusal(posted, field: "unit", value: "\(posting.party)")
@@ -86,14 +105,19 @@ extension SettlementContract {
   }
 }
 
-extension InvoiceFacts {
-  /// Whether the invoice is of the place with which a settlement's name begins.
-  fileprivate func isOf(placeOf settlement: String) -> Bool {
-    let place = String(settlement.prefix { $0 != ":" })
+extension CallScope {
+  /// A settlement's place contains its invoice's, or lies within it. A county could then end any
+  /// invoice of its province, so the owner links these, or a settler or issuer of the whole region.
+  fileprivate func mayLink(_ invoice: InvoiceState, toPlace place: String) -> Bool {
+    let region = invoice.facts.region
     guard let own = try? Region(code: region, field: "region"),
       let other = try? Region(code: place, field: "place")
     else { return false }
-    return own.contains(place) || other.contains(region)
+    let isResponsible =
+      caller.region.contains(region)
+      && [SettlementContract.settler, InvoiceContract.issuer].contains(where: caller.roles.contains)
+    return other.contains(region)
+      || own.contains(place) && (isResponsible || invoice.head.owner == caller.id)
   }
 }
 
@@ -124,7 +148,10 @@ extension InvoiceState {
       ),
       ("totalFen", true, facts.amountFen == settlement.totalFen),
       ("pooledFen", facts.hasSettled, stated.pooledFen == settlement.pooledFen),
-      ("selfPaidFen", facts.hasSettled, stated.selfPaidFen == settlement.selfPaidFen),
+      (
+        "selfPaidFen", facts.hasSettled && settlement.selfPaidFen != 0,
+        stated.selfPaidFen == settlement.selfPaidFen
+      ),
       // The fund paid before all others, who may have posted more than it leaves.
       ("postings", true, settlement.pooledFen <= max(0, facts.amountFen - postedFen)),
     ]

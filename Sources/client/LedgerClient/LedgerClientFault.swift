@@ -35,6 +35,8 @@ extension LedgerClientFault {
     // Heights asked for were seen proven, and what is asked for was told by a node: who has not
     // got so far is behind.
     case .node(.refused(let report)) where Self.codesOfThoseBehind.contains(report.code): true
+    // The wrong clock may be the node's.
+    case .node(.refused(let report)) where report.code == "query.out_of_time": true
     case .node(let fault): fault.isTransient
     case .notProven(.tooOld), .outdated: true
     case .notProven, .sealing, .cryptography, .refused: false

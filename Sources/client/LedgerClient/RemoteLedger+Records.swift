@@ -166,11 +166,9 @@ extension RemoteLedger {
     let (value, packet, ciphertext) = try await sealed(
       record, attachment, under: use, by: identity, timeMs: timeMs)
     let head = try recordHead(value)
-    let own = head.contents(readableBy: identity.member).first {
-      attachment == nil || $0.content.attachment.octets == attachment
-    }
-    let readable =
-      if let own { own } else { try await releasedContent(of: record, head, under: use) }
+    let own = head.contents(readableBy: identity.member)
+    let all = own.isEmpty ? try await releasedContents(of: record, head, under: use) : own
+    let readable = all.first { attachment == nil || $0.content.attachment.octets == attachment }
     guard let readable else { throw .sealing(.noKey(member: identity.member)) }
     let key: SecretBytes
     do {
@@ -196,13 +194,36 @@ extension RemoteLedger {
     }
   }
 
-  /// The main content with the key that its owner released for a use.
-  private func releasedContent(
+  /// All files of a record that the member can open under a use, the main one first.
+  public func files(
+    of record: AssetID, under use: AssetID, by identity: Identity, timeMs: UInt64
+  ) async throws(LedgerClientFault) -> [[UInt8]] {
+    // A grantee gets the record's value only with a content.
+    let main = try await content(of: record, under: use, by: identity, timeMs: timeMs)
+    let head = try recordHead(main.value)
+    let own = head.contents(readableBy: identity.member)
+    var files: [[UInt8]] = []
+    for one in own.isEmpty ? try await releasedContents(of: record, head, under: use) : own {
+      let bytes =
+        files.isEmpty
+        ? main.content
+        : try await content(
+          one.content.attachment.octets, of: record, under: use, by: identity, timeMs: timeMs
+        ).content
+      // A forwarded parcel may have one of documents inside.
+      files += PlainContent(schema: one.content.schema, bytes).unpacked.flatMap(\.unpacked)
+        .map(\.bytes)
+    }
+    return files
+  }
+
+  /// The contents with the keys that their owner released for a use.
+  private func releasedContents(
     of record: AssetID, _ head: RecordHead, under use: AssetID
-  ) async throws(LedgerClientFault) -> ReadableContent? {
+  ) async throws(LedgerClientFault) -> [ReadableContent] {
     let state = try await message(AuthorisationUseState.self, of: use).message
-    guard let (key, wrapper) = state?.key(of: "\(record)") else { return nil }
-    return head.mainContent(with: key, wrappedBy: wrapper)
+    guard let (keys, wrapper) = state?.keys(of: "\(record)") else { return [] }
+    return head.contents(with: keys, wrappedBy: wrapper)
   }
 
   private func recordHead(_ value: ProvenValue) throws(LedgerClientFault) -> RecordHead {

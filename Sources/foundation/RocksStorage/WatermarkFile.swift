@@ -9,18 +9,22 @@ internal import Synchronization
 ///
 /// The identity is made of birth and inode, which no copy shares: neither a copy of the file nor
 /// one that was put back tells a number. Where the file system keeps no births, copies are not
-/// noticed.
+/// noticed. A backup that is copied over the file keeps its inode, so the file is replaced by a new
+/// one whenever the number rises after a start or after two seconds.
 public final class WatermarkFile: Watermark {
   private struct State {
     /// Open for writing; `nil` before `begin` if there is no file yet, or only a copy.
     var file: Int32?
     var value: UInt64?
+    /// When this process made the file; `nil` if it found it.
+    var made: ContinuousClock.Instant?
   }
 
   private let path: String
   private let words: String
   private let state: Mutex<State>
   private static let digits = 20
+  private static let lifetime = Duration.seconds(2)
 
   /// Reads the file, if there is one.
   /// - Parameter words: Written below the number, for those who wonder what the file is.
@@ -50,23 +54,24 @@ public final class WatermarkFile: Watermark {
   public var value: UInt64? { state.withLock { $0.value } }
 
   public func begin(at number: UInt64) throws(StorageFault) {
-    try state.withLock { (state) throws(StorageFault) in
-      // A new file, so that copies of the old one are told apart from it.
-      let new = path + ".new"
-      unlink(new)
-      let file = open(new, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-      guard file >= 0 else { throw Self.fault(new) }
-      let text = "\(Self.text(number)) \(Self.text(yilian_identity_of_file(file)))\n\(words)\n"
-      guard Self.write(text, to: file), fsync(file) == 0, rename(new, path) == 0,
-        Self.syncFolder(of: path)
-      else {
-        let fault = Self.fault(path)
-        close(file)
-        throw fault
-      }
-      if let old = state.file { close(old) }
-      state = State(file: file, value: number)
+    try state.withLock { (state) throws(StorageFault) in try renew(&state, at: number) }
+  }
+
+  /// A new file, so that copies of the old one are told apart from it.
+  private func renew(_ state: inout State, at number: UInt64) throws(StorageFault) {
+    let new = path + ".new"
+    unlink(new)
+    let file = open(new, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+    guard file >= 0 else { throw Self.fault(new) }
+    let text = "\(Self.text(number)) \(Self.text(yilian_identity_of_file(file)))\n\(words)\n"
+    guard Self.write(text, to: file), fsync(file) == 0, rename(new, path) == 0 else {
+      let fault = Self.fault(path)
+      close(file)
+      throw fault
     }
+    if let old = state.file { close(old) }
+    state = State(file: file, value: number, made: .now)
+    guard Self.syncFolder(of: path) else { throw Self.fault(path) }
   }
 
   public func raise(to number: UInt64) throws(StorageFault) {
@@ -74,6 +79,8 @@ public final class WatermarkFile: Watermark {
       guard let file = state.file, let value = state.value, number > value else { return }
       guard Self.write(Self.text(number), to: file) else { throw Self.fault(path) }
       state.value = number
+      // Without room for a new file the number is still right, and the next vote tries again.
+      if state.made.map({ .now - $0 > Self.lifetime }) ?? true { try? renew(&state, at: number) }
     }
   }
 

@@ -391,7 +391,13 @@ struct LedgerService: NodeService {
     _ body: @escaping @Sendable () throws(LedgerFault) -> Value
   ) async throws(Problem) -> Value {
     try await work { () throws(Problem) in
-      do throws(LedgerFault) { return try body() } catch { throw Problem(error) }
+      do throws(LedgerFault) {
+        return try body()
+      } catch {
+        let problem = Problem(error)
+        if problem.code == "node.storage" { mailbox.send(.readFailed(reason: "\(error)")) }
+        throw problem
+      }
     }
   }
 

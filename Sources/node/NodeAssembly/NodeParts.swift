@@ -76,15 +76,21 @@ struct NodeParts {
   ) throws(LedgerFault) -> any KeyValueStore {
     guard let archive = configuration.archive else { return store }
     let folder = file(archive.folder, in: home).path
+    let part: ArchivedPart?
+    do { part = try ArchivedPart.noted(in: store) } catch { throw .storage(error) }
     do throws(StorageFault) {
-      let part = try ArchivedPart.noted(in: store)
       if part == nil || RocksStore.isPresent(at: folder) {
         return try ArchivingStore(
           recent: store,
           archive: RocksStore(path: folder, tables: Tables.archived, options: .archive))
       }
     } catch {
-      throw .storage(error)
+      guard case .corrupt(let reason) = error else { throw .storage(error) }
+      throw .storage(
+        .cannotOpen(
+          path: folder,
+          reason: "the archive is damaged (\(reason)): keep the data directory, and take archive "
+            + "out of node.json; other nodes then serve the old content"))
     }
     // Its device is not mounted: a new archive would begin in the mount point.
     throw .noArchive

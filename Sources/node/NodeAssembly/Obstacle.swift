@@ -13,6 +13,8 @@ enum Obstacle: String {
   private static let standingMs: UInt64 = 30_000
   /// How long validators may be gone: links come back within seconds.
   private static let cutOffMs: UInt64 = 10_000
+  /// Final blocks that wait for execution only on a node that was away.
+  private static let lagBlocks: UInt64 = 100
 
   /// - Parameters:
   ///   - isRegistered: Whether the chain registers this node's key.
@@ -23,7 +25,7 @@ enum Obstacle: String {
       return
     }
     guard let overview else { return nil }
-    if overview.catchingUpTo != nil {
+    if overview.catchingUpTo != nil || overview.height > overview.executedHeight + Self.lagBlocks {
       self = .catchingUp
     } else if cutOffMs > Self.cutOffMs {
       self = .cutOff

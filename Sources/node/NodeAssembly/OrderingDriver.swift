@@ -20,6 +20,8 @@ final class OrderingDriver {
     case event(NodeCore.Event)
     /// A peer's message, which counts as unread until it is handled.
     case peer(PeerMessage, from: PeerID, LinkMessage)
+    /// What is stored could not be read for a client or peer.
+    case readFailed(reason: String)
     case stop
   }
 
@@ -83,6 +85,12 @@ final class OrderingDriver {
         case .event(let event): try core.handle(event, at: clock())
         case .peer(let message, let peer, _):
           try core.handle(.message(message, from: peer), at: clock())
+        case .readFailed(let reason):
+          try core.handle(.readFailed, at: clock())
+          guard let leftOut = worthTelling(nil, "read") else { break }
+          logger.error(
+            "a read failed: the stored blocks are searched for damage",
+            metadata: ["reason": "\(reason)", Self.leftOut: "\(leftOut)"])
         case .stop: return
         }
       }
@@ -202,7 +210,7 @@ final class OrderingDriver {
     _ body:
       @escaping @Sendable (Ledger, (PeerMessage, Int) -> Void) throws(LedgerFault) -> Void
   ) {
-    workers.submit { [ledger, links, logger, mailbox] state in
+    workers.submit { [ledger, links, mailbox] state in
       guard state == .active else { return }
       var byteCount = 0
       defer { mailbox.send(.event(.served(byteCount, to: peer))) }
@@ -213,8 +221,7 @@ final class OrderingDriver {
           links?.send(kind: message.kind.rawValue, encoded, to: PeerKey(peer.key))
         }
       } catch {
-        logger.error(
-          "cannot read what a peer asks for", metadata: ["peer": "\(peer)", "reason": "\(error)"])
+        mailbox.send(.readFailed(reason: "\(error)"))
       }
     }
   }
@@ -268,9 +275,12 @@ final class OrderingDriver {
           "field": "\(reason)", Self.leftOut: "\(leftOut)",
         ])
     case .catchingUp(let first, let last, let peer):
+      guard let leftOut = worthTelling(peer, "catching up") else { return }
       logger.info(
         "catching up",
-        metadata: ["from": "\(first)", "to": "\(last)", "peer": "\(peer)"])
+        metadata: [
+          "from": "\(first)", "to": "\(last)", "peer": "\(peer)", Self.leftOut: "\(leftOut)",
+        ])
     case .epochBegan(let number):
       logger.notice("epoch began", metadata: ["epoch": "\(number)"])
     case .joining(let height):

@@ -45,15 +45,12 @@ struct SealedQuery: Sendable {
     }
     let use = AssetID(namespace: body.use.namespace, key: body.use.key)
     let readable = kind.contents(of: state.value, readableBy: member.id)
-    // Who only has an authorisation gets the main content.
     let head = Records.head(of: state.value)
-    let main = head?.contents.first.flatMap { Digest($0.attachment.octets) }
     packet = (head?.contents(readableBy: member.id).first?.packet ?? head?.packet).map {
       RelayContract.received($0.channel, $0.sequence)
     }
-    guard let contents = readable ?? main.map({ [$0] }) else {
-      throw Problem(Refusal(Records.notReader, field: "member", value: member.id), status: 403)
-    }
+    // Others than readers need a use under an authorisation.
+    let contents = readable ?? head?.contents.compactMap { Digest($0.attachment.octets) } ?? []
     let opening = AssetKind.Opening(
       member: member.id, record: asset, content: contents.first ?? .zero, timeMs: nowMs,
       isReader: readable != nil)

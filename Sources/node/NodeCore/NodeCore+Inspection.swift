@@ -22,6 +22,10 @@ struct InspectionState {
   var peers = CatchUp()
   /// What no block mends, newest last.
   var beyondRepair: [(height: UInt64, fault: LedgerFault)] = []
+  /// Whether a read has failed that this search may not explain.
+  private var isSuspect = false
+  /// When a failed read last asked for a search.
+  fileprivate var suspectedMs: UInt64?
 
   /// Begins with the newest blocks, and then goes on where the last life of this node was.
   init(newest: UInt64, last: DamageSearch?) {
@@ -55,7 +59,14 @@ struct InspectionState {
 
   /// Whether it is time for the next search. A clock that was set back is no reason to wait.
   func isDue(wallMs: UInt64) -> Bool {
-    height == 0 && (wallMs < endedMs || wallMs - endedMs >= NodeCore.Bound.searchRestMs)
+    height == 0
+      && (isSuspect || wallMs < endedMs || wallMs - endedMs >= NodeCore.Bound.searchRestMs)
+  }
+
+  /// Asks for a whole search, at most once an hour: clients can repeat a read that fails.
+  mutating func suspect(atMs now: UInt64) {
+    guard suspectedMs.map({ now - $0 >= 3_600_000 }) ?? true else { return }
+    (isSuspect, suspectedMs) = (true, now)
   }
 }
 
@@ -67,7 +78,9 @@ extension NodeCore {
     switch inspection.step {
     case .resting(let untilMs):
       if inspection.isDue(wallMs: now.wallMs) {
+        let suspectedMs = inspection.suspectedMs
         inspection = InspectionState(newest: ledger.executed.height, last: nil)
+        inspection.suspectedMs = suspectedMs
       }
       guard inspection.height > 0, now.steadyMs >= untilMs else { return }
       let last = inspection.height

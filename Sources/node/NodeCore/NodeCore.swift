@@ -35,6 +35,8 @@ public struct NodeCore {
     case linkDown(PeerID)
     /// Transactions may wait in the intake, or nothing more is being judged.
     case work
+    /// A read for a client or peer failed: something that is stored may be damaged.
+    case readFailed
     /// Answers `readBatch`.
     case batchRead(Result<Batch, BatchFault>, byteCount: Int, from: PeerID)
     /// Answers `checkBatch`.
@@ -345,6 +347,7 @@ public struct NodeCore {
       try tell(.start)
     case .message(let message, let peer): try receive(message, from: peer)
     case .nonsense(let byteCount, let peer): charge(byteCount, readInVainFrom: peer)
+    case .readFailed: inspection.suspect(atMs: now.steadyMs)
     case .linkUp(let peer): linkUp(peer)
     case .linkDown(let peer): linkDown(peer)
     case .work:

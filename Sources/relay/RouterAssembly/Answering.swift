@@ -77,6 +77,25 @@ struct Answering: Sendable {
           to: record, timeMs: timeMs)
       }
     }
+    await giveUp(
+      zip(packets, answer.packets).filter { packet, carried in
+        guard let content = contents[packet.sent.packet.sequence] else { return false }
+        return !carried.withheld.isEmpty || content.count > Self.contentBytes
+      }.map(\.0.sent))
     return answer
+  }
+
+  /// A larger ciphertext may not fit a call in the destination's suite.
+  private static let contentBytes = Limits.attachmentBytes - 32
+
+  /// R12. The next answer then proves that nobody need wait for these contents.
+  private func giveUp(_ packets: [RelaySentPacket]) async {
+    let calls = packets.filter { $0.state == .sent && $0.awaits(chain.identity.member) }.map {
+      var call = RelayGiveUp()
+      (call.channel, call.sequence) = ($0.packet.channel, $0.packet.sequence)
+      return chain.ledger.prepare(RelayContract.name, "giveUp", call).call
+    }
+    // If this fails, it is repeated with the next question.
+    if !calls.isEmpty { _ = try? await chain.ledger.submit(calls, by: chain.identity) }
   }
 }

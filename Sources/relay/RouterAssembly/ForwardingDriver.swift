@@ -74,11 +74,18 @@ actor ForwardingDriver {
     }
     guard let lanes = seen?.forwarder.lanes else { return false }
     queues = queues.filter { name, _ in lanes.contains { $0.name == name } }
-    var isBusy = false
-    for lane in lanes where try await advance(lane, upTo: logSize, on: ledger) { isBusy = true }
+    var (isBusy, failure): (Bool, (any Error)?) = (false, nil)
+    for lane in lanes {
+      do {
+        if try await advance(lane, upTo: logSize, on: ledger) { isBusy = true }
+      } catch {
+        failure = error
+      }
+    }
     watch.setForwarding(
       channel, waiting: queues.values.reduce(0) { $0 + $1.count },
       failing: queues.values.reduce(0) { $0 + $1.failing })
+    if let failure { throw failure }
     return isBusy
   }
 

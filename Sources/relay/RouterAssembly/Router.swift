@@ -179,9 +179,9 @@ public struct Router: Service {
   /// The channel that an event is about, and the packet.
   private static func place(_ event: WireAssetEvent) -> (channel: String, sequence: UInt64?)? {
     switch event.namespace {
-    case "relay.channel", "registry.channel", "invoice.request": return (event.key, nil)
+    case "relay.channel", "registry.channel": return (event.key, nil)
     case "relay.received", "relay.sent":
-      guard event.namespace == "relay.received" || event.operation != "send",
+      guard event.namespace == "relay.received" || !["send", "giveUp"].contains(event.operation),
         // The id of a channel may have colons itself.
         let colon = event.key.lastIndex(of: ":")
       else { return nil }

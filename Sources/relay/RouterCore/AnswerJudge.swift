@@ -128,9 +128,7 @@ public struct AnswerJudge: Sendable {
         do throws(RouterFault) {
           calls.append(try receive(carried, sent, name))
         } catch {
-          guard error.isMissingContent,
-            header.timeMs >= sent.packet.sentMs + RelayContract.Limit.withheldMs
-          else {
+          guard error.isMissingContent, sent.isAbandoned(atMs: header.timeMs) else {
             return Judgement(calls: calls, fault: error, blame: blame(carried, name, for: error))
           }
           // Nobody brings the content: this packet fails, and those after it are not held up.

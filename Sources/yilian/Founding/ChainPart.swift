@@ -105,7 +105,17 @@ extension ChainPart {
     for part in sorted {
       try part.checkOrganisations()
       genesis.organisations += part.participants.organisations.map(\.wire)
-      genesis.registers += part.participants.startingRegisters.map(\.wire)
+      for range in part.participants.startingRegisters.map(\.wire) {
+        if let other = genesis.registers.first(where: {
+          $0.kind == range.kind && $0.prefix == range.prefix
+        }) {
+          throw Failure.refused(
+            "\(other.organisation) and \(range.organisation) both record \(range.kind) "
+              + "'\(range.prefix)…': give each a range under registers in its file of "
+              + "participants, with kind, prefix and organisation, and make the parts again")
+        }
+        genesis.registers.append(range)
+      }
       genesis.validators += part.nodes.map { node in
         WireValidatorRecord.with {
           ($0.name, $0.signingKey) = (node.name, ([UInt8](hex: node.key) ?? []).data)

@@ -147,7 +147,7 @@ extension WireChannelRecord {
 }
 
 extension WireGround {
-  fileprivate var words: Words {
+  var words: Words {
     "\(kind), \(region.asRegion), to \(recipient) for the purpose \(purpose)"
   }
 }

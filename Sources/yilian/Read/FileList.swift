@@ -35,9 +35,21 @@ struct FileList {
           .map { String($0.dropFirst(folder.count)) }
       },
       open: { path throws(DocumentFault) in
-        guard let place = places[folder + path] else { return nil }
+        guard let place = places[folder + path] else {
+          return file.isArchived ? nil : try neighbour(path, in: String(folder))
+        }
         return try source(of: files[place])
       }, digest: Self.digest)
+  }
+
+  /// A file that was not named itself. A package reaches nothing outside of its folder.
+  private func neighbour(_ path: String, in folder: String) throws(DocumentFault) -> ByteSource? {
+    let base = URL(filePath: folder + ".").absoluteURL.resolvingSymlinksInPath()
+    let file = base.appending(path: path).resolvingSymlinksInPath().path
+    guard file.hasPrefix(base.path + "/"), FileManager.default.fileExists(atPath: file),
+      let found = try? OriginalFiles.list(at: file).first(where: { $0.name == file })
+    else { return nil }
+    return try source(of: found)
   }
 
   private static func digest(_ algorithm: String, _ bytes: [UInt8]) -> [UInt8]? {

@@ -63,7 +63,8 @@ enum OutlineText {
   }
 
   private static func names(of entry: Outline.Entry) -> [String] {
-    Language.current == .chinese ? [entry.label] : [words(entry.key), entry.label]
+    Language.current == .chinese && !entry.label.isEmpty
+      ? [entry.label] : [words(entry.key), entry.label]
   }
 
   static func words(_ key: String) -> String {

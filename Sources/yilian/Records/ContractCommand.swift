@@ -67,8 +67,7 @@ private struct ContractView: Encodable {
         from: $0.transition?.from, to: $0.transition?.to,
         needsAnother: $0.transition?.needsAnother ?? false)
     }
-    let value = Schema.fields(of: contract.assets.first?.value?.protoMessageName ?? "")
-    facts = Schema.fields(of: value.first { $0.name == "facts" }?.type ?? "").map { field in
+    facts = contract.facts.map { field in
       let parts = Schema.fields(of: field.type).map(\.name).joined(separator: ", ")
       return Fact(name: field.name, type: parts.isEmpty ? field.type : parts, label: field.label)
     }

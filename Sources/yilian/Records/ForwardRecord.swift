@@ -82,6 +82,7 @@ struct AdoptRecord<Kind: RecordCommands>: AsyncParsableCommand {
       let asset = Kind.asset(try await recordName(on: ledger))
       let (record, header) = try await ledger.existingRecord(asset)
       guard !record.head.origin.adopted else {
+        if person != nil { Terminal.error("'yilian \(Kind.name) attribute' names the person now") }
         guard !json else { return try Terminal.json(RecordView(asset.key, record, at: header)) }
         return Terminal.print("\(asset.key) is adopted already")
       }

@@ -232,8 +232,17 @@ struct RecordImport<Kind: RecordCommands> {
         if index == nil, !record.persons.isEmpty { outcome.withoutSubjects += 1 }
       case let refused? where refused.isDoneAlready: outcome.known += 1
       case let refused?:
+        if refused.code == "record.conflict",
+          let known = try await ledger.record(Kind.asset(record.call.draft.name)).record,
+          Kind.agrees(record.call, with: known)
+        {
+          outcome.known += 1
+          show("agree", "\(place): the ledger has \(record.call.draft.name) from another file")
+          break
+        }
         refuse("\(place) \(record.call.draft.name)", Failure(LedgerClientFault(refused)).message)
       }
+      for note in record.notes { show("note", note) }
       rest = rest.dropFirst(1 + record.further.count)
     }
     for finding in try await Kind.findings(of: records, on: ledger) {

@@ -69,10 +69,12 @@ struct ListRecords<Kind: RecordCommands>: AsyncParsableCommand {
       }
       try show(records, sums)
       let inYuan = zip(sums, totals.fen).map { sum, fen in
-        "\(OutlineText.words(String(sum.dropLast(3)))) \(Fen(rawValue: fen))"
+        "\(Self.name(ofSum: sum)) \(Fen(rawValue: fen))"
       }
       Terminal.print(
-        "\(totals.records) in force, in yuan: \(inYuan.joined(separator: ", "))")
+        sums.isEmpty
+          ? "\(totals.records) in force"
+          : "\(totals.records) in force, in yuan: \(inYuan.joined(separator: ", "))")
       Terminal.print("complete, proven at \(header.stateInWords)")
     }
   }
@@ -82,10 +84,17 @@ struct ListRecords<Kind: RecordCommands>: AsyncParsableCommand {
       return try await ledger.records(of: Kind.name, in: lists)
     }
     let identity = try connection.identity(default: Kind.recorder)
-    let tags = try await ledger.blindIndexes(for: identity).map { index in
-      person.map(index.person) ?? index.unit(unit ?? "")
-    }
+    var owner = AccountOwner()
+    (owner.person, owner.unit) = (person, unit)
+    let tags = try await owner.tags(for: identity, on: ledger)
     return try await ledger.records(of: Kind.name, in: year ?? 0, concerning: tags)
+  }
+
+  /// What people call the fact that a list adds up.
+  private static func name(ofSum sum: String) -> String {
+    let label = Kind.contract.facts.first { $0.name == sum }?.label
+    return (Language.current == .chinese ? label : nil)
+      ?? OutlineText.words(String(sum.dropLast(3)))
   }
 
   /// The institution's lists.
@@ -100,12 +109,12 @@ struct ListRecords<Kind: RecordCommands>: AsyncParsableCommand {
   private func show(_ records: [(name: String, record: any Recorded)], _ sums: [String]) throws {
     var rows: [[Words]] = [
       ["RECORD", "STATUS"]
-        + sums.map { "\(OutlineText.words(String($0.dropLast(3))).uppercased())" }
+        + sums.map { "\(Self.name(ofSum: $0).uppercased())" }
     ]
     for (name, record) in records {
       let facts = try Outline(record.facts, .people)
       rows.append(
-        ["\(name)", "\(record.statusName)"]
+        ["\(name)", "\(record.statusInWords)"]
           + sums.map { "\(facts[String($0.dropLast(3))]?.words ?? "0.00")" })
     }
     Terminal.print(table: rows)

@@ -30,6 +30,9 @@ protocol RecordCommands: Sendable {
     of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
   ) async throws -> [Transaction.Call]
 
+  /// Whether a file is one more message about a record that is there, and agrees with it.
+  static func agrees(_ call: any Recording, with record: any Recorded) -> Bool
+
   /// Whether a record is named by the tag of its person or unit.
   static var isNamedByTag: Bool { get }
 }
@@ -44,6 +47,8 @@ extension RecordCommands {
   static func companions(
     of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
   ) async throws -> [Transaction.Call] { [] }
+
+  static func agrees(_ call: any Recording, with record: any Recorded) -> Bool { false }
 
   static var isNamedByTag: Bool { false }
 
@@ -111,6 +116,8 @@ struct NewRecord: Sendable {
   var contents: [PlainContent] = []
   /// What is called after it, and may be refused.
   var further: [Transaction.Call] = []
+  /// What the person who imports it should know.
+  var notes: [Words] = []
 
   struct Person: Sendable {
     var part: RecordSubject.Part
@@ -139,6 +146,12 @@ struct RecordName<Kind: RecordCommands>: ParsableArguments {
   var record: String
 
   var asset: AssetID { Kind.asset(record) }
+
+  func validate() throws {
+    guard record.contains(":") || Kind.isNamedByTag else {
+      throw ValidationError("'\(record)' lacks its place: write PLACE:NUMBER.")
+    }
+  }
 }
 
 extension RemoteLedger {

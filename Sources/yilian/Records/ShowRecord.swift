@@ -6,6 +6,7 @@ internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
+internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
@@ -42,7 +43,7 @@ struct ShowRecord<Kind: RecordCommands>: AsyncParsableCommand {
         if !facts, files != nil { try save(await ledger.documents(of: name.asset, record.head)) }
       } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
         do {
-          view.contents = try await contents(of: record, on: ledger)
+          view.contents = try await contents(on: ledger)
         } catch {
           refusal = error
         }
@@ -65,22 +66,12 @@ struct ShowRecord<Kind: RecordCommands>: AsyncParsableCommand {
   }
 
   /// Opens everything that the member can.
-  private func contents(
-    of record: any Recorded, on ledger: RemoteLedger
-  ) async throws -> [Outline] {
+  private func contents(on ledger: RemoteLedger) async throws -> [Outline] {
     let identity = try connection.identity()
     let use = try await ledger.open(
       [name.asset], because: opening.reason("\(Kind.name) show", by: identity), by: identity)
-    var opened: [[UInt8]] = []
-    for content in record.head.contents(readableBy: identity.member) {
-      let bytes = try await ledger.content(
-        content.content.attachment.octets, of: name.asset, under: use, by: identity,
-        timeMs: nowMs()
-      ).content
-      // A forwarded parcel may have one of documents inside.
-      opened += PlainContent(schema: content.content.schema, bytes).unpacked.flatMap(\.unpacked)
-        .map(\.bytes)
-    }
+    let opened = try await ledger.files(
+      of: name.asset, under: use, by: identity, timeMs: nowMs())
     try save(opened)
     return opened.compactMap { (try? FileReader().read(ByteSource($0)))?.content.outline }
   }
@@ -90,7 +81,7 @@ struct ShowRecord<Kind: RecordCommands>: AsyncParsableCommand {
 struct RecordView: Encodable {
   var record: String
   var status: String
-  private var statusLabel: String
+  private var statusInWords: String
   var version: UInt32
   var facts: Outline
   /// What the kind keeps beside the facts.
@@ -114,14 +105,12 @@ struct RecordView: Encodable {
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }
     self.record = name
     status = record.statusName
-    statusLabel = record.statusLabel
+    statusInWords = record.statusInWords
     version = record.head.version
     owner = record.head.owner
     readers = record.head.readers.map(\.member)
     proven = ProvenState(header)
   }
-
-  private var statusInWords: String { Language.current == .chinese ? statusLabel : status }
 
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, owner, readers, proven, contents
@@ -145,6 +134,21 @@ struct RecordView: Encodable {
       Terminal.print("sealed content, opened with this member's own key, commitment checked:")
       for line in OutlineText.lines(outline) { Terminal.print("\(line)") }
     }
+  }
+}
+
+extension Recorded {
+  /// The status in the language of the output.
+  var statusInWords: String { Self.inWords(statusName) }
+
+  static func inWords(_ status: String) -> String { Schema.inWords(status, of: protoMessageName) }
+}
+
+extension Schema {
+  /// A status of this message in the language of the output.
+  static func inWords(_ status: String, of message: String) -> String {
+    let label = label(ofStatus: status, of: message)
+    return Language.current == .chinese && !label.isEmpty ? label : status
   }
 }
 

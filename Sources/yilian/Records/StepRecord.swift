@@ -50,9 +50,9 @@ struct StepRecord<Kind: RecordCommands>: AsyncParsableCommand {
       call.version = basedOn ?? record.head.version
       call.reason = reason ?? ""
       call.operator = person ?? ""
-      let status = Kind.contract.method(step)?.transition?.to ?? ""
+      let status = type(of: record).inWords(Kind.contract.method(step)?.transition?.to ?? "")
       // Who repeats a command after a lost answer is done.
-      if record.statusName == status, record.head.hands.last == identity.member {
+      if record.statusInWords == status, record.head.hands.last == identity.member {
         guard !options.json else {
           return try Terminal.json(RecordView(name.record, record, at: header))
         }
@@ -77,14 +77,13 @@ struct AnnulRecord<Kind: RecordCommands>: AsyncParsableCommand {
 
   @OptionGroup var name: RecordName<Kind>
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
-      try await perform(
+      try await options.run(
         ledger.prepare(Kind.name, Annulment.method, RecordAnnul.with { $0.record = name.record }),
-        by: connection.identity(), on: ledger, done: "annulled \(name.record)", json: json)
+        by: connection.identity(), on: ledger, done: "annulled \(name.record)")
     }
   }
 }
@@ -100,15 +99,14 @@ struct AddRecordReader<Kind: RecordCommands>: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The member who may read.")
   var reader: String
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
       let identity = try connection.identity(default: Kind.recorder)
       let call = try await ledger.prepareReader(reader, of: name.asset, by: identity)
-      try await perform(
-        call, by: identity, on: ledger, done: "\(reader) may read \(name.record)", json: json)
+      try await options.run(
+        call, by: identity, on: ledger, done: "\(reader) may read \(name.record)")
     }
   }
 }
@@ -125,18 +123,17 @@ struct RemoveRecordReader<Kind: RecordCommands>: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The member who may no longer read.")
   var reader: String
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
       var call = RecordRemoveReader()
       call.record = name.record
       call.member = reader
-      try await perform(
+      try await options.run(
         ledger.prepare(Kind.name, "removeReader", call),
         by: connection.identity(default: Kind.recorder), on: ledger,
-        done: "\(reader) may no longer read \(name.record)", json: json)
+        done: "\(reader) may no longer read \(name.record)")
     }
   }
 }
@@ -156,8 +153,7 @@ struct AttributeRecord<Kind: RecordCommands>: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Kind>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var owner: AccountOwner
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -171,9 +167,9 @@ struct AttributeRecord<Kind: RecordCommands>: AsyncParsableCommand {
           }
         ]
       }
-      try await perform(
+      try await options.run(
         ledger.prepare(Kind.name, "attribute", call), by: identity, on: ledger,
-        done: "named whom \(name.record) concerns", json: json)
+        done: "named whom \(name.record) concerns")
     }
   }
 }

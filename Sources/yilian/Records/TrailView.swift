@@ -1,11 +1,13 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
+internal import Documents
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
+internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
@@ -56,6 +58,8 @@ struct TrailView: Encodable {
     /// Of who opened the sealed content: why, and who at the member.
     var purpose: String?
     var `operator`: String?
+    /// What was said with a step, such as its reason.
+    var details: Outline?
   }
 
   var asset: String
@@ -83,8 +87,21 @@ struct TrailView: Encodable {
         sequence: event.sequence, time: TimeText.iso(event.timeMs), height: event.height,
         operation: event.operation, message: Self.message(of: event), actor: event.actor,
         transaction: event.transactionID.hex, digest: digest.hex, purpose: reason?.purpose,
-        operator: reason?.operator)
+        operator: reason?.operator, details: Self.details(of: event))
     }
+  }
+
+  /// The arguments of a step or check, which are the details of its event in the record.
+  private static func details(of event: AssetEvent) -> Outline? {
+    let contract = BuiltinContracts.all.first {
+      $0.assets.first?.namespace == event.asset.namespace
+    }
+    guard let type = contract?.method(event.operation)?.arguments,
+      case let fields = Schema.fields(of: type.protoMessageName).map(\.name),
+      fields.first == "record", ["reason", "check", "standing"].contains(where: fields.contains)
+    else { return nil }
+    return try? Outline(
+      type.init(serializedBytes: event.details), .people, without: ["record", "version"])
   }
 
   private static func message(of event: AssetEvent) -> String? {
@@ -111,6 +128,11 @@ struct TrailView: Encodable {
       rows.append(row)
     }
     Terminal.print(table: rows)
+    for event in events {
+      let lines = OutlineText.lines(event.details ?? Outline())
+      if !lines.isEmpty { Terminal.print("\(event.sequence) \(event.operation)") }
+      for line in lines { Terminal.print("\(line)") }
+    }
     Terminal.print(
       "proven",
       complete

@@ -56,7 +56,7 @@ struct CallMethod: AsyncParsableCommand {
       (call.contract, call.method) = (parts[0], parts[1])
       call.key = try await ledger.member(identity.member).signingKey.data
       guard let packet = crossing.packet("member.call", call) else { return }
-      try await crossing.send(
+      try await cross(
         packet, content: nil, by: identity, on: ledger, done: "sent call \(call.id) of \(method)",
         json: json)
     }

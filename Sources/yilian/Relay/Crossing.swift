@@ -80,9 +80,15 @@ struct CrossingOptions: ParsableArguments {
   /// Sends a packet and says what became of it here; what becomes of it there is seen later.
   func send(
     _ packet: RelayPacket, content: [UInt8]?, by identity: Identity, on ledger: RemoteLedger,
-    done: Words, json: Bool
+    done: Words, _ options: CallOptions
   ) async throws {
-    try await cross(packet, content: content, by: identity, on: ledger, done: done, json: json)
+    guard options.rehearse else {
+      return try await cross(
+        packet, content: content, by: identity, on: ledger, done: done, json: options.json)
+    }
+    try await options.run(
+      ledger.prepareSend(packet, content: content, by: identity), by: identity, on: ledger,
+      done: done)
   }
 }
 

@@ -39,6 +39,11 @@ struct PacketTracer {
     }
     try await addBlames(to: &trace)
     for event in origin.trail.events.dropFirst() {
+      guard event.operation != "giveUp" else {
+        trace.add(
+          "given up", event, on: source.genesis.name, "this carrier cannot carry the content")
+        continue
+      }
       let outcome = try message(RelayAcknowledgement.self, event.details)
       trace.add(
         Self.done(event.operation), event, on: source.genesis.name,

@@ -68,7 +68,7 @@ struct RevokeIdentity: AsyncParsableCommand {
     crossing.why = purpose
     crossing.policy = "default"
     guard let packet = crossing.packet("identity.revoke", revoke) else { return }
-    try await crossing.send(
+    try await cross(
       packet, content: nil, by: identity, on: ledger,
       done: "sent the revocation of statements up to version \(revoke.version)", json: json)
   }

@@ -20,6 +20,8 @@ struct TermsView: Encodable {
   var mechanism: String
   var carriers: [String]
   var remoteRouters: [Router]
+  /// What leaves this chain without its owner.
+  var grounds: [Words]
   /// Of a channel to a place without a chain: its name, and who speaks for it here.
   var place: String?
   var gateway: String?
@@ -36,6 +38,7 @@ struct TermsView: Encodable {
     maxTimeoutHours = terms.maxTimeoutMs / 3_600_000
     mechanism = terms.mechanism
     carriers = terms.carriers
+    grounds = terms.grounds.map(\.words)
     if terms.leadsToPlace {
       place = terms.place
       gateway = terms.gateway
@@ -59,13 +62,14 @@ struct TermsView: Encodable {
           ["routers there", Self.list(remoteRouters.map(\.name))],
         ]
       }
+    let released: [[Words]] = grounds.map { ["releases", $0] }
     return [
       ["channel", closed ? "\(channel), closed" : "\(channel)"],
       ["from", "\(local.map { "\($0), " } ?? "")\(localChain)"],
       ["to", "\(remote.map { "\($0), " } ?? "")\(remoteChain)"],
       ["messages", "\(messageTypes.joined(separator: ", "))"],
       ["window", "\(window) packets, each times out after \(maxTimeoutHours) h at most"],
-    ] + content
+    ] + released + content
   }
 
   func show() {

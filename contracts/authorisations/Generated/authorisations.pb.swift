@@ -439,6 +439,9 @@ public nonisolated struct AuthorisationKey: Sendable {
   /// Clears the value of `key`. Subsequent reads from it will return its default value.
   public mutating func clearKey() {self._key = nil}
 
+  /// of the contents after it, in their order
+  public var further: [RecordWrappedKey] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -476,6 +479,9 @@ public nonisolated struct AuthorisationUseState: Sendable {
 
   /// of each record, when it was asked for
   public var owners: [String] = []
+
+  /// the organisation that registered the consent
+  public var registrar: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1096,7 +1102,7 @@ nonisolated extension AuthorisationAnswer: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension AuthorisationKey: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Key"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}key\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}key\0\u{1}further\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1106,6 +1112,7 @@ nonisolated extension AuthorisationKey: SwiftProtobuf.Message, SwiftProtobuf._Me
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._key) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.further) }()
       default: break
       }
     }
@@ -1122,12 +1129,16 @@ nonisolated extension AuthorisationKey: SwiftProtobuf.Message, SwiftProtobuf._Me
     try { if let v = self._key {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
+    if !self.further.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.further, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: AuthorisationKey, rhs: AuthorisationKey) -> Bool {
     if lhs.record != rhs.record {return false}
     if lhs._key != rhs._key {return false}
+    if lhs.further != rhs.further {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1135,7 +1146,7 @@ nonisolated extension AuthorisationKey: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension AuthorisationUseState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".UseState"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}use\0\u{1}member\0\u{1}status\0\u{3}time_ms\0\u{1}contents\0\u{1}keys\0\u{1}owners\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}use\0\u{1}member\0\u{1}status\0\u{3}time_ms\0\u{1}contents\0\u{1}keys\0\u{1}owners\0\u{1}registrar\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1150,6 +1161,7 @@ nonisolated extension AuthorisationUseState: SwiftProtobuf.Message, SwiftProtobu
       case 5: try { try decoder.decodeRepeatedBytesField(value: &self.contents) }()
       case 6: try { try decoder.decodeRepeatedMessageField(value: &self.keys) }()
       case 7: try { try decoder.decodeRepeatedStringField(value: &self.owners) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self.registrar) }()
       default: break
       }
     }
@@ -1181,6 +1193,9 @@ nonisolated extension AuthorisationUseState: SwiftProtobuf.Message, SwiftProtobu
     if !self.owners.isEmpty {
       try visitor.visitRepeatedStringField(value: self.owners, fieldNumber: 7)
     }
+    if !self.registrar.isEmpty {
+      try visitor.visitSingularStringField(value: self.registrar, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1192,6 +1207,7 @@ nonisolated extension AuthorisationUseState: SwiftProtobuf.Message, SwiftProtobu
     if lhs.contents != rhs.contents {return false}
     if lhs.keys != rhs.keys {return false}
     if lhs.owners != rhs.owners {return false}
+    if lhs.registrar != rhs.registrar {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

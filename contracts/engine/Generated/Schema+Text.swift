@@ -208,6 +208,7 @@ extension Schema {
     message yilian.authorisations.v1.Key
       record string
       key yilian.records.v1.WrappedKey of the main content
+      further *yilian.records.v1.WrappedKey of the contents after it, in their order
     message yilian.authorisations.v1.UseState
       use yilian.authorisations.v1.Use
       member string
@@ -216,6 +217,7 @@ extension Schema {
       contents *bytes digest of each record's main content at that time
       keys *yilian.authorisations.v1.Key released by the owners so far
       owners *string of each record, when it was asked for
+      registrar string the organisation that registered the consent
     enum yilian.authorisations.v1.UseState.Status
       ASKED - 待答复: the records' owners have not released all keys
       ANSWERED - 已答复
@@ -391,6 +393,9 @@ extension Schema {
       lockedUntilMs uint64 0 without a lock
       redCode string of the red invoice that reverses it, if any
       redNumber string
+      annulled bool
+      after uint32 earlier invoices of this name, which were annulled
+      events uint64 in its trail so far: a copy takes no older word
     message yilian.invoices.v1.Passage
       channel string
       sequence uint64
@@ -514,6 +519,11 @@ extension Schema {
       version uint32 1 at first, one more with each update and step; 0 of an invoice
       hands *string 经办: who put or updated it last, and who took a step since
       after uint32 last version of an earlier record of this name; 0: there was none
+      destinations *yilian.records.v1.Destination chains to which a record of this name was forwarded
+    message yilian.records.v1.Destination
+      chain bytes
+      recipient string
+      after uint32 of the record that was sent
     message yilian.records.v1.Common
       head yilian.records.v1.Head
     message yilian.records.v1.Content
@@ -686,6 +696,8 @@ extension Schema {
       status yilian.relay.v1.SentMessage.Status
       failure yilian.relay.v1.Failure why it is undelivered
       result bytes what the destination answered
+      recipient string
+      sentMs uint64
     enum yilian.relay.v1.SentMessage.Status
       UNDER_WAY -
       DELIVERED -
@@ -783,6 +795,9 @@ extension Schema {
     message yilian.relay.v1.Lapse
       channel string
       sequence uint64
+    message yilian.relay.v1.GiveUp
+      channel string
+      sequence uint64
     message yilian.relay.v1.Skip
       channel string
       header yilian.relay.v1.HeaderName
@@ -816,6 +831,7 @@ extension Schema {
       sealed yilian.relay.v1.Sealed
       state yilian.relay.v1.SentPacket.State
       outcome yilian.relay.v1.Acknowledgement once it is not SENT
+      givenUp *string carriers that cannot carry its content
     enum yilian.relay.v1.SentPacket.State
       SENT -
       ACKNOWLEDGED -

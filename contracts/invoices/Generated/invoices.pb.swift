@@ -570,6 +570,14 @@ public nonisolated struct InvoiceUse: Sendable {
 
   public var redNumber: String = String()
 
+  public var annulled: Bool = false
+
+  /// earlier invoices of this name, which were annulled
+  public var after: UInt32 = 0
+
+  /// in its trail so far: a copy takes no older word
+  public var events: UInt64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1646,7 +1654,7 @@ nonisolated extension InvoiceTurn: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension InvoiceUse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Use"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}posted_fen\0\u{3}locked_until_ms\0\u{3}red_code\0\u{3}red_number\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}posted_fen\0\u{3}locked_until_ms\0\u{3}red_code\0\u{3}red_number\0\u{1}annulled\0\u{1}after\0\u{1}events\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1658,6 +1666,9 @@ nonisolated extension InvoiceUse: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.lockedUntilMs) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.redCode) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.redNumber) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.annulled) }()
+      case 6: try { try decoder.decodeSingularUInt32Field(value: &self.after) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.events) }()
       default: break
       }
     }
@@ -1676,6 +1687,15 @@ nonisolated extension InvoiceUse: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if !self.redNumber.isEmpty {
       try visitor.visitSingularStringField(value: self.redNumber, fieldNumber: 4)
     }
+    if self.annulled != false {
+      try visitor.visitSingularBoolField(value: self.annulled, fieldNumber: 5)
+    }
+    if self.after != 0 {
+      try visitor.visitSingularUInt32Field(value: self.after, fieldNumber: 6)
+    }
+    if self.events != 0 {
+      try visitor.visitSingularUInt64Field(value: self.events, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1684,6 +1704,9 @@ nonisolated extension InvoiceUse: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if lhs.lockedUntilMs != rhs.lockedUntilMs {return false}
     if lhs.redCode != rhs.redCode {return false}
     if lhs.redNumber != rhs.redNumber {return false}
+    if lhs.annulled != rhs.annulled {return false}
+    if lhs.after != rhs.after {return false}
+    if lhs.events != rhs.events {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -63,6 +63,11 @@ enum ShareMessage: PlainMessage {
         throw Refusal(Records.notOwner, field: "again", value: scope.caller.id)
       }
       try scope.checkGround(of: packet, kind: InvoiceContract.name, region: share.facts.region)
+      // Anybody else could only send something that is not the file.
+      guard
+        invoice.head.reader(scope.caller.id) != nil
+          || invoice.head.contents.first?.sealer == scope.caller.id
+      else { throw Refusal(Records.notReader, field: "member", value: scope.caller.id) }
     }
   }
 
@@ -76,7 +81,18 @@ enum ShareMessage: PlainMessage {
     try scope.checkOrigin(
       InvoiceContract.name, name, is: packet.sourceChain.octets, field: "facts.number")
     let copy = sealed.asCopy(of: packet, by: scope.caller.id)
-    if let before {
+    var invoice = InvoiceState()
+    if var former = before, former.head.origin.chain == packet.sourceChain,
+      former.head.after < packet.toldUse.after
+    {
+      // The origin gave the name to the right invoice, which may concern somebody else. Postings
+      // that are under way end at the new one.
+      invoice.postings = former.postings
+      former.status = .annulled
+      try scope.append(
+        to: asset(share.facts), Annulment.method, value: former, closed: RecordSubjects(),
+        details: packet.name)
+    } else if let before {
       let isSame = before.facts.encoded == share.facts.encoded
       guard share.again > 0, isSame, before.head.origin.chain == packet.sourceChain else {
         throw Refusal(
@@ -84,8 +100,8 @@ enum ShareMessage: PlainMessage {
       }
       return try before.shared(again: copy, packet)
     }
-    var invoice = InvoiceState()
     invoice.facts = share.facts
+    invoice.head.after = packet.toldUse.after
     invoice.head.origin.chain = packet.sourceChain
     invoice.head.take(copy)
     invoice.follow(packet.toldUse)
@@ -169,7 +185,11 @@ enum StatusMessage: PlainMessage {
   static func checkSent(
     _ packet: RelayPacket, _ status: InvoiceUpdate, _ scope: CallScope
   ) throws(Refusal) {
-    let invoice = try scope.ownInvoice(status.code, status.number).1
+    // The copies of an annulled one must learn of that.
+    guard let invoice = scope.value(of: asset(packet), as: InvoiceState.self) else {
+      throw Refusal(Records.notFound, field: "invoice", value: asset(packet).key)
+    }
+    guard !invoice.head.hasOrigin else { throw invoice.isOfOtherChain }
     guard invoice.prints == status.prints, invoice.paper.code == status.paperCode,
       invoice.paper.number == status.paperNumber,
       // Nobody uses up the business key of a change that is yet to come.
@@ -184,13 +204,14 @@ enum StatusMessage: PlainMessage {
     _ packet: RelayPacket, _ sealed: RelaySealed, _ status: InvoiceUpdate,
     _ before: InvoiceState?, _ scope: inout CallScope
   ) throws(Refusal) -> InvoiceState {
-    guard var invoice = before, invoice.status != .annulled else {
+    guard var invoice = before else {
       throw Refusal(Records.notFound, field: "invoice", value: asset(packet).key)
     }
     guard invoice.head.origin.chain == packet.sourceChain else {
       throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: asset(packet).key)
     }
     invoice.follow(packet.toldUse)
+    guard !invoice.isAnnulled else { return invoice }
     // Prints that were made here are on paper as well.
     invoice.prints = max(invoice.prints, status.prints)
     guard !status.paperNumber.isEmpty else { return invoice }

@@ -67,11 +67,32 @@ public nonisolated struct RecordHead: Sendable {
   /// last version of an earlier record of this name; 0: there was none
   public var after: UInt32 = 0
 
+  /// chains to which a record of this name was forwarded
+  public var destinations: [RecordDestination] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _origin: RecordOrigin? = nil
+}
+
+/// A chain that may have a copy: it is told of the record's end, whatever the grounds say then.
+public nonisolated struct RecordDestination: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var chain: Data = Data()
+
+  public var recipient: String = String()
+
+  /// of the record that was sent
+  public var after: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 /// What generic readers need of a record; the rest is its kind's own.
@@ -552,7 +573,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.records.v1"
 
 nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Head"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}contents\0\u{1}readers\0\u{1}origin\0\u{1}copies\0\u{1}openings\0\u{1}version\0\u{1}hands\0\u{1}after\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}contents\0\u{1}readers\0\u{1}origin\0\u{1}copies\0\u{1}openings\0\u{1}version\0\u{1}hands\0\u{1}after\0\u{1}destinations\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -569,6 +590,7 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       case 7: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
       case 8: try { try decoder.decodeRepeatedStringField(value: &self.hands) }()
       case 9: try { try decoder.decodeSingularUInt32Field(value: &self.after) }()
+      case 10: try { try decoder.decodeRepeatedMessageField(value: &self.destinations) }()
       default: break
       }
     }
@@ -606,6 +628,9 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if self.after != 0 {
       try visitor.visitSingularUInt32Field(value: self.after, fieldNumber: 9)
     }
+    if !self.destinations.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.destinations, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -618,6 +643,47 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if lhs.openings != rhs.openings {return false}
     if lhs.version != rhs.version {return false}
     if lhs.hands != rhs.hands {return false}
+    if lhs.after != rhs.after {return false}
+    if lhs.destinations != rhs.destinations {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension RecordDestination: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Destination"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}chain\0\u{1}recipient\0\u{1}after\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.recipient) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.after) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.chain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 1)
+    }
+    if !self.recipient.isEmpty {
+      try visitor.visitSingularStringField(value: self.recipient, fieldNumber: 2)
+    }
+    if self.after != 0 {
+      try visitor.visitSingularUInt32Field(value: self.after, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RecordDestination, rhs: RecordDestination) -> Bool {
+    if lhs.chain != rhs.chain {return false}
+    if lhs.recipient != rhs.recipient {return false}
     if lhs.after != rhs.after {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true

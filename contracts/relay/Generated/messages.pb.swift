@@ -72,6 +72,10 @@ public nonisolated struct RelaySentMessage: Sendable {
   /// what the destination answered
   public var result: Data = Data()
 
+  public var recipient: String = String()
+
+  public var sentMs: UInt64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -227,7 +231,7 @@ nonisolated extension RelayStep: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 
 nonisolated extension RelaySentMessage: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SentMessage"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}channel\0\u{1}sequence\0\u{1}status\0\u{1}failure\0\u{1}result\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}channel\0\u{1}sequence\0\u{1}status\0\u{1}failure\0\u{1}result\0\u{1}recipient\0\u{3}sent_ms\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -240,6 +244,8 @@ nonisolated extension RelaySentMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 3: try { try decoder.decodeSingularEnumField(value: &self.status) }()
       case 4: try { try decoder.decodeSingularEnumField(value: &self.failure) }()
       case 5: try { try decoder.decodeSingularBytesField(value: &self.result) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.recipient) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.sentMs) }()
       default: break
       }
     }
@@ -261,6 +267,12 @@ nonisolated extension RelaySentMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.result.isEmpty {
       try visitor.visitSingularBytesField(value: self.result, fieldNumber: 5)
     }
+    if !self.recipient.isEmpty {
+      try visitor.visitSingularStringField(value: self.recipient, fieldNumber: 6)
+    }
+    if self.sentMs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sentMs, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -270,6 +282,8 @@ nonisolated extension RelaySentMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.status != rhs.status {return false}
     if lhs.failure != rhs.failure {return false}
     if lhs.result != rhs.result {return false}
+    if lhs.recipient != rhs.recipient {return false}
+    if lhs.sentMs != rhs.sentMs {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

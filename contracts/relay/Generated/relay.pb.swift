@@ -477,6 +477,21 @@ public nonisolated struct RelayLapse: Sendable {
   public init() {}
 }
 
+/// A carrier of the source cannot carry a packet's content.
+public nonisolated struct RelayGiveUp: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var channel: String = String()
+
+  public var sequence: UInt64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 /// A packet whose time has passed, or whose content nobody brings.
 public nonisolated struct RelaySkip: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -668,6 +683,9 @@ public nonisolated struct RelaySentPacket: Sendable {
   public var hasOutcome: Bool {self._outcome != nil}
   /// Clears the value of `outcome`. Subsequent reads from it will return its default value.
   public mutating func clearOutcome() {self._outcome = nil}
+
+  /// carriers that cannot carry its content
+  public var givenUp: [String] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1537,6 +1555,41 @@ nonisolated extension RelayLapse: SwiftProtobuf.Message, SwiftProtobuf._MessageI
   }
 }
 
+nonisolated extension RelayGiveUp: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".GiveUp"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}channel\0\u{1}sequence\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.channel) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.sequence) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.channel.isEmpty {
+      try visitor.visitSingularStringField(value: self.channel, fieldNumber: 1)
+    }
+    if self.sequence != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sequence, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RelayGiveUp, rhs: RelayGiveUp) -> Bool {
+    if lhs.channel != rhs.channel {return false}
+    if lhs.sequence != rhs.sequence {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension RelaySkip: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Skip"
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}channel\0\u{1}header\0\u{1}proof\0")
@@ -1811,7 +1864,7 @@ nonisolated extension RelaySenderShare: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension RelaySentPacket: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SentPacket"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}packet\0\u{1}sealed\0\u{1}state\0\u{1}outcome\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}packet\0\u{1}sealed\0\u{1}state\0\u{1}outcome\0\u{3}given_up\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1823,6 +1876,7 @@ nonisolated extension RelaySentPacket: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 2: try { try decoder.decodeSingularMessageField(value: &self._sealed) }()
       case 3: try { try decoder.decodeSingularEnumField(value: &self.state) }()
       case 4: try { try decoder.decodeSingularMessageField(value: &self._outcome) }()
+      case 5: try { try decoder.decodeRepeatedStringField(value: &self.givenUp) }()
       default: break
       }
     }
@@ -1845,6 +1899,9 @@ nonisolated extension RelaySentPacket: SwiftProtobuf.Message, SwiftProtobuf._Mes
     try { if let v = self._outcome {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
     } }()
+    if !self.givenUp.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.givenUp, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1853,6 +1910,7 @@ nonisolated extension RelaySentPacket: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs._sealed != rhs._sealed {return false}
     if lhs.state != rhs.state {return false}
     if lhs._outcome != rhs._outcome {return false}
+    if lhs.givenUp != rhs.givenUp {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

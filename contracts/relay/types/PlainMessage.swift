@@ -23,6 +23,8 @@ extension PlainMessage {
     var sent = RelaySentMessage()
     sent.channel = packet.channel
     sent.sequence = packet.sequence
+    sent.recipient = packet.recipient
+    sent.sentMs = packet.sentMs
     return sent
   }
 

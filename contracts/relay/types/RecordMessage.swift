@@ -56,7 +56,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
     _ packet: RelayPacket, _ body: RecordForwarded, _ scope: CallScope
   ) throws(Refusal) {
     try scope.checkRegister(Kind.records.name, body.record, field: "packet.body.record")
-    guard let record = scope.value(of: delivery(packet), as: State.self), !record.head.hasOrigin
+    guard let record = named(in: packet, scope), !record.head.hasOrigin
     else { throw Refusal(Records.notFound, field: Kind.records.name, value: body.record) }
     guard record.head.version == body.version else {
       throw Refusal(
@@ -67,7 +67,10 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
       throw Refusal(RelayContract.malformed, field: "packet.message_type", value: name)
     }
     try body.checkContent(of: packet)
-    guard record.head.owner != scope.caller.id else { return }
+    let isEndOfCopy =
+      body.copy == 0 && !Kind.records.isInForce(record)
+      && record.head.destination(packet.destinationChain.octets)?.after == record.head.after
+    guard record.head.owner != scope.caller.id, !isEndOfCopy else { return }
     try scope.checkGround(
       of: packet, kind: Kind.records.name, region: Kind.place(of: record, named: body.record))
     let canOpen = Kind.records.isPublic || record.head.reader(scope.caller.id) != nil
@@ -76,8 +79,30 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
     }
   }
 
+  static func trace(
+    _ packet: RelayPacket, _ body: RecordForwarded, _ scope: inout CallScope
+  ) throws(Refusal) {
+    guard var record = scope.value(of: delivery(packet), as: State.self) else { return }
+    if record.head.version == body.version {
+      record.head.destinations.removeAll { $0.chain == packet.destinationChain }
+      record.head.destinations.append(
+        .with {
+          ($0.chain, $0.recipient) = (packet.destinationChain, packet.recipient)
+          $0.after = record.head.after
+        })
+    }
+    try scope.append(to: delivery(packet), "send", value: record, details: packet.step)
+  }
+
+  /// The record that the packet is about: the present one, or the end of the one before it.
+  private static func named(in packet: RelayPacket, _ scope: CallScope) -> State? {
+    let record = scope.value(of: delivery(packet), as: State.self)
+    guard body(of: packet)?.version == record?.head.after else { return record }
+    return record?.copied(to: packet.destinationChain.octets) ?? record
+  }
+
   static func told(_ packet: RelayPacket, _ scope: CallScope) -> [UInt8] {
-    guard let record = scope.value(of: delivery(packet), as: State.self) else { return [] }
+    guard let record = named(in: packet, scope) else { return [] }
     var told = State()
     told.follow(record)
     told.head.origin.contents = record.head.contents.map(\.attachment)
@@ -131,7 +156,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
     else {
       throw Refusal(Records.malformed, field: "packet.told", value: "\(packet.told.count) bytes")
     }
-    try Kind.check(told.facts)
+    if !told.isAnnulled { try Kind.check(told.facts) }
     var record = State()
     record.follow(told)
     record.head.origin.chain = packet.sourceChain
@@ -141,8 +166,21 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
 }
 
 extension Recorded {
+  /// The record of which a chain has a copy; `nil` if it has none. If the name went to another
+  /// record since, only the end of the former is left to tell.
+  public func copied(to chain: [UInt8]) -> Self? {
+    guard let destination = head.destination(chain) else { return nil }
+    guard destination.after != head.after else { return self }
+    var former = Self()
+    former.status = .annulled
+    (former.head.version, former.head.after) = (head.after, destination.after)
+    former.head.destinations = [destination]
+    return former
+  }
+
   fileprivate mutating func follow(_ other: Self) {
-    (facts, status) = (other.facts, other.status)
+    if !other.isAnnulled { facts = other.facts }
+    status = other.status
     (head.version, head.after) = (other.head.version, other.head.after)
   }
 
@@ -159,6 +197,11 @@ extension Recorded {
 }
 
 extension RecordHead {
+  /// What was sent to a chain under this name; `nil` if nothing.
+  public func destination(_ chain: [UInt8]) -> RecordDestination? {
+    destinations.first { $0.chain.octets == chain }
+  }
+
   /// A step leaves the contents as they are. After an update they would belong to other facts.
   fileprivate mutating func keepContents(ifThoseOf told: RecordOrigin) {
     guard origin.contents != told.contents else { return }

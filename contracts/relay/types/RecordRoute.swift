@@ -22,10 +22,14 @@ public struct RecordRoute: Hashable, Sendable {
   /// The namespaces of records that can be forwarded, by what registers and grounds call the kind.
   public static let namespaces = Dictionary(types.map { $0.kind }) { first, _ in first }
 
+  /// The types of packets that carry records.
+  public static let messageTypes = types.map { $0.name }
+
   private static let types = RelayContract.messageTypes.compactMap { $0 as? any Routing.Type }
 }
 
 private protocol Routing: Sendable {
+  static var name: String { get }
   static var kind: (name: String, namespace: String) { get }
   static func route(of record: any Recorded, named name: String) -> RecordRoute?
 }

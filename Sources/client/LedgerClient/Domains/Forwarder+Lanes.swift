@@ -19,6 +19,7 @@ extension Forwarder {
       $0.kind == PublicationContract.name && $0.chain == way.terms.remoteChain
     }
     return records + (getsPublications ? [adoption] : [])
+      + (way.terms.messageTypes.contains(where: RecordRoute.messageTypes.contains) ? [ends] : [])
       + (way.terms.messageTypes.contains(Self.statusType) ? [invoiceStatus] : [])
   }
 
@@ -51,7 +52,7 @@ extension Forwarder {
   /// Events after which an invoice may be used otherwise than before.
   private static let uses: Set = [
     "lock", "unlock", "post", "unpost", "print", "exchangePaper", "reverse", "restore", "send",
-    "receive", "acknowledge", "compensate",
+    "receive", "acknowledge", "compensate", Annulment.method,
   ]
 
   /// I21. The copy of a shared invoice follows its origin.
@@ -80,15 +81,10 @@ extension Forwarder {
   private func status(
     after change: LogChange, sharedBy share: RelaySentMessage?
   ) async throws -> Dispatch? {
-    guard let share, share.status != .undelivered,
-      let sent = try await ledger.message(
-        RelaySentPacket.self, of: RelayContract.sent(share.channel, share.sequence)
-      ).message?.packet,
-      // A later share has told of the change already.
-      sent.sentMs <= change.timeMs, try await ledger.record(change.assets[0]).record != nil
-    else { return nil }
-    var status = try await ledger.status(of: change.assets[0])
-    status.version = change.sequence + 1
-    return Dispatch(packet: packet(Self.statusType, status, to: sent.recipient, for: sent.purpose))
+    // A later share has told of the change already.
+    guard let share, share.status != .undelivered, share.sentMs <= change.timeMs else { return nil }
+    // The status as it is now: many changes need one packet.
+    let status = try await ledger.status(of: change.assets[0])
+    return Dispatch(packet: packet(Self.statusType, status, to: share.recipient, for: "status"))
   }
 }

@@ -30,7 +30,7 @@ extension SettlementFacts {
       settlement.institutionName, or: known.institutionName, "定点医药机构名称", "--institution-name"
     ).asFact
     insurance = try stated(settlement.insurance, or: known.insurance, "险种类型", "--insurance")
-    guard let date = settlement.date?.number else {
+    guard let date = settlement.date?.number ?? (known.date == 0 ? nil : known.date) else {
       throw MissingFact(label: "结算时间", option: "")
     }
     guard let total = settlement.shares.total else {

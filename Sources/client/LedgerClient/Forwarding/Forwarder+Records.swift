@@ -17,13 +17,15 @@ extension Forwarder {
     belongings: (namespace: String, dispatch: @Sendable (LogChange) -> Dispatch?)?
   ) -> Lane? {
     guard let namespace = RecordRoute.namespaces[ground.kind] else { return nil }
-    let own = registers.records.filter { $0.kind == ground.kind && speaks(for: $0.prefix, ground) }
+    let own = registers.records.filter {
+      $0.kind == ground.kind && speaks(for: $0.prefix, of: ground.kind)
+    }
     let name = [way.terms.id, identity.member, ground.kind, ground.region, ground.recipient]
     return Lane(
       name: (name + own.map(\.prefix)).joined(separator: " "),
       concerns: { event in
         [namespace, belongings?.namespace].contains(event.asset.namespace)
-          && !Self.idle.contains(event.operation) && speaks(for: event.asset.key, ground)
+          && !Self.idle.contains(event.operation) && speaks(for: event.asset.key, of: ground.kind)
       },
       handle: { changes in
         let values = try await ledger.allValues(of: changes.map { $0.assets[0] })
@@ -33,6 +35,35 @@ extension Forwarder {
               ? value.flatMap { dispatch($0, on: ground) } : belongings?.dispatch(change)
           })
       })
+  }
+
+  /// The ends of records that the other chain has, also where no ground releases them any more.
+  var ends: Lane {
+    let kinds = Dictionary(uniqueKeysWithValues: RecordRoute.namespaces.map { ($1, $0) })
+    return Lane(
+      name: [way.terms.id, identity.member, "ends"].joined(separator: " "),
+      concerns: { event in
+        guard let kind = kinds[event.asset.namespace], event.sequence > 0 else { return false }
+        return !Self.idle.contains(event.operation) && speaks(for: event.asset.key, of: kind)
+      },
+      handle: { changes in
+        try await deliver(
+          ledger.allValues(of: changes.map { $0.assets[0] }).map { $0.flatMap(end) })
+      })
+  }
+
+  private func end(of value: ProvenValue) -> Dispatch? {
+    let chain = way.terms.remoteChain.octets
+    guard let present = BuiltinContracts.record(value.value, in: value.asset.namespace),
+      let record = present.copied(to: chain),
+      let recipient = record.head.destination(chain)?.recipient,
+      let route = RecordRoute(record, named: value.asset.key), !route.isInForce,
+      way.terms.messageTypes.contains(route.messageType)
+    else { return nil }
+    let body = RecordForwarded.with {
+      ($0.record, $0.version) = (value.asset.key, record.head.version)
+    }
+    return Dispatch(packet: packet(route.messageType, body, to: recipient, for: record.statusName))
   }
 
   /// Unseals the documents of public records that came over the channel for this member. Files of
@@ -51,8 +82,8 @@ extension Forwarder {
       })
   }
 
-  private func speaks(for name: String, _ ground: WireGround) -> Bool {
-    guard let register = registers.register(ground.kind, for: name) else { return false }
+  private func speaks(for name: String, of kind: String) -> Bool {
+    guard let register = registers.register(kind, for: name) else { return false }
     return register.chain.isEmpty && registers.speaks(organisation, for: register.organisation)
   }
 

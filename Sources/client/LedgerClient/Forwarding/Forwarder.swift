@@ -71,9 +71,14 @@ public struct Forwarder: Sendable {
 
   /// What became of each packet; `nil` if it was never sent.
   func fates(of packets: [RelayPacket]) async throws -> [RelaySentMessage?] {
-    let unknown = RelayContract.sent(way.terms.id, 0)
-    return try await ledger.messages(
-      RelaySentMessage.self, of: packets.map { RelayContract.origin(named: $0) ?? unknown })
+    let assets = packets.map { packet in
+      // A packet whose name is too long is never sent, and neither is packet 0.
+      RelayContract.origin(named: packet).flatMap {
+        $0.key.utf8.count > AssetID.byteLimit ? nil : $0
+      }
+        ?? RelayContract.sent(way.terms.id, 0)
+    }
+    return try await ledger.messages(RelaySentMessage.self, of: assets)
   }
 
   /// Sends those that are neither delivered nor under way.
@@ -137,6 +142,12 @@ public struct Forwarder: Sendable {
         } catch {
           guard error.isOfOneRecord else { throw error }
           (packet, outcome) = (facts, .failed(reason: "\(error)"))
+          // Contents that fit no packet never will: the facts are all that can go.
+          if case .refused("contract.too_large", _, _, _) = error,
+            try await fates(of: [facts])[0]?.status == .delivered
+          {
+            outcome = .done
+          }
         }
       }
       calls.append(try ledger.prepareSend(packet, content: content, over: way, by: identity))

@@ -8,8 +8,6 @@ public struct LogChange: Sendable {
   public let position: UInt64
   /// At least one, in the order of their events.
   public fileprivate(set) var assets: [AssetID]
-  /// The number of its first event in that asset's trail.
-  let sequence: UInt64
   let timeMs: UInt64
 }
 
@@ -36,9 +34,7 @@ extension RemoteLedger {
           next = item.position
         } else {
           changes.append(
-            LogChange(
-              position: item.position, assets: [event.asset], sequence: event.sequence,
-              timeMs: event.timeMs))
+            LogChange(position: item.position, assets: [event.asset], timeMs: event.timeMs))
           newest = event
         }
       }

@@ -158,9 +158,11 @@ extension Chinese {
 
     move the data directory away and start the node without one: it fetches everything from the \
     other nodes, and votes again once that contradicts nothing. Do not put an older copy back. \
-    If there is no other node, keep the directory: only its newest copy can replace it
+    If there is no other node, keep the directory: only its newest copy can replace it. \
+    Set snapshotDistance to 0 in node.json first, or the node leaves the old history to others
     请移走数据目录，并在没有它的情况下启动节点：节点会从其他节点获取全部数据，待不产生矛盾时重新\
-    投票。不要恢复旧副本。如果没有其他节点，请保留该目录：只有其最新副本可以代替它
+    投票。不要恢复旧副本。如果没有其他节点，请保留该目录：只有其最新副本可以代替它。\
+    请先在 node.json 中将 snapshotDistance 设为 0，否则节点不保存较早的历史
 
     it is of suite {1}, the chain's is {2}: make one with 'yilian key create --suite {3}'
     属于密码套件 {1}，而本链使用 {2}：请用“yilian key create --suite {3}”创建

@@ -345,5 +345,51 @@ extension Chinese {
 
     wrote {1} bytes to {2}, commitment checked
     已将 {1} 字节写入 {2}，承诺值已核对
+
+    it counts once another member runs 'account confirm'
+    须由另一成员执行“account confirm”后方可生效
+
+    {1} is {2}, with {3} documents
+    {1} 记为 {2}，含 {3} 份文档
+
+    documents of {1} are missing: import the folder that has them
+    缺少 {1} 的文档：请导入存放这些文档的文件夹
+
+    {1} is in no person's list until 'yilian archive attribute'
+    执行“yilian archive attribute”之前，{1} 不在任何人的清单中
+
+    AUTHORISATION
+    授权编号
+
+    {1} of {2} files, {3} a second, {4} s left
+    {1}/{2} 个文件，每秒 {3} 个，还需 {4} 秒
+
+    {1} and {2} both record {3} '{4}…': give each a range under registers in its file of \
+    participants, with kind, prefix and organisation, and make the parts again
+    {1} 与 {2} 都记录 {3}“{4}…”：请在各自参与方文件的 registers 中用 kind、prefix 和 organisation 指定号段，再重新生成各方文件
+
+    on the ledger already: {1} at height {2}, transaction {3}, proven
+    账本上已有：{1}，高度 {2}，交易 {3}，已证明
+
+    'yilian {1} attribute' names the person now
+    现在请用“yilian {1} attribute”归户
+
+    {1}: the ledger has {2} from another file
+    {1}：账本上已有来自另一文件的 {2}
+
+    note
+    提示
+
+    {1} in force
+    {1} 条有效
+
+    given up
+    已放弃
+
+    this carrier cannot carry the content
+    此承运方无法转送该内容
+
+    releases
+    允许出域
     """
 }

@@ -656,5 +656,9 @@ extension Chinese {
 
     this packet did not bring the record's present contents: 'show' names the one that did
     该记录的现有内容并非来自此报文：“show”会显示对应的报文
+
+    the archive is damaged ({1}): keep the data directory, and take archive out of node.json; \
+    other nodes then serve the old content
+    归档已损坏（{1}）：请保留数据目录，并从 node.json 中删除 archive；较早的内容将由其他节点提供
     """
 }

@@ -546,5 +546,11 @@ extension Chinese {
 
     Write the content here.
     将内容写入此文件
+
+    Deny uses unless one of these organisations registered the consent. (default: any)
+    仅当授权由这些机构之一登记时才答复调阅（默认：任何机构）
+
+    '{1}' lacks its place: write PLACE:NUMBER.
+    “{1}”缺少地区：请写作 PLACE:NUMBER
     """
 }

@@ -16,7 +16,7 @@ struct AccountCommand: ParsableCommand {
       OpenAccount.self, ImportRecords<Accounts>.self, ShowAccount.self, ShowAccountTrail.self,
       CheckIdentity.self, TagAccount.self, SetStanding.self, ConfirmStanding.self,
       EndStanding.self, MoveEnrolment.self, ShareStanding.self, CloseAccount.self,
-      ListStandings.self,
+      ListStandings.self, AnnulRecord<Accounts>.self,
     ])
 }
 
@@ -150,6 +150,7 @@ struct ShowAccount: AsyncParsableCommand {
       let (record, header) = try await ledger.existingRecord(Accounts.asset(name))
       let outline = try Outline(record, json ? .json : .people, without: ["head"])
       if json { return try Terminal.json(outline) }
+      Terminal.print("account", "\(name)")
       for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
       Terminal.print("proven", ProvenState(header).words)
     }

@@ -73,6 +73,7 @@ struct SetStanding: AsyncParsableCommand {
         $0.standing.chosen = chosen
       }
     }
+    if kind.needsAnother { Terminal.error("it counts once another member runs 'account confirm'") }
   }
 }
 

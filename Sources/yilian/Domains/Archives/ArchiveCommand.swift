@@ -69,6 +69,14 @@ enum Archives: RecordCommands {
       return try files.map { file in
         var record = try record(file, or: created, creator)
         record.contents = try documents(of: file, in: folder)
+        let (name, count) = (record.call.draft.name, record.contents.flatMap(\.unpacked).count)
+        record.notes = ["\(file.fullCode ?? "") is \(name), with \(count) documents"]
+        if count < max(1, file.documents.count) {
+          record.notes.append("documents of \(name) are missing: import the folder that has them")
+        }
+        if about == nil {
+          record.notes.append("\(name) is in no person's list until 'yilian archive attribute'")
+        }
         // A reader of one archive must not get the entries of the others.
         if files.count > 1 {
           let encoder = JSONEncoder()
@@ -161,8 +169,7 @@ struct CheckArchive: AsyncParsableCommand {
   var problem: [String] = []
   @Option(help: "What it is not: authentic, complete, usable or secure.")
   var not: [String] = []
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     let stage = try choice(stage, "--stage", of: ArchiveCheck.Stage.allCases)
@@ -179,10 +186,10 @@ struct CheckArchive: AsyncParsableCommand {
         $0.check.secure = !not.contains("secure")
         $0.check.problems = problem
       }
-      try await perform(
+      try await options.run(
         ledger.prepare(Archives.name, "check", call),
         by: connection.identity(default: Archives.recorder), on: ledger,
-        done: "checked \(name.record)", json: json)
+        done: "checked \(name.record)")
     }
   }
 }

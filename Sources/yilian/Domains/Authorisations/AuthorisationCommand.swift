@@ -131,10 +131,14 @@ struct ListAuthorisations: AsyncParsableCommand {
         return try Terminal.json(
           Dictionary(uniqueKeysWithValues: consents.map { ($0, try Outline($1, .json)) }))
       }
-      var rows: [[Words]] = [["NUMBER", "STATUS", "ORGANISATION", "PURPOSE", "USES", "UNTIL"]]
+      var rows: [[Words]] = [
+        ["AUTHORISATION", "STATUS", "ORGANISATION", "PURPOSE", "USES", "UNTIL"]
+      ]
       for (number, state) in consents {
         rows.append([
-          "\(number)", "\(state.status)", "\(state.facts.grantee)", "\(state.facts.purpose)",
+          "\(number)",
+          "\(Schema.inWords("\(state.status)", of: AuthorisationState.protoMessageName))",
+          "\(state.facts.grantee)", "\(state.facts.purpose)",
           "\(state.used)", "\(TimeText.iso(state.facts.expiresMs))",
         ])
       }

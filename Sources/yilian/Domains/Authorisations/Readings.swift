@@ -48,13 +48,14 @@ struct ReadUnderAuthorisation: AsyncParsableCommand {
       try await wait(for: use, on: ledger)
       for (place, name) in names.enumerated() {
         guard let asset = AssetID(named: name) else { continue }
-        let bytes = try await ledger.content(
-          of: asset, under: AuthorisationContract.asset(ofUse: use), by: identity, timeMs: nowMs()
-        ).content
-        if let files {
-          let file = "\(place + 1).\(FileForm(bytes).nameExtension)"
+        let opened = try await ledger.files(
+          of: asset, under: AuthorisationContract.asset(ofUse: use), by: identity, timeMs: nowMs())
+        for (part, bytes) in opened.enumerated() {
+          guard let files else { break }
+          let file = "\(place + 1)\(part == 0 ? "" : "-\(part)").\(FileForm(bytes).nameExtension)"
           try Files.write(bytes, to: URL(filePath: files).appending(path: file), isSecret: true)
         }
+        let bytes = opened.first ?? []
         Terminal.print("\(name)")
         let outline = (try? FileReader().read(ByteSource(bytes)))?.content.outline ?? Outline()
         for line in OutlineText.lines(outline) { Terminal.print("\(line)") }
@@ -90,6 +91,10 @@ struct ServeAuthorisations: AsyncParsableCommand {
   /// Uses that are looked at together.
   private static let roundCount = 256
 
+  @Option(
+    parsing: .upToNextOption,
+    help: "Deny uses unless one of these organisations registered the consent. (default: any)")
+  var registrars: [String] = []
   @OptionGroup var connection: ConnectionOptions
 
   func run() async throws {
@@ -108,7 +113,7 @@ struct ServeAuthorisations: AsyncParsableCommand {
             from: position, in: [namespace], most: Self.roundCount)
           for use in uses {
             do {
-              if try await answering.answer(use, by: identity) {
+              if try await answering.answer(use, trusting: registrars, by: identity) {
                 Terminal.print("released keys for use \(use.key)")
               }
             } catch LedgerClientFault.refused(let code, let field, let value, let remedy)

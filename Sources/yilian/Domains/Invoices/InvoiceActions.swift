@@ -21,8 +21,7 @@ struct LockInvoice: AsyncParsableCommand {
   var minutes: UInt64 = 60
   @OptionGroup var genuineness: GenuinenessOptions
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -43,11 +42,11 @@ struct LockInvoice: AsyncParsableCommand {
       if let packet = crossing.packet("invoice.lock", act) {
         return try await crossing.send(
           packet, content: nil, by: connection.identity(), on: ledger,
-          done: "locked \(invoice.text) for \(minutes) min", json: json)
+          done: "locked \(invoice.text) for \(minutes) min", options)
       }
-      try await perform(
+      try await options.run(
         ledger.prepare("lock", call), by: connection.identity(), on: ledger,
-        done: "locked \(invoice.text) for \(minutes) min", json: json)
+        done: "locked \(invoice.text) for \(minutes) min")
     }
   }
 }
@@ -58,8 +57,7 @@ struct UnlockInvoice: AsyncParsableCommand {
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -75,12 +73,12 @@ struct UnlockInvoice: AsyncParsableCommand {
         if let packet = crossing.packet("invoice.unlock", act) {
           return try await crossing.send(
             packet, content: nil, by: connection.identity(), on: ledger,
-            done: "asked to unlock \(invoice.text)", json: json)
+            done: "asked to unlock \(invoice.text)", options)
         }
       }
-      try await perform(
+      try await options.run(
         ledger.prepare("unlock", call), by: connection.identity(), on: ledger,
-        done: "unlocked \(invoice.text)", json: json)
+        done: "unlocked \(invoice.text)")
     }
   }
 }
@@ -96,8 +94,7 @@ struct PostInvoice: AsyncParsableCommand {
   var posting: String
   @OptionGroup var genuineness: GenuinenessOptions
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -122,11 +119,11 @@ struct PostInvoice: AsyncParsableCommand {
       if let packet = crossing.packet("invoice.post", act) {
         return try await crossing.send(
           packet, content: nil, by: identity, on: ledger,
-          done: "posted \(fen) yuan of \(invoice.text)", json: json)
+          done: "posted \(fen) yuan of \(invoice.text)", options)
       }
-      try await perform(
-        ledger.prepare("post", call), by: connection.identity(), on: ledger,
-        done: "posted \(fen) yuan of \(invoice.text)", json: json)
+      try await options.run(
+        ledger.prepare("post", call), by: identity, on: ledger,
+        done: "posted \(fen) yuan of \(invoice.text)", before: invoice.asset)
     }
   }
 }
@@ -139,8 +136,7 @@ struct UnpostInvoice: AsyncParsableCommand {
   @Option(help: "The voucher number under which it was posted.")
   var posting: String
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -158,12 +154,12 @@ struct UnpostInvoice: AsyncParsableCommand {
         if let packet = crossing.packet("invoice.unpost", act) {
           return try await crossing.send(
             packet, content: nil, by: identity, on: ledger,
-            done: "asked to revoke posting \(posting) of \(invoice.text)", json: json)
+            done: "asked to revoke posting \(posting) of \(invoice.text)", options)
         }
       }
-      try await perform(
+      try await options.run(
         ledger.prepare("unpost", call), by: connection.identity(), on: ledger,
-        done: "revoked posting \(posting) of \(invoice.text)", json: json)
+        done: "revoked posting \(posting) of \(invoice.text)")
     }
   }
 }
@@ -173,17 +169,16 @@ struct PrintInvoice: AsyncParsableCommand {
     commandName: "print", abstract: "Records that the invoice was printed.")
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
       var call = InvoicePrint()
       call.code = invoice.code
       call.number = invoice.number
-      try await perform(
+      try await options.run(
         ledger.prepare("print", call), by: connection.identity(), on: ledger,
-        done: "recorded a print of \(invoice.text)", json: json)
+        done: "recorded a print of \(invoice.text)")
     }
   }
 }
@@ -197,8 +192,7 @@ struct ExchangePaper: AsyncParsableCommand {
   var paperCode: String
   @Option(help: "The paper invoice's number.")
   var paperNumber: String
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -207,9 +201,9 @@ struct ExchangePaper: AsyncParsableCommand {
       call.number = invoice.number
       call.paperCode = paperCode
       call.paperNumber = paperNumber
-      try await perform(
+      try await options.run(
         ledger.prepare("exchangePaper", call), by: connection.identity(), on: ledger,
-        done: "exchanged \(invoice.text) for paper \(paperCode) \(paperNumber)", json: json,
+        done: "exchanged \(invoice.text) for paper \(paperCode) \(paperNumber)",
         repeats: {
           $0.code == "invoice.already_exchanged" && $0.value == "\(paperCode):\(paperNumber)"
         })
@@ -224,15 +218,14 @@ struct AuthoriseInvoice: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The member who may read.")
   var grantee: String
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
       let identity = try connection.identity()
       let call = try await ledger.prepareReader(grantee, of: invoice.asset, by: identity)
-      try await perform(
-        call, by: identity, on: ledger, done: "\(grantee) may read \(invoice.text)", json: json)
+      try await options.run(
+        call, by: identity, on: ledger, done: "\(grantee) may read \(invoice.text)")
     }
   }
 }
@@ -244,17 +237,16 @@ struct RevokeInvoice: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The member who may no longer read.")
   var grantee: String
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @OptionGroup var options: CallOptions
 
   func run() async throws {
     try await withLedger(connection) { ledger in
       var call = RecordRemoveReader()
       call.record = invoice.asset.key
       call.member = grantee
-      try await perform(
+      try await options.run(
         ledger.prepare("removeReader", call), by: connection.identity(), on: ledger,
-        done: "\(grantee) may no longer read \(invoice.text)", json: json)
+        done: "\(grantee) may no longer read \(invoice.text)")
     }
   }
 }

@@ -102,7 +102,7 @@ struct ShareInvoices: AsyncParsableCommand {
       share.again = try await ledger.shares(share, over: channel)
     }
     guard let packet = crossing.addressed(RemoteLedger.packet(share)) else { return }
-    try await crossing.send(
+    try await cross(
       packet, content: file, by: identity, on: ledger,
       done: "shared \(share.facts.code) \(share.facts.number)", json: json)
   }
@@ -112,7 +112,7 @@ struct ShareInvoices: AsyncParsableCommand {
   ) async throws {
     let status = try await ledger.status(of: invoice)
     guard let packet = crossing.packet("invoice.status", status) else { return }
-    try await crossing.send(
+    try await cross(
       packet, content: nil, by: identity, on: ledger,
       done: "reported the status of \(status.code) \(status.number)", json: json)
   }

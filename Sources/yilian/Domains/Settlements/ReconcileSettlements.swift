@@ -45,8 +45,21 @@ struct ReconcileSettlements: AsyncParsableCommand {
       let listed = try await ledger.records(of: Settlements.name, in: lists)
       guard let header = listed.header else { return }
       report.proven = ProvenState(header)
-      report.compare(stated, with: listed.totals)
       if let lines { try report.compare(lines, with: listed.records) }
+      report.compare(stated, with: listed.totals)
+      // Details may have all insurances of the day.
+      for place in Set(listed.records.map { $0.asset.key.prefix(6) }) {
+        let missing = report.settlements.filter { $0.ledger == "-" }
+        let others = try? await ledger.messages(
+          SettlementState.self, of: missing.map { Settlements.asset("\(place):\($0.name)") })
+        for case (let line, let other?) in zip(missing, others ?? [])
+        where other.isInForce && other.facts.insurance != insurance
+          && other.facts.institution == institution
+          && "\(Fen(rawValue: other.facts.totalFen))" == line.stated
+        {
+          report.settlements.removeAll { $0.name == line.name }
+        }
+      }
     }
     if json { try Terminal.json(report) } else { report.show() }
     guard report.differing.isEmpty, report.settlements.isEmpty else {
@@ -65,6 +78,8 @@ struct ReconciliationReport: Encodable {
   }
 
   var count: UInt64 = 0
+  /// Lines of the details that cancel out: institutions count a settlement and its reversal.
+  var cancelled: UInt64 = 0
   /// Sums that differ.
   var differing: [Difference] = []
   /// Settlements that differ, or that only one side has.
@@ -76,7 +91,9 @@ struct ReconciliationReport: Encodable {
     count = totals.records
     let sums = Settlements.contract.assets.first { $0.namespace == "settlement.institution" }?.sums
     let fen = Dictionary(zip(sums ?? [], totals.fen)) { first, _ in first }
-    compare("结算笔数", stated.count.map { "\($0)" }, "\(totals.records)")
+    if stated.count.map(UInt64.init(clamping:)) != count + cancelled {
+      compare("结算笔数", stated.count.map { "\($0)" }, "\(totals.records)")
+    }
     compare("医疗费总额", stated.total, fen["totalFen"] ?? 0)
     compare("基金支付总额", stated.fund, (fen["pooledFen"] ?? 0) + (fen["otherFen"] ?? 0))
     compare("个人账户支付", stated.account, fen["accountFen"] ?? 0)
@@ -97,6 +114,7 @@ struct ReconciliationReport: Encodable {
     var lines = try table.lines()
     while let line = try lines.next() {
       stated[RecordNumber.of(line.settlement ?? ""), default: 0] += line.total?.rawValue ?? 0
+      if line.total?.rawValue ?? 0 < 0 { cancelled += 2 }
     }
     var ledger: [String: Int64] = [:]
     for value in records {

@@ -53,6 +53,8 @@ enum Settlements: RecordCommands {
       known.institution = institution
       known.institutionName = institutionName
       known.insurance = insurance
+      // A voucher is issued with its settlement.
+      known.date = voucher?.date?.number ?? 0
       var put = SettlementPut()
       do {
         put.facts = try SettlementFacts(settlement, known: known)
@@ -87,6 +89,17 @@ enum Settlements: RecordCommands {
       }
       return record
     }
+  }
+
+  /// The list (4101), the answer (2207, 2304) and the voucher of one settlement each leave out
+  /// something else.
+  static func agrees(_ call: any Recording, with record: any Recorded) -> Bool {
+    guard var new = (call as? SettlementPut)?.facts, let known = (record as? SettlementState)?.facts
+    else { return false }
+    if new.selfPaidFen == 0 || known.selfPaidFen == 0 { new.selfPaidFen = known.selfPaidFen }
+    if new.invoice.isEmpty || known.invoice.isEmpty { new.invoice = known.invoice }
+    if new.voucher.isEmpty || known.voucher.isEmpty { new.voucher = known.voucher }
+    return new == known
   }
 
   static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws -> [Words] {

@@ -70,11 +70,17 @@ struct ImportInvoices: AsyncParsableCommand {
   ) async throws -> [ImportRow] {
     var rows: [ImportRow] = []
     var left = files
+    let start = ContinuousClock.now
     for round in InvoiceRecorder.Round.allCases {
       var later: [OriginalFile] = []
-      for portion in Inbox.portions(of: left) {
-        Terminal.progress("\(rows.count) of \(files.count) files")
-        let done = try await recorder.record(await inbox.read(portion), in: round)
+      let portions = Inbox.portions(of: left)
+      var readings = await inbox.read(portions.first ?? [])
+      for following in (portions + [[]]).dropFirst() {
+        Terminal.progress(progress(rows.count, of: files.count, after: .now - start))
+        // The next files are read while the nodes work on these.
+        async let next = inbox.read(following)
+        let done = try await recorder.record(readings, in: round)
+        readings = await next
         Terminal.progress("")
         if !json { done.rows.forEach { $0.show() } }
         rows += done.rows
@@ -83,6 +89,13 @@ struct ImportInvoices: AsyncParsableCommand {
       left = later
     }
     return rows
+  }
+
+  private func progress(_ done: Int, of count: Int, after time: Duration) -> Words {
+    guard done > 0, time >= .seconds(1) else { return "\(done) of \(count) files" }
+    let rate = Double(done) / time.seconds
+    return "\(done) of \(count) files, \(Int(rate)) a second, "
+      + "\(Int(Double(count - done) / rate)) s left"
   }
 
   private func finish(_ rows: [ImportRow], saysSubjects: Bool) throws {
