@@ -75,16 +75,21 @@ struct BenchReport {
 
   private static let header = [
     "clients", "records", "refused", "records/s", "p50 ms", "p99 ms", "p99.9 ms", "blocks",
-    "node CPU µs/record",
+    "records/block", "node CPU µs/record", "nodes", "all nodes CPU µs/record",
+    "all nodes CPU ms/block",
   ]
 
   private func row(_ result: BenchResult) -> [String] {
     let cpu = Double(result.after.cpuMs - result.before.cpuMs) * 1_000 / Double(result.records)
+    let blocks = result.after.stages.blocks - result.before.stages.blocks
+    let (records, allMs) = (Double(result.records), Double(result.cpuMs.reduce(0, +)))
     return [
       "\(result.clients)", "\(result.records)", "\(result.refused)",
       Self.whole(result.recordsPerSecond), Self.hundredth(result.percentile(0.5)),
       Self.hundredth(result.percentile(0.99)), Self.hundredth(result.percentile(0.999)),
-      "\(result.after.stages.blocks - result.before.stages.blocks)", Self.tenth(cpu),
+      "\(blocks)", Self.tenth(records / Double(max(1, blocks))), Self.tenth(cpu),
+      "\(result.cpuMs.count)", Self.tenth(allMs * 1_000 / records),
+      Self.hundredth(allMs / Double(max(1, blocks))),
     ]
   }
 

@@ -16,6 +16,8 @@ struct BenchResult {
   var latencies: [Double]
   var before: WireStatusResponse
   var after: WireStatusResponse
+  /// Milliseconds of CPU of each node that answered before and after.
+  var cpuMs: [UInt64]
 
   var recordsPerSecond: Double { Double(records) / seconds }
 
@@ -33,6 +35,7 @@ struct BenchRun {
 
   func run(_ transactions: [[UInt8]], callsEach: Int) async throws -> BenchResult {
     let before = try await ledger.connection.status()
+    let cpuBefore = await cpuMs()
     let taken = Counter()
     let parts = Mutex<[(latencies: [Double], refused: Int)]>([])
     let failure = Mutex<(any Error)?>(nil)
@@ -63,7 +66,17 @@ struct BenchRun {
     return BenchResult(
       clients: clients, callsEach: callsEach, records: transactions.count * callsEach,
       refused: done.reduce(0) { $0 + $1.refused }, seconds: seconds,
-      latencies: done.flatMap(\.latencies).sorted(), before: before, after: after)
+      latencies: done.flatMap(\.latencies).sorted(), before: before, after: after,
+      cpuMs: await cpuMs().compactMap { url, now in cpuBefore[url].map { now - min(now, $0) } })
+  }
+
+  /// The CPU time of each node that this client knows and that is up, by its address.
+  private func cpuMs() async -> [String: UInt64] {
+    var times: [String: UInt64] = [:]
+    for url in ledger.urls {
+      times[url] = try? await ledger.connection.sibling(url: url).status().cpuMs
+    }
+    return times
   }
 
   private static func client(
