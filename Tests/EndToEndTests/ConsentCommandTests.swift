@@ -125,6 +125,17 @@ extension EndToEnd {
       #expect(read.error.contains("does not release"), "\(read)")
     }
 
+    @Test("An insurer who is not told whom an invoice concerns rehearses a posting")
+    func rehearsedPosting() async throws {
+      let post = "invoice post 46060225 7766385917 --as insurer --posting R --rehearse --amount"
+        .split(separator: " ").map(String.init)
+      let (small, large) = (
+        try await network.run(post + ["1"]), try await network.run(post + ["9999999"])
+      )
+      #expect(small.status == 0, "\(small)")
+      #expect(large.error.contains("yilian: invoice."), "\(large)")
+    }
+
     @Test("A posting that is repeated gets its first receipt")
     func repeatedPosting() async throws {
       let post = "invoice post 46060225 7766385917 --as insurance --amount 1 --posting V --json"

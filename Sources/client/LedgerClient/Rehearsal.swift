@@ -2,6 +2,8 @@ internal import BuiltinContracts
 internal import Cryptography
 public import LedgerModel
 internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
 
 /// Runs calls on proven values without signing them (预演): contracts are a library.
 ///
@@ -9,6 +11,9 @@ internal import LightVerifier
 /// limits of a whole block are not tried.
 /// - Source: docs/spec/25-records.md, rule J17.
 public struct Rehearsal: Sendable {
+  /// Stands for whom the node does not name to this member. Without a tag it is in no list.
+  private static let somebody = RecordSubjects.with { $0.subjects = [RecordSubject()] }.encoded
+
   private let ledger: RemoteLedger
   private let caller: Member
   private let standing: Standing
@@ -66,7 +71,8 @@ public struct Rehearsal: Sendable {
     let missing = wanted.filter { assets[$0] == nil && 1...AssetID.byteLimit ~= $0.key.utf8.count }
     for (asset, value) in zip(missing, try await ledger.allValues(of: missing)) {
       assets[asset] = .some(
-        value.map { AssetState(leaf: $0.leaf, value: $0.value, closed: $0.closed ?? []) })
+        value.map { AssetState(leaf: $0.leaf, value: $0.value, closed: $0.closed ?? Self.somebody) }
+      )
     }
   }
 

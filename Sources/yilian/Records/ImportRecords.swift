@@ -54,12 +54,12 @@ struct ImportRecords<Kind: RecordCommands>: AsyncParsableCommand {
       guard !list.files.isEmpty else {
         throw Failure.usage("there is no file in \(paths.joined(separator: ", "))")
       }
-      var records = RecordImport<Kind>(
+      let submitter = RecordSubmitter<Kind>(
         ledger: ledger, identity: identity,
         owner: try await ledger.member(owner ?? identity.member),
         index: try await ledger.newestIndex(for: identity), person: person ?? "",
-        reading: reading)
-      (records.updates, records.rehearses) = (update, options.rehearse)
+        updates: update, rehearses: options.rehearse)
+      var records = RecordImport(submitter, reading: reading)
       if !json { records.show = { Terminal.print($0, $1) } }
       for file in list.files { try await records.add(file, of: list) }
       outcome = try await records.finish()
@@ -93,7 +93,7 @@ extension Words {
   }
 }
 
-/// Seals records and submits them in batches, while more are read.
+/// Reads records, and has them submitted in batches while it reads more.
 struct RecordImport<Kind: RecordCommands> {
   struct Outcome: Encodable {
     struct Refusal: Encodable {
@@ -112,38 +112,26 @@ struct RecordImport<Kind: RecordCommands> {
     var findings: [String] = []
   }
 
+  private typealias Batch = [(place: String, record: NewRecord)]
+
   /// Calls under one signature: one receipt page of proofs.
   private static var batchCount: Int { 64 }
   /// Bytes under one signature, well below what a node takes.
   private static var batchBytes: Int { 16 << 20 }
 
-  let ledger: RemoteLedger
-  let identity: Identity
-  let owner: Member
-  /// Says whom records concern; `nil` for a member without the chain's index key.
-  let index: BlindIndex?
-  /// Who records, at the member.
-  let person: String
+  let submitter: RecordSubmitter<Kind>
   let reading: Kind.Reading
-  /// Whether records that are there get a new version.
-  var updates = false
-  var rehearses = false
   var show: (_ subject: Words, _ fact: Words) -> Void = { _, _ in }
 
-  private var batch: [(place: String, record: NewRecord)] = []
+  private let files = FileReader()
+  private var batch: Batch = []
+  /// The batch that is on its way. There is one at a time, which keeps the order of the files.
+  private var sent: (batch: Batch, refusals: Task<[Receipt.Refused?], any Error>)?
   private var batchedBytes = 0
   private var outcome = Outcome()
 
-  init(
-    ledger: RemoteLedger, identity: Identity, owner: Member, index: BlindIndex?, person: String,
-    reading: Kind.Reading
-  ) {
-    self.ledger = ledger
-    self.identity = identity
-    self.owner = owner
-    self.index = index
-    self.person = person
-    self.reading = reading
+  init(_ submitter: RecordSubmitter<Kind>, reading: Kind.Reading) {
+    (self.submitter, self.reading) = (submitter, reading)
   }
 
   /// Records what a file says.
@@ -152,7 +140,7 @@ struct RecordImport<Kind: RecordCommands> {
       let source = try list.source(of: file)
       if file.name.hasSuffix(".jsonl") { return try await add(lines: source, of: file.name) }
       let folder = list.folder(of: file)
-      let content = try FileReader().read(source, in: folder).content
+      let content = try files.read(source, in: folder).content
       guard var records = try reading.records(in: content, beside: folder) else {
         outcome.others += 1
         return show("other", "\(file.name): \(Words(finished: content.kind.words))")
@@ -209,27 +197,28 @@ struct RecordImport<Kind: RecordCommands> {
   /// Submits what is left.
   mutating func finish() async throws -> Outcome {
     try await submit()
+    try await report()
     return outcome
   }
 
   private mutating func submit() async throws {
+    try await report()
     guard !batch.isEmpty else { return }
-    let batch = batch
-    self.batch = []
-    batchedBytes = 0
-    var (calls, attachments) = ([Transaction.Call](), [[UInt8]]())
     let records = batch.map(\.record)
-    for (record, prepared) in zip(records, try await prepare(records)) {
-      calls += [prepared.call] + record.further
-      attachments += prepared.attachments
-    }
-    if let index { calls += try await Kind.companions(of: records, index, on: ledger) }
-    var rest = try await refusals(of: calls, attachments)[...]
+    sent = (batch, Task { [submitter] in try await submitter.submit(records) })
+    (batch, batchedBytes) = ([], 0)
+  }
+
+  /// Waits for the batch that is on its way, and says what became of it.
+  private mutating func report() async throws {
+    guard let (batch, refusals) = sent.take() else { return }
+    let ledger = submitter.ledger
+    var rest = try await refusals.value[...]
     for (place, record) in batch {
       switch rest.first ?? nil {
       case nil:
         outcome.recorded += 1
-        if index == nil, !record.persons.isEmpty { outcome.withoutSubjects += 1 }
+        if submitter.index == nil, !record.persons.isEmpty { outcome.withoutSubjects += 1 }
       case let refused? where refused.isDoneAlready: outcome.known += 1
       case let refused?:
         if refused.code == "record.conflict",
@@ -245,53 +234,11 @@ struct RecordImport<Kind: RecordCommands> {
       for note in record.notes { show("note", note) }
       rest = rest.dropFirst(1 + record.further.count)
     }
-    for finding in try await Kind.findings(of: records, on: ledger) {
+    for finding in try await Kind.findings(of: batch.map(\.record), on: ledger) {
       outcome.findings.append("\(finding)")
       show("differ", finding)
     }
     Terminal.progress("\(outcome.recorded + outcome.known)")
-  }
-
-  /// Seals the records, on all cores.
-  private func prepare(_ records: [NewRecord]) async throws -> [PreparedCall] {
-    let names = updates ? records.map { Kind.asset($0.call.draft.name) } : []
-    let versions = try await ledger.allValues(of: names).map { value in
-      value.flatMap { BuiltinContracts.record($0.value, in: $0.asset.namespace) }
-        .flatMap { $0.isAnnulled ? nil : $0.head.version }
-    }
-    return try await Array(records.indices).mapOnAllCores {
-      [ledger, identity, owner, index, person, updates] place in
-      let (record, version) = (records[place], updates ? versions[place] : nil)
-      var call = record.call
-      (call.draft.operator, call.draft.version) = (person, version ?? 0)
-      if let subjects = index.map(record.subjects), version == nil, !Kind.isPublic {
-        if Kind.isNamedByTag {
-          call.draft.name = subjects.subjects.first?.tag.octets.hex ?? ""
-        } else {
-          call.draft.subjects = subjects
-        }
-      }
-      let method = version == nil ? Kind.beginning?.name ?? "" : "update"
-      return try Kind.isPublic
-        ? ledger.preparePublic(method, of: Kind.name, call, documents: record.contents)
-        : ledger.prepare(
-          method, of: Kind.name, call, sealing: record.contents, owner: owner, by: identity)
-    }
-  }
-
-  /// Why each call is refused; `nil` for one that is carried out.
-  private func refusals(
-    of calls: [Transaction.Call], _ attachments: [[UInt8]]
-  ) async throws -> [Receipt.Refused?] {
-    guard rehearses else {
-      return try await ledger.submit(calls, attachments: attachments, by: identity).map {
-        if case .refused(let refused) = $0.outcome { refused } else { nil }
-      }
-    }
-    var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: nowMs())
-    var refusals: [Receipt.Refused?] = []
-    for call in calls { refusals.append(try await rehearsal.run(call)) }
-    return refusals
   }
 
   private mutating func refuse(_ place: String, _ reason: Words) {

@@ -79,11 +79,10 @@ public struct WrittenDate: Hashable, Sendable {
   /// Words with names of months, days or halves of a day, in any order.
   private static func words(_ text: String) -> WrittenDate? {
     var words = DateWords()
-    let separators: Set<Character> = [" ", ",", "\u{202F}"]
     // A comment may follow: `GMT+0800 (中国标准时间)`.
-    let written = text.prefix { $0 != "(" }
-    for word in written.split(whereSeparator: separators.contains) {
-      guard words.take(word) else { return nil }
+    let written = text.unicodeScalars.prefix { $0 != "(" }
+    for word in written.split(whereSeparator: { $0 == " " || $0 == "," || $0 == "\u{202F}" }) {
+      guard words.take(Substring(word)) else { return nil }
     }
     guard let date = words.date else { return nil }
     guard let clock = words.clock else { return WrittenDate(date: date, time: nil) }
@@ -169,6 +168,9 @@ private struct DateWords {
 
   /// - Returns: `false` for a word that is not known, and for a second one of its kind.
   mutating func take(_ word: Substring) -> Bool {
+    if word.utf8.allSatisfy({ $0.isDigit || $0 == UInt8(ascii: ":") }) {
+      return takeNumbers(String(word))
+    }
     let lower = word.lowercased()
     if lower.hasPrefix("星期") || lower.hasPrefix("周") { return true }
     switch lower {
@@ -179,7 +181,7 @@ private struct DateWords {
     case "gmt", "utc": return set(.offset(0))
     default: break
     }
-    if lower.allSatisfy({ $0.isASCII && $0.isLetter }), lower.count >= 3 {
+    if lower.unicodeScalars.allSatisfy({ "a"..."z" ~= $0 }), lower.utf8.count >= 3 {
       if Self.weekdays.contains(String(lower.prefix(3))) { return true }
       return Self.set(&month, Self.months.firstIndex(of: String(lower.prefix(3))).map { $0 + 1 })
     }
@@ -221,25 +223,26 @@ private struct DateWords {
 
 /// Takes a text apart from its beginning.
 private struct Scanner {
-  private var rest: Substring
+  // Bytes, not characters: a catalogue has a million dates.
+  private var rest: ArraySlice<UInt8>
 
   init(_ text: String) {
-    rest = text[...]
+    rest = Array(text.utf8)[...]
   }
 
   var isAtEnd: Bool { rest.isEmpty }
 
   mutating func number(_ digits: ClosedRange<Int>) -> Int? {
-    let found = rest.prefix { $0.isASCII && $0.isNumber }
+    let found = rest.prefix { $0.isDigit }
     guard digits ~= found.count else { return nil }
     rest = rest.dropFirst(found.count)
-    return Int(found)
+    return found.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
   }
 
-  mutating func mark(_ marks: [Character]) -> Character? {
-    guard let first = rest.first, marks.contains(first) else { return nil }
-    rest = rest.dropFirst()
-    return first
+  mutating func mark(_ marks: [Unicode.Scalar]) -> Unicode.Scalar? {
+    guard let mark = marks.first(where: { rest.starts(with: $0.utf8) }) else { return nil }
+    rest = rest.dropFirst(mark.utf8.count)
+    return mark
   }
 
   /// Year, month and day with marks between, or `yyyyMMdd`.
@@ -276,15 +279,14 @@ private struct Scanner {
   /// The zone, which must be the rest; `nil` for anything else.
   mutating func zone() -> Zone? {
     // `+08:00[Asia/Shanghai]`
-    rest = rest.prefix { $0 != "[" }
-    if rest.isEmpty { return Zone.none }
-    if rest == "Z" { return .utcLetter }
+    rest = rest.prefix { $0 != UInt8(ascii: "[") }
+    if isAtEnd { return Zone.none }
+    if rest == [UInt8(ascii: "Z")] { return .utcLetter }
     guard let sign = mark(["+", "-"]) else { return nil }
-    let digits = rest.replacing(":", with: "")
-    guard [2, 4].contains(digits.count), digits.allSatisfy({ $0.isASCII && $0.isNumber }),
-      let hour = Int(digits.prefix(2)), hour <= 14, let minute = Int("0" + digits.dropFirst(2)),
-      minute < 60
-    else { return nil }
+    rest.removeAll { $0 == UInt8(ascii: ":") }
+    guard let digits = number(4...4) ?? number(2...2).map({ $0 * 100 }), isAtEnd else { return nil }
+    let (hour, minute) = digits.quotientAndRemainder(dividingBy: 100)
+    guard hour <= 14, minute < 60 else { return nil }
     return .offset((sign == "+" ? 1 : -1) * (hour * 3_600 + minute * 60))
   }
 }

@@ -109,6 +109,7 @@ struct SetPublicationItems: AsyncParsableCommand {
       }
       let list = try FileList(paths)
       var (items, count): ([PublicationItem], Int) = ([], 0)
+      var sent: Task<Void, any Error>?
       func add(_ entry: CatalogueEntry) async throws {
         guard let item = PublicationItem(entry, from: first, classB: classB * 100) else { return }
         try await add(item: item)
@@ -118,10 +119,13 @@ struct SetPublicationItems: AsyncParsableCommand {
         if items.count == Self.itemsOfCall * Self.callsAtOnce { try await send() }
       }
       func send() async throws {
-        if !items.isEmpty { try await set(items, by: identity, on: ledger) }
+        // The nodes work on one batch while the next is read.
+        try await sent?.value
+        Terminal.progress("\(count) codes")
+        guard !items.isEmpty else { return }
+        sent = Task { [items] in try await set(items, by: identity, on: ledger) }
         count += items.count
         items = []
-        Terminal.progress("\(count) codes")
       }
       for file in list.files where file.name.hasSuffix(".jsonl") {
         var lines = try TextLines(list.source(of: file))
@@ -149,6 +153,7 @@ struct SetPublicationItems: AsyncParsableCommand {
         }
         try await send()
       }
+      try await sent?.value
       Terminal.progress("")
       Terminal.print("\(name.record) has what \(count) entries say")
     }
