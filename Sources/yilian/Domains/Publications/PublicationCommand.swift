@@ -83,8 +83,8 @@ struct SetPublicationItems: AsyncParsableCommand {
       {"code": "310", "term": {"fromDate": 20260101, "benefit": {"tiers": [{"ratioBp": 8000}]}}}.
       """)
 
-  /// Codes of one call, and calls under one signature: a block takes some more.
-  private static let (itemsOfCall, callsAtOnce) = (PublicationContract.Limit.items, 128)
+  /// Codes of one call, and calls under one signature: a block has room for two such batches.
+  private static let (itemsOfCall, callsAtOnce) = (PublicationContract.Limit.items, 64)
 
   @OptionGroup var name: RecordName<Publications>
   @Argument(help: "Catalogues: files, ZIP archives or folders.")
@@ -109,7 +109,7 @@ struct SetPublicationItems: AsyncParsableCommand {
       }
       let list = try FileList(paths)
       var (items, count): ([PublicationItem], Int) = ([], 0)
-      var sent: Task<Void, any Error>?
+      var sent: [(codes: Set<String>, done: Task<Void, any Error>)] = []
       func add(_ entry: CatalogueEntry) async throws {
         guard let item = PublicationItem(entry, from: first, classB: classB * 100) else { return }
         try await add(item: item)
@@ -119,11 +119,14 @@ struct SetPublicationItems: AsyncParsableCommand {
         if items.count == Self.itemsOfCall * Self.callsAtOnce { try await send() }
       }
       func send() async throws {
-        // The nodes work on one batch while the next is read.
-        try await sent?.value
-        Terminal.progress("\(count) codes")
         guard !items.isEmpty else { return }
-        sent = Task { [items] in try await set(items, by: identity, on: ledger) }
+        // Nodes execute one batch while they write another. The periods of a code keep their order.
+        let codes = Set(items.map(\.code))
+        while sent.count == 2 || sent.contains(where: { !$0.codes.isDisjoint(with: codes) }) {
+          try await sent.removeFirst().done.value
+        }
+        Terminal.progress("\(count) codes")
+        sent.append((codes, Task { [items] in try await set(items, by: identity, on: ledger) }))
         count += items.count
         items = []
       }
@@ -153,7 +156,7 @@ struct SetPublicationItems: AsyncParsableCommand {
         }
         try await send()
       }
-      try await sent?.value
+      for batch in sent { try await batch.done.value }
       Terminal.progress("")
       Terminal.print("\(name.record) has what \(count) entries say")
     }
