@@ -31,6 +31,7 @@ struct RocksSettings: ~Copyable {
   /// Smaller values are cheaper inside the key tree than behind a pointer.
   private static let blobBytesMin: UInt64 = 512
   private static let bloomBitsPerKey = 10.0
+  private static let bufferFilterShare = 0.005
   private static let backgroundJobsMax: Int32 = 2
   /// Merges are cut to this size: all jobs together fit into the default disk reserve.
   private static let mergeBytesMax: UInt64 = 512 << 20
@@ -62,6 +63,9 @@ struct RocksSettings: ~Copyable {
     rocksdb_options_set_atomic_flush(settings, 1)
 
     rocksdb_options_set_db_write_buffer_size(settings, options.writeBufferBytes)
+    // Each new record is first looked for, in vain: a filter spares the search of the buffers.
+    rocksdb_options_set_memtable_prefix_bloom_size_ratio(settings, bufferFilterShare)
+    rocksdb_options_set_memtable_whole_key_filtering(settings, 1)
     rocksdb_options_set_max_total_wal_size(settings, UInt64(options.writeAheadLogBytes))
     rocksdb_options_set_max_open_files(settings, Int32(clamping: options.openFilesLimit))
     rocksdb_options_set_max_background_jobs(settings, backgroundJobsMax)

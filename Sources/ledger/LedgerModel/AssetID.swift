@@ -33,7 +33,8 @@ public struct AssetID: Hashable, Sendable {
   private static func haveSameBytes(_ left: String, _ right: String) -> Bool {
     let (left, right) = (left.utf8Span.span, right.utf8Span.span)
     guard left.count == right.count else { return false }
-    for index in left.indices where left[index] != right[index] { return false }
+    // The names of one call begin alike.
+    for index in left.indices.reversed() where left[index] != right[index] { return false }
     return true
   }
 

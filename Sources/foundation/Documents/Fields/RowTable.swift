@@ -34,7 +34,9 @@ struct RowTable<Content: Tabular>: Sendable {
         continue
       }
       guard column.form.set(text, &content) else { throw column.form.fault(place(), text) }
-      if !column.form.isUsual(text), let value = column.form.outline(content)?.words {
+      if !notes.has(column: column.column), !column.form.isUsual(text),
+        let value = column.form.outline(content)?.words
+      {
         notes.add(column: column.column, place: place(), value: text, meaning: "read as \(value)")
       }
       if !column.mayLieAhead, let day = column.form.day?(content) {
@@ -61,6 +63,8 @@ struct ColumnNotes: Hashable, Sendable {
   init(today: CalendarDate? = nil) {
     self.today = today
   }
+
+  func has(column: Int) -> Bool { habits.contains(.column(column)) }
 
   mutating func add(_ note: Note) { list.append(note) }
 
