@@ -45,7 +45,10 @@ let package = Package(
     // 1. Foundations
     .target(name: "Wording"),
     .target(name: "SM2Curve"),
-    .target(name: "Cryptography", dependencies: ["SM2Curve", "COpenSSL", "CGcrypt", "CSodium"]),
+    .target(name: "CSM3Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
+    .target(
+      name: "Cryptography",
+      dependencies: ["SM2Curve", "CSM3Lanes", "COpenSSL", "CGcrypt", "CSodium"]),
     .target(name: "Storage"),
     .target(name: "RocksStorage", dependencies: ["Storage", "CRocksDB"]),
     .target(
@@ -256,7 +259,7 @@ let package = Package(
       ], path: "Tests/FuzzEntries"),
     .testTarget(
       name: "CryptographyTests",
-      dependencies: ["Cryptography", "SM2Curve", "SM2Oracle", "CGcrypt"]),
+      dependencies: ["Cryptography", "SM2Curve", "SM2Oracle", "CGcrypt", "CSM3Lanes"]),
     .testTarget(name: "StorageTests", dependencies: ["Storage", "RocksStorage"]),
     .testTarget(name: "DocumentsTests", dependencies: ["Documents", "CLibZip"]),
     .testTarget(name: "MerkleTests", dependencies: ["Merkle", "Cryptography"]),
@@ -393,7 +396,7 @@ let areas: KeyValuePairs = [
   "foundation": [
     "CRocksDB", "COpenSSL", "CGcrypt", "CSodium", "CLibXML2", "CLibZip", "Wording", "Cryptography",
     "Storage", "RocksStorage", "Wire", "Documents", "Listening", "Transport", "NetworkLayout",
-    "SM2Curve",
+    "SM2Curve", "CSM3Lanes",
   ],
   "ledger": ["LedgerModel", "Merkle", "LedgerStore", "LightVerifier"],
   "node": [

@@ -54,6 +54,12 @@ public protocol CryptoSuite: Sendable {
   func hash(domain: UInt8, _ message: Span<UInt8>) -> Digest
   /// The digest of `domain ‖ left ‖ right`: a tree node, computed without the heap.
   func hash(domain: UInt8, _ left: Digest, _ right: Digest) -> Digest
+  /// The digest of `domain ‖ message` for each message, in order; a suite may hash several at once.
+  ///
+  /// Not for secrets: the messages may be copied, and the copy is not wiped.
+  func hashes(domain: UInt8, of messages: [[UInt8]]) -> [Digest]
+  /// The digest of `domain ‖ left ‖ right` for each pair, in order.
+  func hashes(domain: UInt8, ofPairs pairs: [(Digest, Digest)]) -> [Digest]
 
   /// HMAC of `message` under `key`.
   func authenticate(_ message: Span<UInt8>, key: SecretBytes) -> Digest
@@ -91,6 +97,18 @@ public protocol CryptoSuite: Sendable {
   /// Undoes `wrap`.
   /// - Throws: `CryptographyFault.notAuthentic` if it was not wrapped to this key or was altered.
   func unwrap(_ wrapped: [UInt8], with key: PrivateKey) throws(CryptographyFault) -> SecretBytes
+}
+
+extension CryptoSuite {
+  /// Hashes the messages one by one.
+  public func hashes(domain: UInt8, of messages: [[UInt8]]) -> [Digest] {
+    messages.map { hash(domain: domain, $0.span) }
+  }
+
+  /// Hashes the pairs one by one.
+  public func hashes(domain: UInt8, ofPairs pairs: [(Digest, Digest)]) -> [Digest] {
+    pairs.map { hash(domain: domain, $0, $1) }
+  }
 }
 
 /// What a key pair is for. One key never serves both uses.

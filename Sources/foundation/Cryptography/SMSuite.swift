@@ -28,6 +28,14 @@ public struct SMSuite: CryptoSuite {
     HashFunction.sm3.hash(domain: domain, left, right)
   }
 
+  public func hashes(domain: UInt8, of messages: [[UInt8]]) -> [Digest] {
+    SM3Lanes.hashes(domain: domain, of: messages)
+  }
+
+  public func hashes(domain: UInt8, ofPairs pairs: [(Digest, Digest)]) -> [Digest] {
+    SM3Lanes.hashes(domain: domain, ofPairs: pairs)
+  }
+
   public func authenticate(_ message: Span<UInt8>, key: SecretBytes) -> Digest {
     HashFunction.sm3.authenticate(message, key: key)
   }

@@ -1,0 +1,20 @@
+// SM3 (GB/T 32905) of many independent messages, eight at a time.
+// Why this is C: docs/decisions/0020-sm3-runs-in-eight-lanes.md.
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/// Fewest lanes that must be busy to beat hashing one by one.
+enum { SM3_LANES_BUSY_MIN = 4 };
+
+/// Whether the processor and the operating system support AVX2.
+bool sm3_lanes_available(void);
+
+/// The length in bytes from which messages of this set are faster hashed alone; 0 if all are.
+size_t sm3_lanes_cutoff(const size_t *lengths, size_t count);
+
+/// Hashes `count` messages that lie end to end in `bytes`, and writes 32 bytes for each, in order.
+/// Requires `sm3_lanes_available()`.
+void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t count, void *digests);

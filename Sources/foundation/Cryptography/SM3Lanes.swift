@@ -1,0 +1,63 @@
+internal import CSM3Lanes
+
+/// SM3 of many messages: in eight AVX2 lanes where that is faster, otherwise by libgcrypt.
+///
+/// - Source: docs/decisions/0020-sm3-runs-in-eight-lanes.md.
+enum SM3Lanes {
+  /// The digest of `domain ‖ message` for each message.
+  static func hashes(domain: UInt8, of messages: [[UInt8]]) -> [Digest] {
+    func alone(_ message: [UInt8]) -> Digest { HashFunction.sm3.hash(domain: domain, message.span) }
+
+    guard suit(messageCount: messages.count) else { return messages.map(alone) }
+    let lengths = messages.map { 1 + $0.count }
+    let cutoff = sm3_lanes_cutoff(lengths, lengths.count)
+    guard cutoff > 0 else { return messages.map(alone) }
+
+    let short = lengths.filter { $0 < cutoff }
+    var joined: [UInt8] = []
+    joined.reserveCapacity(short.reduce(0, +))
+    for message in messages where 1 + message.count < cutoff {
+      joined.append(domain)
+      joined += message
+    }
+    let digests = hashes(ofJoined: joined, lengths: short)
+    guard digests.count < messages.count else { return digests }
+    var rest = digests[...]
+    return messages.map { 1 + $0.count < cutoff ? rest.removeFirst() : alone($0) }
+  }
+
+  /// The digest of `domain ‖ left ‖ right` for each pair.
+  static func hashes(domain: UInt8, ofPairs pairs: [(Digest, Digest)]) -> [Digest] {
+    guard suit(messageCount: pairs.count) else {
+      return pairs.map { HashFunction.sm3.hash(domain: domain, $0, $1) }
+    }
+    let length = 1 + 2 * Digest.byteCount
+    var joined = [UInt8](repeating: domain, count: length * pairs.count)
+    joined.withUnsafeMutableBytes { bytes in
+      var end = 0
+      for (left, right) in pairs {
+        end += length
+        left.write(to: .init(rebasing: bytes[end - 2 * Digest.byteCount..<end]))
+        right.write(to: .init(rebasing: bytes[end - Digest.byteCount..<end]))
+      }
+    }
+    return hashes(ofJoined: joined, lengths: Array(repeating: length, count: pairs.count))
+  }
+
+  private static func suit(messageCount: Int) -> Bool {
+    messageCount >= SM3_LANES_BUSY_MIN && sm3_lanes_available()
+  }
+
+  /// Hashes messages that lie end to end; `lengths` must add up to the count of `bytes`.
+  private static func hashes(ofJoined bytes: [UInt8], lengths: [Int]) -> [Digest] {
+    let byteCount = lengths.count * Digest.byteCount
+    return withUnsafeTemporaryAllocation(byteCount: byteCount, alignment: 8) { digests in
+      sm3_lanes_hash(bytes, lengths, lengths.count, digests.baseAddress)
+      var end = 0
+      return lengths.map { _ in
+        end += Digest.byteCount
+        return Digest(reading: .init(rebasing: digests[end - Digest.byteCount..<end]))
+      }
+    }
+  }
+}
