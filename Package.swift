@@ -250,6 +250,7 @@ let package = Package(
     .target(
       name: "SM2Oracle", dependencies: ["SM2Curve", "Cryptography", "COpenSSL"],
       path: "Tests/SM2Oracle"),
+    .executableTarget(name: "sm2-probe", dependencies: ["SM2Curve"], path: "Tests/sm2-probe"),
     .target(
       name: "FuzzEntries",
       dependencies: [
@@ -259,7 +260,7 @@ let package = Package(
       ], path: "Tests/FuzzEntries"),
     .testTarget(
       name: "CryptographyTests",
-      dependencies: ["Cryptography", "SM2Curve", "SM2Oracle", "CGcrypt", "CSM3Lanes"]),
+      dependencies: ["Cryptography", "SM2Curve", "SM2Oracle", "sm2-probe", "CGcrypt", "CSM3Lanes"]),
     .testTarget(name: "StorageTests", dependencies: ["Storage", "RocksStorage"]),
     .testTarget(name: "DocumentsTests", dependencies: ["Documents", "CLibZip"]),
     .testTarget(name: "MerkleTests", dependencies: ["Merkle", "Cryptography"]),

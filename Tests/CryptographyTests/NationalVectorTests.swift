@@ -1,4 +1,5 @@
 import CGcrypt
+import SM2Curve
 import Testing
 
 @testable import Cryptography
@@ -13,6 +14,9 @@ struct NationalVectorTests {
   private static let publicPoint =
     "04 09F9DF31 1E5421A1 50DD7D16 1E4BC5C6 72179FAD 1833FC07 6BB08FF3 56F35020"
     + "CCEA490C E26775A5 2DC6EA71 8CC1AA60 0AED05FB F35E084A 6632F607 2DA9AD13"
+  /// The number k of both annexes.
+  private static let nonce =
+    "59276E27 D506861A 16680F3A D9C02DCC EF3CC1FA 3CDBE4CE 6D54B80D EAC1BC21"
 
   @Test(
     "SM3 gives the digests of GB/T 32905, annex A",
@@ -89,7 +93,7 @@ struct NationalVectorTests {
     #expect(key.publicKey.encoded == (try bytes(Self.publicPoint)))
   }
 
-  @Test("The signature printed in GB/T 32918.5, annex A is valid")
+  @Test("The signature printed in GB/T 32918.5, annex A is valid, and its nonce gives it")
   func sm2Signature() throws {
     let key = try suite.publicKey(try bytes(Self.publicPoint), use: .signing)
     let signature = try #require(
@@ -99,9 +103,13 @@ struct NationalVectorTests {
             + "B1B6AA29 DF212FD8 763182BC 0D421CA1 BB9038FD 1F7F42D4 840B69C4 85BBC1AA")))
     #expect(suite.isValid(signature, of: utf8("message digest"), by: key))
     #expect(!suite.isValid(signature, of: utf8("message digesT"), by: key))
+    let signer = SM2Signer(try suite.privateKey(try secret(Self.secretScalar), use: .signing))
+    let signed = SM2Verifier.identityDigest(of: key) + utf8("message digest")
+    let digest = suite.hash(signed.span).bytes
+    #expect(signer.sign(digest: digest, nonce: try secret(Self.nonce)) == signature)
   }
 
-  @Test("The ciphertext printed in GB/T 32918.5, annex C decrypts to its message")
+  @Test("The ciphertext printed in GB/T 32918.5, annex C decrypts, and its nonce gives it")
   func sm2Decryption() throws {
     let key = try suite.privateKey(try secret(Self.secretScalar), use: .sealing)
     let wrapped = try bytes(
@@ -110,6 +118,9 @@ struct NationalVectorTests {
         + "59983C18 F809E262 923C53AE C295D303 83B54E39 D609D160 AFCB1908 D0BD8766"
         + "21886CA9 89CA9C7D 58087307 CA93092D 651EFA")
     #expect(try suite.unwrap(wrapped, with: key).copyBytes() == utf8("encryption standard"))
+    let message = SecretBytes(copying: utf8("encryption standard"))
+    let table = SecretComb(validatedKey: key.publicKey.encoded)
+    #expect(SM2Wrapper.wrap(message, to: table, nonce: try secret(Self.nonce)) == wrapped)
   }
 
   @Test("Agreement with the base point of SM2 gives the public key's x-coordinate")

@@ -13,7 +13,7 @@ struct SM2VerifierTests {
     let tables = SMSuite(verification: .tables)
     for count in 0...300 {
       let message = generator.bytes(count)
-      let signature = try suite.sign(message.span, with: key)
+      let signature = try SMSuite(verification: .openSSL).sign(message.span, with: key)
       try #require(tables.isValid(signature, of: message, by: key.publicKey))
       try #require(!tables.isValid(signature, of: message + [0], by: key.publicKey))
     }

@@ -1,4 +1,5 @@
 internal import COpenSSL
+internal import Synchronization
 
 /// The owner of an OpenSSL key on an `EllipticCurve`.
 // A class because copies of a key share it; @unchecked because the key never changes once made, and
@@ -6,6 +7,7 @@ internal import COpenSSL
 final class EllipticKey: @unchecked Sendable {
   private let curve: EllipticCurve
   private let pointer: OpaquePointer
+  private let keptSigner = Mutex<SM2Signer?>(nil)
 
   /// Makes a public key.
   /// - Throws: `malformedPublicKey` if `point` is not on the curve.
@@ -42,6 +44,15 @@ final class EllipticKey: @unchecked Sendable {
   }
 
   deinit { EVP_PKEY_free(pointer) }
+
+  /// The signer by tables, made at its first use. It holds secrets, so it goes with the key.
+  func sm2Signer(make: () -> SM2Signer) -> SM2Signer {
+    keptSigner.withLock { kept in
+      let signer = kept ?? make()
+      kept = signer
+      return signer
+    }
+  }
 
   /// Signs `message`: `r ‖ s`.
   func sign(_ message: Span<UInt8>) throws(CryptographyFault) -> Signature {

@@ -13,14 +13,10 @@ final class SM2Verifier: Sendable {
   /// Everything that depends on a public key alone.
   private struct Signer {
     let table: CombTable
-    /// Z of GB/T 32918.2, section 5.5, which is hashed before each message.
     let identityDigest: [UInt8]
 
     init(_ key: PublicKey) {
-      let identity = EllipticCurve.sm2.signerIdentity
-      let bitCount = [0, UInt8(8 * identity.count)]
-      let described = bitCount + identity + SM2Verifier.curveParameters + key.encoded.dropFirst()
-      identityDigest = HashFunction.sm3.hash(described.span).bytes
+      identityDigest = SM2Verifier.identityDigest(of: key)
       table = CombTable(validatedKey: key.encoded)
     }
   }
@@ -41,6 +37,17 @@ final class SM2Verifier: Sendable {
 
   /// The number of tables kept.
   var signerCount: Int { signers.count }
+
+  /// The verification for callers that choose none.
+  var verification: SM2Verification { adopted.withLock { $0 } ?? .tables }
+
+  /// Z of GB/T 32918.2, section 5.5, which is hashed before each message.
+  static func identityDigest(of key: PublicKey) -> [UInt8] {
+    let identity = EllipticCurve.sm2.signerIdentity
+    let bitCount = [0, UInt8(8 * identity.count)]
+    let described = bitCount + identity + curveParameters + key.encoded.dropFirst()
+    return HashFunction.sm3.hash(described.span).bytes
+  }
 
   /// Sets the verification for callers that choose none, and makes what it needs.
   func adopt(_ verification: SM2Verification) {

@@ -12,10 +12,11 @@ public struct SMSuite: CryptoSuite {
   public var wrapOverheadByteCount: Int { EllipticCurve.pointByteCount + Self.checkByteCount }
 
   private let verification: SM2Verification?
+  private var usesTables: Bool { (verification ?? SM2Verifier.shared.verification) == .tables }
 
   /// Makes the suite.
-  /// - Parameter verification: The code that checks signatures, for comparisons; `nil` follows the
-  ///   choice of the process.
+  /// - Parameter verification: The code that verifies, signs and wraps, for comparisons; `nil`
+  ///   follows the choice of the process.
   public init(verification: SM2Verification? = nil) { self.verification = verification }
 
   public func hash(_ message: Span<UInt8>) -> Digest { HashFunction.sm3.hash(message) }
@@ -61,7 +62,9 @@ public struct SMSuite: CryptoSuite {
   public func sign(
     _ message: Span<UInt8>, with key: PrivateKey
   ) throws(CryptographyFault) -> Signature {
-    try key.elliptic(id, .signing).sign(message)
+    let elliptic = try key.elliptic(id, .signing)
+    guard usesTables else { return try elliptic.sign(message) }
+    return try elliptic.sm2Signer { SM2Signer(key) }.sign(message)
   }
 
   public func isValid(
@@ -97,6 +100,7 @@ public struct SMSuite: CryptoSuite {
     _ secret: SecretBytes, to recipient: PublicKey
   ) throws(CryptographyFault) -> [UInt8] {
     try WrapLimits.check(secret)
+    if usesTables { return try SM2Wrapper.shared.wrap(secret, to: recipient) }
     let encrypted = try recipient.elliptic(id, .sealing).encrypt(secret)
     guard var reader = DER.Reader(sequence: encrypted[...]),
       let x = reader.integer(), let y = reader.integer(),

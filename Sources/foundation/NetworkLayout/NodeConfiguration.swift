@@ -51,8 +51,8 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
   public var snapshotDistance: Int?
   /// Where the content of old blocks is kept, if not with the rest.
   public var archive: Archive?
-  /// Whether SM2 signatures are checked by tables, as they are unless said; `false` leaves them to
-  /// OpenSSL, which gives the same answers more slowly.
+  /// Whether SM2 verifies, signs and wraps by tables, as it does unless said; `false` leaves all
+  /// three to OpenSSL, which is slower.
   public var sm2Tables: Bool?
 
   /// A folder for the content of old blocks and their log records, maybe on another device.

@@ -20,6 +20,18 @@ struct AffinePoint: Sendable {
 
   var negated: AffinePoint { AffinePoint(x: x, y: .zero - y) }
 
+  /// -1 if the coordinates satisfy the curve's equation, and 0 otherwise.
+  var onCurveMask: Int64 {
+    let b = UInt256(
+      0xddbc_bd41_4d94_0e93, 0xf397_89f5_15ab_8f92, 0x4d5a_9e4b_cf65_09a7, 0x28e9_fa9e_9d9f_5e34)
+    return (x.squared * x - x.doubled - x + FieldElement(b) - y.squared).montgomery.zeroMask
+  }
+
+  /// The other point for a mask of -1, and this one for a mask of 0.
+  func replaced(by other: AffinePoint, if mask: Int64) -> AffinePoint {
+    AffinePoint(x: x.replaced(by: other.x, if: mask), y: y.replaced(by: other.y, if: mask))
+  }
+
   /// Converts points, none of them infinity, with one inversion for all.
   static func normalizing(_ points: [JacobianPoint]) -> [AffinePoint] {
     var product = FieldElement.one
@@ -37,5 +49,13 @@ struct AffinePoint: Sendable {
     }
     normalized.reverse()
     return normalized
+  }
+}
+
+extension AffinePoint {
+  /// Reads `0x04 ‖ x ‖ y`, which must be known to lie on the curve.
+  init(validatedKey key: [UInt8]) {
+    let (x, y) = (UInt256(key, at: 1), UInt256(key, at: 1 + UInt256.byteCount))
+    self.init(x: FieldElement(x), y: FieldElement(y))
   }
 }

@@ -18,8 +18,7 @@ package struct CombTable: Sendable {
 
   /// Makes the table of a public key, `0x04 ‖ x ‖ y`, which must be known to lie on the curve.
   package init(validatedKey key: [UInt8]) {
-    let (x, y) = (UInt256(key, at: 1), UInt256(key, at: 1 + UInt256.byteCount))
-    self.init(AffinePoint(x: FieldElement(x), y: FieldElement(y)), rows: 8)
+    self.init(AffinePoint(validatedKey: key), rows: 8)
   }
 
   // No point here is infinity: each is P times a number between 0 and n.

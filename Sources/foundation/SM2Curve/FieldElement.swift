@@ -1,4 +1,5 @@
 // The three types share a file because a debug build inlines nothing across files.
+// Secrets pass through their arithmetic, so it must not branch: see scripts/check-constant-time.
 
 /// A number modulo p = 2²⁵⁶ − 2²²⁴ − 2⁹⁶ + 2⁶⁴ − 1: a coordinate on the curve.
 struct FieldElement: Equatable, Sendable {
@@ -19,14 +20,37 @@ struct FieldElement: Equatable, Sendable {
 
   var isZero: Bool { montgomery.isZero }
   @inline(__always) var doubled: FieldElement { self + self }
-  var squared: FieldElement { self * self }
+  var squared: FieldElement { Self.product(self, self) }
 
-  /// The reciprocal of a number other than zero: its power p − 2.
+  /// The number itself, out of Montgomery's form.
+  var number: UInt256 { (self * FieldElement(montgomery: .one)).montgomery }
+
+  /// The reciprocal, or zero for zero: the power p − 2.
   var inverse: FieldElement {
-    let exponent = Self.prime.subtracting(UInt256(2, 0, 0, 0)).value
-    return (0..<256).reversed().reduce(.one) { power, index in
-      exponent.bit(index) == 1 ? power.squared * self : power.squared
-    }
+    // Each of these powers is named after its exponent in binary.
+    let ones3 = (squared * self).squared * self
+    let ones6 = ones3.squared(times: 3) * ones3
+    let ones15 = (ones6.squared(times: 6) * ones6).squared(times: 3) * ones3
+    let ones30 = ones15.squared(times: 15) * ones15
+    let ones31 = ones30.squared * self
+    let ones32 = ones31.squared * self
+    // p − 2 is 31 ones, a zero, 128 ones, 32 zeros, 62 ones, a zero and a one.
+    var power = ones31.squared
+    counting(to: 4, with: &power) { power, _ in power = power.squared(times: 32) * ones32 }
+    power = (power.squared(times: 64) * ones32).squared(times: 30) * ones30
+    return power.squared(times: 2) * self
+  }
+
+  private func squared(times: Int) -> FieldElement {
+    var power = self
+    counting(to: times, with: &power) { power, _ in power = power.squared }
+    return power
+  }
+
+  /// The other element for a mask of -1, and this one for a mask of 0.
+  @inline(__always)
+  func replaced(by other: FieldElement, if mask: Int64) -> FieldElement {
+    FieldElement(montgomery: montgomery.replaced(by: other.montgomery, if: mask))
   }
 
   @inline(__always)
@@ -39,28 +63,32 @@ struct FieldElement: Equatable, Sendable {
     FieldElement(montgomery: left.montgomery.subtracting(right.montgomery, modulo: prime))
   }
 
-  static func * (left: FieldElement, right: FieldElement) -> FieldElement {
-    let (a, b) = (left.montgomery, right.montgomery)
-    let row0 = a.multiplied(by: b.limb0, adding: .zero)
-    let row1 = a.multiplied(by: b.limb1, adding: row0.high)
-    let row2 = a.multiplied(by: b.limb2, adding: row1.high)
-    let row3 = a.multiplied(by: b.limb3, adding: row2.high)
-    // The product is divided by 2²⁵⁶. Its upper half is below p, and the lower gives at most p.
-    let low = UInt256(row0.low, row1.low, row2.low, row3.low)
-    let quotient = shifted(shifted(shifted(shifted(low))))
-    return FieldElement(montgomery: row3.high.adding(quotient, modulo: prime))
-  }
+  static func * (left: FieldElement, right: FieldElement) -> FieldElement { product(left, right) }
 
-  /// Divides by 2⁶⁴ modulo p: a step of Montgomery's reduction.
-  ///
-  /// Adding m · p, with m the lowest limb, clears that limb. The limbs above it gain
-  /// m · (p + 1) / 2⁶⁴.
+  // Inlined into `squared`, where the compiler then needs 10 products of limbs instead of 16.
   @inline(__always)
-  private static func shifted(_ number: UInt256) -> UInt256 {
-    let factor = UInt256(0xffff_ffff_0000_0001, .max, 0xffff_fffe_ffff_ffff, 0)
-    let (low, high) = factor.multiplied(
-      by: number.limb0, adding: UInt256(number.limb1, number.limb2, number.limb3, 0))
-    return UInt256(low, high.limb0, high.limb1, high.limb2)
+  private static func product(_ left: FieldElement, _ right: FieldElement) -> FieldElement {
+    let (low, high) = left.montgomery.multiplied(by: right.montgomery)
+    // Montgomery's reduction: adding m · p clears a limb m. The four limbs above it gain
+    // m · (p + 1) / 2⁶⁴ = m · (1 − 2³² − 2¹⁶⁰ + 2¹⁹²).
+    @inline(__always)
+    func gains(_ m: UInt64) -> (Int128, Int128, Int128, Int128) {
+      (
+        Int128(m) &- Int128(m << 32), 0 &- Int128(m >> 32), 0 &- Int128(m << 32),
+        Int128(m &- (m >> 32))
+      )
+    }
+    var sum = ColumnSum()
+    let a = gains(low.limb0)
+    let b = gains(sum.limb(Int128(low.limb1) &+ a.0))
+    let c = gains(sum.limb(Int128(low.limb2) &+ a.1 &+ b.0))
+    let d = gains(sum.limb(Int128(low.limb3) &+ a.2 &+ b.1 &+ c.0))
+    let quotient = UInt256(
+      sum.limb(Int128(high.limb0) &+ a.3 &+ b.2 &+ c.1 &+ d.0),
+      sum.limb(Int128(high.limb1) &+ b.3 &+ c.2 &+ d.1),
+      sum.limb(Int128(high.limb2) &+ c.3 &+ d.2),
+      sum.limb(Int128(high.limb3) &+ d.3))
+    return FieldElement(montgomery: quotient.reduced(modulo: prime, carry: sum.carry))
   }
 }
 
@@ -68,6 +96,7 @@ struct FieldElement: Equatable, Sendable {
 struct UInt256: Equatable, Sendable {
   static let byteCount = 32
   static var zero: UInt256 { UInt256(0, 0, 0, 0) }
+  static var one: UInt256 { UInt256(1, 0, 0, 0) }
 
   let limb0, limb1, limb2, limb3: UInt64
 
@@ -84,6 +113,8 @@ struct UInt256: Equatable, Sendable {
   }
 
   var isZero: Bool { limb0 | limb1 | limb2 | limb3 == 0 }
+  /// -1 for zero, and 0 for any other number.
+  var zeroMask: Int64 { subtracting(.one).carry }
 
   /// The bit of weight 2^`index`, which is 0 from 256 to 319.
   func bit(_ index: Int) -> Int {
@@ -121,9 +152,7 @@ struct UInt256: Equatable, Sendable {
   @inline(__always)
   func adding(_ other: UInt256, modulo modulus: UInt256) -> UInt256 {
     let (sum, carry) = adding(other)
-    // A carry is worth 2²⁵⁶ − modulus. It comes every other time, too often for a branch.
-    let excess = UInt256.zero.subtracting(modulus).value
-    return sum.adding(excess.masked(0 &- carry)).value.reduced(modulo: modulus)
+    return sum.reduced(modulo: modulus, carry: carry)
   }
 
   /// The difference of two numbers below `modulus`, reduced.
@@ -133,10 +162,22 @@ struct UInt256: Equatable, Sendable {
     return difference.adding(modulus.masked(carry)).value
   }
 
-  /// The remainder of a number below twice the modulus.
+  /// The remainder of this number plus `carry` · 2²⁵⁶, which is below twice the modulus.
   @inline(__always)
-  func reduced(modulo modulus: UInt256) -> UInt256 {
-    limb3 < modulus.limb3 || self < modulus ? self : subtracting(modulus).value
+  func reduced(modulo modulus: UInt256, carry: Int64 = 0) -> UInt256 {
+    // Adding 2²⁵⁶ − modulus takes fewer instructions than subtracting.
+    let (difference, overflow) = adding(UInt256.zero.subtracting(modulus).value)
+    return replaced(by: difference, if: 0 &- (carry | overflow))
+  }
+
+  /// The two halves of the product.
+  @inline(__always)
+  func multiplied(by other: UInt256) -> (low: UInt256, high: UInt256) {
+    let row0 = multiplied(by: other.limb0, adding: .zero)
+    let row1 = multiplied(by: other.limb1, adding: row0.high)
+    let row2 = multiplied(by: other.limb2, adding: row1.high)
+    let row3 = multiplied(by: other.limb3, adding: row2.high)
+    return (UInt256(row0.low, row1.low, row2.low, row3.low), row3.high)
   }
 
   /// The five limbs of `self · factor + addend`: the lowest, and the four above it.
@@ -153,6 +194,17 @@ struct UInt256: Equatable, Sendable {
     let high = UInt256(
       limb(limb1, addend.limb1), limb(limb2, addend.limb2), limb(limb3, addend.limb3), carry)
     return (low, high)
+  }
+
+  /// The other number for a mask of -1, and this one for a mask of 0.
+  @inline(__always)
+  func replaced(by other: UInt256, if mask: Int64) -> UInt256 {
+    let bits = UInt64(bitPattern: mask)
+    return UInt256(
+      limb0 ^ ((limb0 ^ other.limb0) & bits),
+      limb1 ^ ((limb1 ^ other.limb1) & bits),
+      limb2 ^ ((limb2 ^ other.limb2) & bits),
+      limb3 ^ ((limb3 ^ other.limb3) & bits))
   }
 
   /// The number itself for a mask of -1, and zero for a mask of 0.

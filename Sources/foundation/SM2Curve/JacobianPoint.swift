@@ -1,4 +1,5 @@
 /// The point (x / z², y / z³), or infinity if z is zero. In this form sums need no inversion.
+// Neighbouring products are independent where they can be, so that the processor overlaps them.
 struct JacobianPoint {
   static var infinity: JacobianPoint { JacobianPoint(x: .one, y: .one, z: .zero) }
 
@@ -8,28 +9,40 @@ struct JacobianPoint {
 
   /// Twice the point; infinity stays infinity.
   var doubled: JacobianPoint {
-    let zz = z.squared
-    let third = (x - zz) * (x + zz)
-    let slope = third.doubled + third
     let twoY = y.doubled
-    let twoYY = twoY * y
-    let scaledX = x * twoYY.doubled
-    let newX = slope.squared - scaledX.doubled
-    return JacobianPoint(x: newX, y: slope * (scaledX - newX) - twoYY.squared.doubled, z: twoY * z)
+    let (zz, twoYY) = (z.squared, twoY * y)
+    let (third, scaledX) = ((x - zz) * (x + zz), x * twoYY.doubled)
+    let slope = third.doubled + third
+    let (halfScaledY, slopeSquare, newZ) = (twoYY.squared, slope.squared, twoY * z)
+    let newX = slopeSquare - scaledX.doubled
+    return JacobianPoint(x: newX, y: slope * (scaledX - newX) - halfScaledY.doubled, z: newZ)
   }
 
   /// Adds any two points: a signer can steer a sum through equal points and through infinity.
   static func + (left: JacobianPoint, right: AffinePoint) -> JacobianPoint {
     guard !left.isInfinity else { return JacobianPoint(x: right.x, y: right.y, z: .one) }
-    let zz = left.z.squared
-    let run = right.x * zz - left.x
-    let rise = right.y * left.z * zz - left.y
-    guard !run.isZero else { return rise.isZero ? left.doubled : .infinity }
-    let square = run.squared
-    let cube = square * run
-    let scaledX = left.x * square
-    let newX = rise.squared - cube - scaledX.doubled
-    return JacobianPoint(x: newX, y: rise * (scaledX - newX) - left.y * cube, z: left.z * run)
+    let sum = left.adding(distinct: right)
+    // Equal and opposite points both give z = 0, but only equal ones give x = 0 too.
+    return sum.isInfinity && sum.x.isZero ? left.doubled : sum
+  }
+
+  /// Adds without a branch. This point must be neither `other` nor infinity, or z becomes zero.
+  @inline(__always)
+  func adding(distinct other: AffinePoint) -> JacobianPoint {
+    let (zz, yz) = (z.squared, other.y * z)
+    let (otherX, otherY) = (other.x * zz, yz * zz)
+    let (run, rise) = (otherX - x, otherY - y)
+    let (square, riseSquare) = (run.squared, rise.squared)
+    let (cube, scaledX, newZ) = (square * run, x * square, z * run)
+    let newX = riseSquare - cube - scaledX - scaledX
+    return JacobianPoint(x: newX, y: rise * (scaledX - newX) - y * cube, z: newZ)
+  }
+
+  /// The affine form; for infinity (0, 0), which is not on the curve.
+  var normalized: AffinePoint {
+    let scale = z.inverse
+    let square = scale.squared
+    return AffinePoint(x: x * square, y: y * square * scale)
   }
 
   /// Whether the point has this affine x-coordinate; infinity has none.
