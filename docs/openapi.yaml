@@ -34,7 +34,7 @@ paths:
           application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
       responses:
         "200":
-          description: Executed and on disk; at least one call succeeded.
+          description: Durable and executed; at least one call succeeded.
           content:
             application/json: {schema: {$ref: "#/components/schemas/SubmitResponse"}}
             application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
@@ -43,12 +43,40 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "405": {$ref: "#/components/responses/WrongMethod"}
         "409":
-          description: Executed and on disk, and every call was refused; or a problem.
+          description: Durable and executed, and every call was refused; or a problem.
           content:
             application/json: {schema: {$ref: "#/components/schemas/SubmitResponse"}}
             application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
             application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
             application/x-protobuf;message=Problem: {schema: {$ref: "#/components/schemas/Binary"}}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMediaType"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/submissions:
+    post:
+      operationId: submitEach
+      summary: Submit up to 256 signed transactions at once and wait for an answer to each.
+      description: >-
+        They may be of different members. Each is judged by itself, and their order on the ledger is
+        not promised. At most 4 MiB, or 1 MiB in JSON. Beyond 8,192 calls, or after four without a
+        valid signature, the rest get `request.too_much_work`. Submit those again whose problem has
+        the status 429 or 503.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Submissions"}}
+          application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+      responses:
+        "200":
+          description: Each is executed or has a problem.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/SubmissionsResponse"}}
+            application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMediaType"}
         "429": {$ref: "#/components/responses/Overloaded"}
@@ -676,6 +704,24 @@ components:
           type: array
           items: {$ref: "#/components/schemas/Bytes"}
           description: "contents named by digest in the calls, in their order"
+    Submissions:
+      type: object
+      additionalProperties: false
+      properties:
+        transactions: {type: array, items: {$ref: "#/components/schemas/SignedTransaction"}}
+    SubmissionsResponse:
+      type: object
+      additionalProperties: false
+      properties:
+        answers: {type: array, items: {$ref: "#/components/schemas/SubmissionAnswer"}}
+    SubmissionAnswer:
+      description: >-
+        One of the two: what the transaction would have been answered in a request of its own.
+      type: object
+      additionalProperties: false
+      properties:
+        executed: {$ref: "#/components/schemas/SubmitResponse"}
+        problem: {type: object, description: "code, status, field, value and remedy, as in Problem"}
     SubmitResponse:
       type: object
       additionalProperties: false

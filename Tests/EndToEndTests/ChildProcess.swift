@@ -37,8 +37,10 @@ final class ChildProcess: Sendable {
   var status: Int32 { get async { await end.value } }
 
   func send(_ signal: Int32) {
-    if process.isRunning { kill(process.processIdentifier, signal) }
+    if process.isRunning { kill(pid, signal) }
   }
+
+  var pid: Int32 { process.processIdentifier }
 
   private static func appending(to file: URL) throws -> FileHandle {
     if !FileManager.default.fileExists(atPath: file.path) {

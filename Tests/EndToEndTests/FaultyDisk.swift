@@ -37,6 +37,12 @@ struct FaultyDisk: Sendable {
     )
   }
 
+  /// How often a file was synced so far.
+  func syncCount() throws -> Int {
+    try String(contentsOf: journal, encoding: .utf8).split(separator: "\n")
+      .count { $0.hasPrefix("synced") }
+  }
+
   func setSyncMs(_ milliseconds: Int) throws { try Data("\(milliseconds)".utf8).write(to: delay) }
 
   /// After the node was killed: cuts each file to what was synced of it.

@@ -86,6 +86,6 @@ final class FloodingObserver: Sendable {
 
   private func send(_ message: PeerMessage) {
     let peers = memory.state.withLock { $0.linked }
-    links.broadcast(kind: message.kind.rawValue, message.encoded, to: peers)
+    links.send([(message.kind.rawValue, message.encoded, Array(peers))])
   }
 }

@@ -152,6 +152,9 @@ final class ValidatorNetwork: Sendable {
 
   func data(_ node: Int) -> URL { folder.home(node).appending(path: "data") }
 
+  /// Where the kernel tells about a running node.
+  func processFolder(_ node: Int) -> String { "/proc/\(nodes.withLock { $0[node] }?.pid ?? 0)" }
+
   func log(_ node: Int) -> URL { folder.home(node).appending(path: "node.log") }
 
   func logText(_ node: Int) -> String {

@@ -86,7 +86,8 @@ struct RecordTests {
     let request = Request(method: "attribute", arguments: call.encoded)
     let method = try #require(InvoiceContract.contract.method("attribute"))
     let state = chain.asset(TestChain.asset("1"))
-    #expect(try method.prepare(request.arguments).derived { _ in state }.isEmpty)
+    #expect(
+      try method.prepare(request.arguments).derived { _ in state.map(AssetValue.init) }.isEmpty)
     let receipts = try chain.submit("patient", request)
     #expect(receipts.map(\.refused?.code) == ["record.malformed"])
   }

@@ -34,12 +34,13 @@ extension FuzzChain {
     guard let number = input.first, Int(number) < methods.count, let caller = genesis.members.first
     else { throw Unfit.input }
     let call = try methods[Int(number)].prepare(Array(input.dropFirst()))
+    let read = { @Sendable [state] (asset: AssetID) in state[asset].map(AssetValue.init) }
     _ = try call.run(
       CallScope(
         chainID: genesis.chainID, caller: caller, height: 1, timeMs: genesis.timeMs,
         attachments: [], suite: suite,
         contracts: BuiltinContracts.rules.contracts(ofVersion: BuiltinContracts.rules.newest),
-        touches: call.touches + call.derived { state[$0] }, read: { [state] in state[$0] }))
+        touches: call.touches + call.derived(read), read: read))
     return .accepted
   }
 

@@ -163,10 +163,7 @@ struct ReopeningTests {
         ).encoded)
       return (record, record.digest(suite))
     }
-    for index in 0..<count {
-      let (record, digest) = logged[index % logged.count]
-      result.log(record, digest: digest, suite: suite)
-    }
+    result.log((0..<count).map { logged[$0 % logged.count] }, suite: suite)
     return result
   }
 

@@ -71,12 +71,7 @@ struct MessageRefusalTests {
       height: 1, timeMs: 100, attachments: [], suite: SuiteID.intl.suite, standing: standing,
       touches: assets,
       read: { asset in
-        let digest = SuiteID.intl.suite.hash(.query, [])
-        return value(asset).map {
-          AssetState(
-            leaf: AssetLeaf(sequence: 0, head: digest, valueDigest: digest, position: 0),
-            value: $0, closed: Exchange.subjects.encoded)
-        }
+        value(asset).map { AssetValue(value: $0, closed: Exchange.subjects.encoded, eventCount: 1) }
       })
   }
 

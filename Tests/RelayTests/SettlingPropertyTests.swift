@@ -147,9 +147,7 @@ private enum Sample {
   /// What `fund` of `office` does at `now`, with an invoice of which it is known whom it concerns.
   static var scope: CallScope {
     let digest = SuiteID.intl.suite.hash(.query, [])
-    let invoice = AssetState(
-      leaf: AssetLeaf(sequence: 0, head: digest, valueDigest: digest, position: 0), value: [],
-      closed: Exchange.subjects.encoded)
+    let invoice = AssetValue(value: [], closed: Exchange.subjects.encoded, eventCount: 1)
     return CallScope(
       chainID: digest,
       caller: Member(

@@ -236,7 +236,7 @@ extension Simulation {
           endingEpoch: header.endsEpoch
             ? EpochEnd(epoch: header.epoch, executedHeight: header.executed.height) : nil,
           state: ledger)
-        try ledger.commit(result, of: block.block)
+        try ledger.commit(result, of: block.block, sync: !block.isDurable)
         note(
           node.number,
           "executes height \(header.height) of view \(header.view): "

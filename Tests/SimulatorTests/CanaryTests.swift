@@ -25,6 +25,7 @@ struct CanaryTests {
     Canary(sabotage: .consensus(.neverRepeat), first: 250, bound: 500),
     Canary(sabotage: .consensus(.loseTimer), bound: 8),
     Canary(sabotage: .skipJournal, bound: 200),
+    Canary(sabotage: .skipSync, bound: 200),
     Canary(sabotage: .voteWithoutData, bound: 60),
     Canary(sabotage: .concealLies, first: 30, bound: 60),
     Canary(sabotage: .askOnce, bound: 12),

@@ -18,7 +18,7 @@ enum Implementation: CaseIterable, Sendable {
 enum Tables {
   static let state = Table("state")
   static let index = Table("index")
-  static let bodies = Table("bodies", holdsLargeValues: true)
+  static let bodies = Table("bodies", values: .large)
   static let all = [state, index, bodies]
 }
 

@@ -53,7 +53,7 @@ struct Arguments {
 
   private static let rules: [String: NodeCore.Sabotage] = {
     var rules: [String: NodeCore.Sabotage] = [
-      "skipJournal": .skipJournal, "voteWithoutData": .voteWithoutData,
+      "skipJournal": .skipJournal, "skipSync": .skipSync, "voteWithoutData": .voteWithoutData,
       "forgetVotes": .forgetVotes, "askOnce": .askOnce, "concealLies": .concealLies,
     ]
     for rule in BrokenRule.allCases { rules["\(rule)"] = .consensus(rule) }

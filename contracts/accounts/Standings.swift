@@ -110,7 +110,7 @@ extension AccountContract {
   }
 
   @Sendable private static func lists(
-    _ call: AccountStandingStep, _ state: (AssetID) -> AssetState?
+    _ call: AccountStandingStep, _ state: (AssetID) -> AssetValue?
   ) -> [AssetID] {
     guard let account = accounts.record(in: state(accounts.asset(call.record))),
       let place = account.place(call.kind, call.number)

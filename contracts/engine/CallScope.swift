@@ -1,7 +1,7 @@
 public import Cryptography
 public import LedgerModel
-public import SwiftProtobuf
-internal import Wire
+internal import SwiftProtobuf
+public import Wire
 
 /// What a method can see and do: its declared assets, its caller, and the block's height and time.
 public struct CallScope: Sendable {
@@ -18,7 +18,7 @@ public struct CallScope: Sendable {
   public let standing: Standing
   private let contracts: [String: Contract]
   private let touches: [AssetID]
-  private let read: @Sendable (AssetID) -> AssetState?
+  private let read: @Sendable (AssetID) -> AssetValue?
   private(set) var pending: [PendingEvent] = []
 
   /// - Parameters:
@@ -28,7 +28,7 @@ public struct CallScope: Sendable {
     chainID: Digest, caller: Member, height: UInt64, timeMs: UInt64, attachments: [Digest],
     suite: any CryptoSuite, standing: Standing = Standing(), contracts: [String: Contract] = [:],
     touches: [AssetID],
-    read: @escaping @Sendable (AssetID) -> AssetState?
+    read: @escaping @Sendable (AssetID) -> AssetValue?
   ) {
     self.chainID = chainID
     self.caller = caller
@@ -54,18 +54,18 @@ public struct CallScope: Sendable {
   }
 
   /// The asset's value, with what this call has appended so far.
-  public func value<Value: Message>(of asset: AssetID, as type: Value.Type) -> Value? {
+  public func value<Value: WireMessage>(of asset: AssetID, as type: Value.Type) -> Value? {
     bytes(of: asset).map { decoded($0, of: asset) }
   }
 
   /// How many events the asset's trail had before this call.
   func eventCount(of asset: AssetID) -> UInt64 {
     precondition(touches.contains(asset), "a method reads only assets it declares: \(asset)")
-    return read(asset).map { $0.leaf.sequence + 1 } ?? 0
+    return read(asset)?.eventCount ?? 0
   }
 
   /// The closed part of the asset's value, which few may see; empty if it has none.
-  func closed<Value: Message>(of asset: AssetID, as type: Value.Type) -> Value {
+  func closed<Value: WireMessage>(of asset: AssetID, as type: Value.Type) -> Value {
     decoded(closedBytes(of: asset), of: asset)
   }
 
@@ -74,7 +74,7 @@ public struct CallScope: Sendable {
     return pending.last(where: { $0.asset == asset })?.closed ?? read(asset)?.closed ?? []
   }
 
-  private func decoded<Value: Message>(_ bytes: [UInt8], of asset: AssetID) -> Value {
+  private func decoded<Value: WireMessage>(_ bytes: [UInt8], of asset: AssetID) -> Value {
     do {
       return try Value(strict: bytes, limit: Limits.valueBytes)
     } catch {
@@ -137,7 +137,7 @@ public struct CallScope: Sendable {
 
   /// Appends an event to the asset's trail and gives the asset a new value; its closed part stays.
   public mutating func append(
-    to asset: AssetID, _ operation: String, value: some Message, details: some Message
+    to asset: AssetID, _ operation: String, value: some WireMessage, details: some WireMessage
   ) throws(Refusal) {
     try append(
       to: asset, operation, value: value, closed: closedBytes(of: asset), details: details)
@@ -145,15 +145,15 @@ public struct CallScope: Sendable {
 
   /// The same with another closed part, which few may see.
   mutating func append(
-    to asset: AssetID, _ operation: String, value: some Message, closed: some Message,
-    details: some Message
+    to asset: AssetID, _ operation: String, value: some WireMessage, closed: some WireMessage,
+    details: some WireMessage
   ) throws(Refusal) {
     try append(to: asset, operation, value: value, closed: closed.encoded, details: details)
   }
 
   private mutating func append(
-    to asset: AssetID, _ operation: String, value: some Message, closed: [UInt8],
-    details: some Message
+    to asset: AssetID, _ operation: String, value: some WireMessage, closed: [UInt8],
+    details: some WireMessage
   ) throws(Refusal) {
     precondition(touches.contains(asset), "a method appends only to assets it declares: \(asset)")
     let bytes = value.encoded
@@ -167,7 +167,7 @@ public struct CallScope: Sendable {
   }
 
   /// Appends an event that leaves the asset's value as it is; nothing if there is no such asset.
-  mutating func note(in asset: AssetID, _ operation: String, details: some Message) {
+  mutating func note(in asset: AssetID, _ operation: String, details: some WireMessage) {
     guard let value = bytes(of: asset) else { return }
     pending.append(
       PendingEvent(

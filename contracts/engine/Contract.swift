@@ -1,6 +1,6 @@
 public import LedgerModel
 public import SwiftProtobuf
-internal import Wire
+public import Wire
 
 /// A set of methods over the assets of its namespaces, and all that others need to know of it (D11,
 /// D23): nodes, routers, clients and the command line read declarations only.
@@ -77,11 +77,11 @@ public struct Method: Sendable {
   ///     next one does. They are known only when the call's turn comes.
   ///   - signatureChecks: How many checks of signatures a call may cost at most (X7).
   ///   - perform: Reads and appends through the scope, or refuses. It sees no clock, chance, disk.
-  public init<Arguments: Message>(
+  public init<Arguments: WireMessage>(
     _ name: String, roles: [String] = [], isOpenAbroad: Bool = false, arguments: Arguments.Type,
     transition: Transition? = nil,
     touches: @escaping @Sendable (Arguments) -> [AssetID],
-    derives: (@Sendable (Arguments, _ state: (AssetID) -> AssetState?) -> [AssetID])? = nil,
+    derives: (@Sendable (Arguments, _ state: (AssetID) -> AssetValue?) -> [AssetID])? = nil,
     signatureChecks: @escaping @Sendable (Arguments) -> Int = { _ in 0 },
     perform: @escaping @Sendable (Arguments, inout CallScope) throws(Refusal) -> Void
   ) {
@@ -137,14 +137,14 @@ public struct Transition: Hashable, Sendable {
 /// A call with its arguments decoded and its assets known, before anything is read.
 public struct DecodedCall: Sendable {
   public let touches: [AssetID]
-  let derives: (@Sendable (_ state: (AssetID) -> AssetState?) -> [AssetID])?
+  let derives: (@Sendable (_ state: (AssetID) -> AssetValue?) -> [AssetID])?
   /// How many checks of signatures the call may cost at most.
   public let signatureChecks: Int
   let perform: @Sendable (inout CallScope) throws(Refusal) -> Void
 
   /// Assets beside `touches` that the call may read or append to, as values are now.
   /// - Parameter state: The state of an asset of `touches`, with what earlier calls appended.
-  public func derived(_ state: (AssetID) -> AssetState?) -> [AssetID] { derives?(state) ?? [] }
+  public func derived(_ state: (AssetID) -> AssetValue?) -> [AssetID] { derives?(state) ?? [] }
 
   /// Runs the call over assets already loaded.
   /// - Returns: What it appended, in order. Nothing of it has taken effect yet.
@@ -177,5 +177,12 @@ public struct PendingEvent: Hashable, Sendable {
     self.closed = closed
     self.details = details
     self.actor = actor
+  }
+}
+
+extension PendingEvent {
+  /// What the event makes of its asset.
+  public func value(after before: AssetValue?) -> AssetValue {
+    AssetValue(value: value, closed: closed, eventCount: (before?.eventCount ?? 0) + 1)
   }
 }

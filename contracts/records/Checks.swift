@@ -170,7 +170,7 @@ extension Int64 {
   }
 }
 
-extension AssetState? {
+extension AssetValue? {
   /// Whom the record concerns, if there is one.
   var subjects: RecordSubjects {
     self.flatMap { try? RecordSubjects(strict: $0.closed, limit: Limits.closedBytes) }

@@ -10,7 +10,7 @@ extension CallScope {
   /// for the count of openings: nothing that others do with it meanwhile is disturbed.
   /// - Returns: The digest of its main content; `nil` if there is none that the caller can open.
   mutating func open(
-    _ record: AssetID, _ operation: String, details: some Message
+    _ record: AssetID, _ operation: String, details: some WireMessage
   ) throws(Refusal) -> Digest? {
     guard let value = bytes(of: record),
       let content = BuiltinContracts.assets(in: record.namespace)?
@@ -22,7 +22,7 @@ extension CallScope {
 
   /// Appends an opening to the trail of a record that is there.
   mutating func countOpening(
-    of record: AssetID, _ operation: String, details: some Message
+    of record: AssetID, _ operation: String, details: some WireMessage
   ) throws(Refusal) {
     // The rest of the value is the kind's own, and is kept as unknown fields.
     guard let value = bytes(of: record),

@@ -1,14 +1,14 @@
 internal import Cryptography
 internal import LedgerModel
 public import SwiftProtobuf
-internal import Wire
+public import Wire
 
 /// The value of a record (记录): what members keep of one matter. Its head is the same for all kinds.
 ///
 /// - Source: docs/spec/25-records.md
-public protocol Recorded: Message, Sendable {
+public protocol Recorded: WireMessage, Sendable {
   /// What rules and lists need of it.
-  associatedtype Facts: Message & Sendable
+  associatedtype Facts: WireMessage & Sendable
   associatedtype Status: RecordStatus
 
   var head: RecordHead { get set }
@@ -31,7 +31,7 @@ extension Recorded {
 }
 
 /// Arguments that bring contents for a record.
-public protocol Drafting: Message, Sendable {
+public protocol Drafting: WireMessage, Sendable {
   var draft: RecordDraft { get set }
 }
 
@@ -39,7 +39,7 @@ extension RecordAdopt: Drafting {}
 
 /// The arguments that record something, or a new version of it.
 public protocol Recording: Drafting {
-  associatedtype Facts: Message & Sendable
+  associatedtype Facts: WireMessage & Sendable
 
   var facts: Facts { get set }
 }

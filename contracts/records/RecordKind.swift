@@ -51,7 +51,7 @@ struct RecordKind<State: Recorded>: Sendable {
   }
 
   /// The lists that a record has now, for methods that change its sums.
-  func lists(of state: AssetState?) -> [AssetID] {
+  func lists(of state: AssetValue?) -> [AssetID] {
     guard let record = record(in: state), let state,
       let subjects = try? RecordSubjects(strict: state.closed, limit: Limits.closedBytes)
     else { return [] }
@@ -69,7 +69,7 @@ struct RecordKind<State: Recorded>: Sendable {
     return record
   }
 
-  func record(in state: AssetState?) -> State? {
+  func record(in state: AssetValue?) -> State? {
     state.flatMap { try? State(strict: $0.value, limit: Limits.valueBytes) }
   }
 
@@ -215,7 +215,7 @@ extension CallScope {
   /// - Parameter subjects: Whom it concerns, if that is said now; its lists then have an event.
   mutating func write<State: Recorded>(
     _ record: State, of kind: RecordKind<State>, at asset: AssetID, _ operation: String,
-    details: some Message, subjects: RecordSubjects? = nil
+    details: some WireMessage, subjects: RecordSubjects? = nil
   ) throws(Refusal) {
     let before = value(of: asset, as: State.self)
     let (old, new) = (before.flatMap(kind.amounts), kind.amounts(record))

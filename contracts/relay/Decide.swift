@@ -53,7 +53,7 @@ extension RelayContract {
 
   /// The assets beside its record that closing a packet changes.
   private static func closing(
-    _ id: String, _ sequence: UInt64, _ state: (AssetID) -> AssetState?
+    _ id: String, _ sequence: UInt64, _ state: (AssetID) -> AssetValue?
   ) -> [AssetID] {
     guard let bytes = state(received(id, sequence))?.value,
       let packet = try? RelayReceivedPacket(strict: bytes, limit: Limits.valueBytes).packet,

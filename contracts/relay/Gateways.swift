@@ -119,7 +119,7 @@ extension RelayContract {
   }
 
   /// The sequence of the next packet that arrives on the channel.
-  private static func nextReceived(_ id: String, _ state: (AssetID) -> AssetState?) -> UInt64 {
+  private static func nextReceived(_ id: String, _ state: (AssetID) -> AssetValue?) -> UInt64 {
     guard let bytes = state(channel(id))?.value,
       let known = try? RelayChannelState(strict: bytes, limit: Limits.valueBytes)
     else { return 1 }

@@ -12,11 +12,11 @@ internal import Wire
 /// - Source: docs/spec/20-relay.md, rules R13 to R16.
 protocol MessageType: Sendable {
   /// The packet's public part.
-  associatedtype Body: Message
+  associatedtype Body: WireMessage
   /// The value of the source's asset that the message is about.
-  associatedtype Origin: Message
+  associatedtype Origin: WireMessage
   /// The value of the destination's asset that the message is about.
-  associatedtype Delivery: Message
+  associatedtype Delivery: WireMessage
 
   /// What packets and channels call it; at most `RelayContract.Limit.messageTypeBytes` bytes.
   static var name: String { get }
@@ -29,7 +29,7 @@ protocol MessageType: Sendable {
   /// Other assets that `sent` may read, or that `received` may read and append to.
   static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID]
   /// Further assets that `received` may append to, which follow from the destination's asset.
-  static func derived(_ packet: RelayPacket, from delivery: AssetState?) -> [AssetID]
+  static func derived(_ packet: RelayPacket, from delivery: AssetValue?) -> [AssetID]
   /// A record of the source whose trail shows the packet's way as well.
   static func traced(_ packet: RelayPacket) -> [AssetID]
   /// Appends to that record's trail that the packet is sent.
@@ -67,7 +67,7 @@ extension MessageType {
   /// The sender could not know it for sure.
   static func told(_ packet: RelayPacket, _ scope: CallScope) -> [UInt8] { [] }
 
-  static func derived(_ packet: RelayPacket, from delivery: AssetState?) -> [AssetID] { [] }
+  static func derived(_ packet: RelayPacket, from delivery: AssetValue?) -> [AssetID] { [] }
 
   static func traced(_ packet: RelayPacket) -> [AssetID] { [] }
 

@@ -82,7 +82,7 @@ extension RelayContract {
   }
 
   /// Assets beside its own that a packet's message type may see or change here.
-  static func besides(arriving packet: RelayPacket, _ state: (AssetID) -> AssetState?) -> [AssetID]
+  static func besides(arriving packet: RelayPacket, _ state: (AssetID) -> AssetValue?) -> [AssetID]
   {
     guard let type = messageType(packet.messageType) else { return [] }
     return type.besides(packet, .received)

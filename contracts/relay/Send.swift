@@ -75,7 +75,7 @@ extension RelayContract {
   }
 
   /// The sequence of the next packet that is sent on the channel.
-  private static func next(_ id: String, _ state: (AssetID) -> AssetState?) -> UInt64 {
+  private static func next(_ id: String, _ state: (AssetID) -> AssetValue?) -> UInt64 {
     guard let bytes = state(channel(id))?.value,
       let known = try? RelayChannelState(strict: bytes, limit: Limits.valueBytes)
     else { return 1 }
@@ -84,7 +84,7 @@ extension RelayContract {
 
   /// How far the chain is followed, if it is trusted.
   private static func newestClient(
-    _ chain: [UInt8], _ state: (AssetID) -> AssetState?
+    _ chain: [UInt8], _ state: (AssetID) -> AssetValue?
   ) -> [AssetID] {
     guard let bytes = state(TrustedChain.asset(chain))?.value,
       let record = try? WireChainRecord(strict: bytes, limit: Limits.valueBytes)

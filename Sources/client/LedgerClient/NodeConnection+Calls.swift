@@ -27,6 +27,18 @@ extension NodeConnection {
       WireSubmitResponse.self, "/v1/transactions", post: transaction, accepting: [200, 409])
   }
 
+  /// Submits 1 to 256 encoded transactions in one request, which costs a node far less than one
+  /// request each.
+  /// - Returns: The node's word about each, in their order; nothing of it is proven.
+  public func submit(
+    each transactions: [[UInt8]]
+  ) async throws(ClientFault) -> [WireSubmissionAnswer] {
+    try await ask(
+      WireSubmissionsResponse.self, "/v1/submissions",
+      post: WireSubmissions.encoded(list: transactions)
+    ).answers
+  }
+
   /// The receipts of an executed transaction, each with its log proof.
   public func receipts(of transaction: Digest) async throws(ClientFault) -> WireReceiptsResponse {
     try await ask(WireReceiptsResponse.self, "/v1/transactions/\(transaction.hex)")

@@ -21,7 +21,7 @@ public struct Rehearsal: Sendable {
   private let header: BlockHeader
   private let timeMs: UInt64
   /// What was asked for; `nil` for what is proven not to exist.
-  private var assets: [AssetID: AssetState?] = [:]
+  private var assets: [AssetID: AssetValue?] = [:]
 
   /// - Parameter timeMs: The time that a block would have.
   public init(on ledger: RemoteLedger, as member: String, timeMs: UInt64) async throws {
@@ -71,15 +71,14 @@ public struct Rehearsal: Sendable {
     let missing = wanted.filter { assets[$0] == nil && 1...AssetID.byteLimit ~= $0.key.utf8.count }
     for (asset, value) in zip(missing, try await ledger.allValues(of: missing)) {
       assets[asset] = .some(
-        value.map { AssetState(leaf: $0.leaf, value: $0.value, closed: $0.closed ?? Self.somebody) }
-      )
+        value.map {
+          AssetValue(
+            value: $0.value, closed: $0.closed ?? Self.somebody, eventCount: $0.leaf.sequence + 1)
+        })
     }
   }
 
   private mutating func apply(_ event: PendingEvent) {
-    let sequence = (assets[event.asset] ?? nil).map { $0.leaf.sequence + 1 } ?? 0
-    assets[event.asset] = AssetState(
-      leaf: AssetLeaf(sequence: sequence, head: .zero, valueDigest: .zero, position: 0),
-      value: event.value, closed: event.closed)
+    assets[event.asset] = event.value(after: assets[event.asset] ?? nil)
   }
 }

@@ -23,6 +23,12 @@ public struct Digest: Hashable, Sendable {
     return Digest(words: (bit ? rest | 1 << 63 : rest, word1, word2, word3))
   }
 
+  /// The first half-bytes, padded with zero.
+  public func prefix(nibbles: Int) -> Digest {
+    func kept(_ index: Int) -> UInt64 { word(index) & ~(.max >> max(0, 4 * nibbles - 64 * index)) }
+    return Digest(words: (kept(0), kept(1), kept(2), kept(3)))
+  }
+
   /// Reads a digest, first byte most significant.
   /// - Returns: `nil` unless there are exactly 32 bytes.
   public init?(_ bytes: some Collection<UInt8>) {
@@ -118,4 +124,27 @@ extension Digest: Comparable {
 extension Digest: CustomStringConvertible {
   /// The hexadecimal form.
   public var description: String { hex }
+}
+
+extension [UInt8] {
+  /// An empty array with room for so many bytes.
+  @inlinable public init(capacity: Int) {
+    self.init()
+    reserveCapacity(capacity)
+  }
+
+  /// Appends the 32 bytes, without an array of their own.
+  public mutating func append(digest: Digest) {
+    withUnsafeTemporaryAllocation(of: UInt8.self, capacity: Digest.byteCount) { bytes in
+      digest.write(to: UnsafeMutableRawBufferPointer(bytes))
+      append(contentsOf: UnsafeBufferPointer(bytes))
+    }
+  }
+
+  /// Appends a number, most significant byte first.
+  @inlinable public mutating func append(bigEndian number: some FixedWidthInteger) {
+    Swift.withUnsafeBytes(of: number.bigEndian) {
+      append(contentsOf: $0.assumingMemoryBound(to: UInt8.self))
+    }
+  }
 }

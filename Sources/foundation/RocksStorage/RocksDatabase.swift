@@ -18,7 +18,6 @@ final class RocksDatabase: @unchecked Sendable {
   /// Opens or creates the database with `tables` and whatever other tables it has already.
   init(_ directory: StoreDirectory, tables: [Table], options: RocksOptions) throws(StorageFault) {
     let settings = RocksSettings(options)
-    let largeTables = Set(tables.filter(\.holdsLargeValues).map(\.name))
     var names = try Self.existingTables(directory, settings)
     for name in ["default"] + tables.map(\.name) where !names.contains(name) {
       names.append(name)
@@ -27,7 +26,11 @@ final class RocksDatabase: @unchecked Sendable {
     defer { nameCopies.forEach { free($0) } }
     let namePointers = nameCopies.map { UnsafePointer($0) }
     let familySettings = names.map { name in
-      largeTables.contains(name) ? settings.large.pointer : settings.small.pointer
+      switch tables.first(where: { $0.name == name })?.values ?? .compressible {
+      case .compressible: settings.small.pointer
+      case .digests: settings.digests.pointer
+      case .large: settings.large.pointer
+      }
     }
     var opened = [OpaquePointer?](repeating: nil, count: names.count)
     let database: OpaquePointer?

@@ -6,6 +6,8 @@ struct RocksSettings: ~Copyable {
   let cache: OwnedPointer
   /// Of the database and of tables with small values.
   let small: OwnedPointer
+  /// Of tables with digests.
+  let digests: OwnedPointer
   /// Of tables with large values.
   let large: OwnedPointer
 
@@ -15,6 +17,10 @@ struct RocksSettings: ~Copyable {
     small = Self.base(options, cache: cache.pointer)
     rocksdb_options_set_compression(small.pointer, Int32(rocksdb_lz4_compression))
     rocksdb_options_set_write_buffer_size(small.pointer, options.writeBufferBytes / 3)
+
+    digests = Self.base(options, cache: cache.pointer)
+    rocksdb_options_set_compression(digests.pointer, Int32(rocksdb_no_compression))
+    rocksdb_options_set_write_buffer_size(digests.pointer, options.writeBufferBytes)
 
     large = Self.base(options, cache: cache.pointer)
     rocksdb_options_set_write_buffer_size(large.pointer, options.writeBufferBytes / 2)
@@ -74,6 +80,9 @@ struct RocksSettings: ~Copyable {
     rocksdb_options_set_wal_bytes_per_sync(settings, bytesPerSync)
     rocksdb_options_set_max_manifest_file_size(settings, manifestBytesMax)
     rocksdb_options_set_level_compaction_dynamic_level_bytes(settings, 1)
+    // Keys are hashes, so each merge of new files rewrites the whole first level: it stays as
+    // small as they are together.
+    rocksdb_options_set_max_bytes_for_level_base(settings, UInt64(options.writeBufferBytes))
 
     rocksdb_options_set_info_log_level(settings, infoLogLevelWarning)
     rocksdb_options_set_keep_log_file_num(settings, infoLogFilesMax)
@@ -102,6 +111,8 @@ struct RocksSettings: ~Copyable {
       blocks, Int32(rocksdb_block_based_table_index_type_two_level_index_search))
     rocksdb_block_based_options_set_partition_filters(blocks, 1)
     rocksdb_block_based_options_set_pin_top_level_index_and_filter(blocks, 1)
+    // Every search passes all of the newest files, which are few.
+    rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(blocks, 1)
     return owned
   }
 }

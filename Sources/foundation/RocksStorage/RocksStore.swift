@@ -62,7 +62,7 @@ public final class RocksStore: KeyValueStore {
       messages.forEach { rocksdb_free($0) }
     }
     // All keys in one buffer: pointers into it stay valid together.
-    Array(keys.joined()).withChars { start, _ in
+    keys.flatMap { $0 }.withChars { start, _ in
       var end = 0
       let starts = keys.map { key in
         defer { end += key.count }
@@ -99,17 +99,23 @@ public final class RocksStore: KeyValueStore {
     try directory.requireRoom(for: overflow ? .max : room)
     let updates = OwnedPointer(
       rocksdb_writebatch_create(), destroyedBy: rocksdb_writebatch_destroy)
+    // Most changes are of the same table as the one before.
+    var last: (table: Table, family: OpaquePointer)?
+    func family(of table: Table) throws(StorageFault) -> OpaquePointer? {
+      if last?.table != table { last = (table, try database.family(table)) }
+      return last?.family
+    }
     for change in batch.changes {
       switch change {
       case .put(let table, let key, let value):
-        let family = try database.family(table)
+        let family = try family(of: table)
         key.withChars { key, keyCount in
           value.withChars { value, valueCount in
             rocksdb_writebatch_put_cf(updates.pointer, family, key, keyCount, value, valueCount)
           }
         }
       case .delete(let table, let key):
-        let family = try database.family(table)
+        let family = try family(of: table)
         key.withChars { rocksdb_writebatch_delete_cf(updates.pointer, family, $0, $1) }
       }
     }

@@ -1,13 +1,22 @@
 /// A named part of a store with its own keys, tuned for what it holds.
 public struct Table: Hashable, Sendable {
+  /// What the values of a table are like.
+  public enum Values: Sendable {
+    /// Small, and worth compressing.
+    case compressible
+    /// Mostly digests, which compression cannot shorten.
+    case digests
+    /// Large and rarely read, so that they are kept out of the key tree.
+    case large
+  }
+
   /// The name on disk.
   public let name: String
-  /// Whether values are large and rarely read, so that they are kept out of the key tree.
-  public let holdsLargeValues: Bool
+  public let values: Values
 
-  public init(_ name: String, holdsLargeValues: Bool = false) {
+  public init(_ name: String, values: Values = .compressible) {
     self.name = name
-    self.holdsLargeValues = holdsLargeValues
+    self.values = values
   }
 }
 

@@ -25,7 +25,7 @@ final class Link: Sendable {
     self.record = record
     upSince = now
     heard = Atomic(now.uptimeNanoseconds)
-    outbox = Outbox(limits: limits, record: record) { channel.signal($0) }
+    outbox = Outbox(limits: limits, record: record)
   }
 
   /// When the last byte came.

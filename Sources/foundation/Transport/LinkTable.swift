@@ -61,19 +61,28 @@ final class LinkTable: Sendable {
 
   var listeningPort: Int? { state.withLock { $0.listeningPort } }
 
-  func send(kind: UInt8, _ payload: [UInt8], to peers: some Sequence<PeerKey>) {
-    let rule = configuration.rule(kind)
-    guard payload.count <= rule.byteCountMax else {
-      logger.error("a message of kind \(kind) with \(payload.count) bytes is over its limit")
-      return
-    }
-    for peer in peers {
-      let link = state.withLock { state in
-        let link = state.links[peer]
-        if link == nil { state.unlinked += 1 }
-        return link
+  func send(_ messages: [PeerLinks.Outgoing]) {
+    var signals: [(channel: any Channel, signal: LinkSignal)] = []
+    for (kind, payload, peers) in messages {
+      let rule = configuration.rule(kind)
+      guard payload.count <= rule.byteCountMax else {
+        logger.error("a message of kind \(kind) with \(payload.count) bytes is over its limit")
+        continue
       }
-      link?.outbox.append(kind: kind, payload, rule.urgency)
+      for peer in peers {
+        let link = state.withLock { state in
+          let link = state.links[peer]
+          if link == nil { state.unlinked += 1 }
+          return link
+        }
+        if let link, let signal = link.outbox.append(kind: kind, payload, rule.urgency) {
+          signals.append((link.channel, signal))
+        }
+      }
+    }
+    // All links share one event loop, which is woken once everything is queued.
+    signals.first?.channel.eventLoop.execute { [signals] in
+      for (channel, signal) in signals { channel.pipeline.fireUserInboundEventTriggered(signal) }
     }
   }
 

@@ -10,15 +10,10 @@ final class Outbox: Sendable {
   }
 
   private let record: PeerRecord
-  private let signal: @Sendable (LinkSignal) -> Void
   private let state: Mutex<State>
 
-  /// - Parameter signal: Reaches the link's handler later, on its event loop.
-  init(
-    limits: LinkLimits, record: PeerRecord, signal: @escaping @Sendable (LinkSignal) -> Void
-  ) {
+  init(limits: LinkLimits, record: PeerRecord) {
     self.record = record
-    self.signal = signal
     state = Mutex(
       State(
         queue: SendQueue(
@@ -32,7 +27,8 @@ final class Outbox: Sendable {
   var isAwake: Bool { state.withLock { $0.isAwake } }
 
   /// Adds a message, or counts it as dropped.
-  func append(kind: UInt8, _ payload: [UInt8], _ urgency: MessageRule.Urgency) {
+  /// - Returns: What the link's handler must be told, if anything.
+  func append(kind: UInt8, _ payload: [UInt8], _ urgency: MessageRule.Urgency) -> LinkSignal? {
     var isDropped = false
     let message: LinkSignal? = state.withLock { state in
       guard !state.isClosed else {
@@ -53,7 +49,7 @@ final class Outbox: Sendable {
       }
     }
     if isDropped { record.count { $0.dropped += 1 } }
-    if let message { signal(message) }
+    return message
   }
 
   /// The frame to send next. After `nil` the next message calls the event loop again.

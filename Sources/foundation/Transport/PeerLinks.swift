@@ -49,13 +49,14 @@ public final class PeerLinks: Sendable {
   /// Without a link it is dropped and counted; so is bulk when the peer's queue is full. Too much
   /// urgent matter closes the link. A payload over its kind's limit is dropped and logged.
   public func send(kind: UInt8, _ payload: [UInt8], to peer: PeerKey) {
-    table.send(kind: kind, payload, to: CollectionOfOne(peer))
+    send([(kind, payload, [peer])])
   }
 
-  /// Sends one message to several peers, which share its bytes.
-  public func broadcast(kind: UInt8, _ payload: [UInt8], to peers: some Sequence<PeerKey>) {
-    table.send(kind: kind, payload, to: peers)
-  }
+  /// One message for several peers, which share its bytes.
+  public typealias Outgoing = (kind: UInt8, payload: [UInt8], peers: [PeerKey])
+
+  /// Sends messages as `send(kind:_:to:)` does, with one write to each peer.
+  public func send(_ messages: [Outgoing]) { table.send(messages) }
 
   /// Reads little at a time from a peer for a while, which TCP makes it feel: it sends what has no
   /// use, and more than it may.

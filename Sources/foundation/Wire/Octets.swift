@@ -20,3 +20,17 @@ extension Array where Element == UInt8 {
   /// The bytes as a generated message's field wants them.
   public var data: Data { Data(self) }
 }
+
+extension String {
+  /// Whether both are the same bytes; `==` also equates different ones that look alike.
+  public func hasBytes(of other: String) -> Bool {
+    guard utf8.count == other.utf8.count else { return false }
+    var (left, right) = (self, other)
+    return left.withUTF8 { left in
+      right.withUTF8 { right in
+        guard let first = left.baseAddress, let second = right.baseAddress else { return true }
+        return memcmp(first, second, left.count) == 0
+      }
+    }
+  }
+}

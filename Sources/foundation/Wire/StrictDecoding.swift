@@ -23,21 +23,22 @@ extension Message {
   /// - Source: docs/spec/01-encoding.md, rules W1 to W3.
   public init(strict bytes: [UInt8], limit: Int, counts: FieldCounts? = nil) throws(WireFault) {
     let name = Self.protoMessageName
-    guard bytes.count <= limit else {
-      throw .tooLarge(message: name, bytes: bytes.count, limit: limit)
-    }
-    try counts?.check(bytes, of: name)
-    var options = BinaryDecodingOptions()
-    options.discardUnknownFields = true
-    options.messageDepthLimit = 16
+    try Self.checkSize(of: bytes, limit: limit, counts: counts)
     let again: [UInt8]
     do {
-      try self.init(serializedBytes: bytes, options: options)
+      try self.init(serializedBytes: bytes, options: .strict)
       again = try serializedBytes()
     } catch {
       throw .malformed(message: name)
     }
     guard again.hasBytes(of: bytes) else { throw .notCanonical(message: name) }
+  }
+
+  static func checkSize(of bytes: [UInt8], limit: Int, counts: FieldCounts?) throws(WireFault) {
+    guard bytes.count <= limit else {
+      throw .tooLarge(message: protoMessageName, bytes: bytes.count, limit: limit)
+    }
+    try counts?.check(bytes, of: protoMessageName)
   }
 
   /// The canonical encoding.
@@ -49,5 +50,14 @@ extension Message {
     } catch {
       preconditionFailure("\(Self.protoMessageName) has no required fields: \(error)")
     }
+  }
+}
+
+extension BinaryDecodingOptions {
+  static var strict: Self {
+    var options = Self()
+    options.discardUnknownFields = true
+    options.messageDepthLimit = WireReader.depthMax
+    return options
   }
 }

@@ -55,25 +55,27 @@ public struct AssetEvent: Hashable, Sendable {
   }
 
   public var encoded: [UInt8] {
-    var wire = WireAssetEvent()
-    wire.namespace = asset.namespace
-    wire.key = asset.key
-    wire.sequence = sequence
-    wire.previous = previous.bytes.data
-    wire.previousPosition = previousPosition
-    wire.operation = operation
-    wire.valueDigest = valueDigest.bytes.data
-    wire.actor = actor
-    wire.transactionID = transactionID.bytes.data
-    wire.callIndex = UInt32(callIndex)
-    wire.height = height
-    wire.timeMs = timeMs
-    wire.details = details.data
+    var writer = WireWriter(capacity: 288 + details.count)
+    writer.string(1, asset.namespace)
+    writer.string(2, asset.key)
+    writer.uint64(3, sequence)
+    writer.digest(4, previous)
+    writer.string(5, operation)
+    writer.digest(6, valueDigest)
+    writer.string(7, actor)
+    writer.digest(8, transactionID)
+    writer.uint32(9, UInt32(callIndex))
+    writer.uint64(10, height)
+    writer.uint64(11, timeMs)
+    writer.bytes(12, details)
     if let origin {
-      wire.origin.chainID = origin.chainID.bytes.data
-      wire.origin.transactionID = origin.transactionID.bytes.data
+      writer.nested(13) {
+        $0.digest(1, origin.chainID)
+        $0.digest(2, origin.transactionID)
+      }
     }
-    return wire.encoded
+    writer.uint64(14, previousPosition)
+    return writer.bytes
   }
 
   public init(decoding bytes: [UInt8]) throws(ModelFault) {

@@ -1,4 +1,5 @@
 public import Cryptography
+internal import Wire
 
 /// The name of anything with a value and a trail: an invoice, a payer, a member.
 public struct AssetID: Hashable, Sendable {
@@ -27,25 +28,17 @@ public struct AssetID: Hashable, Sendable {
   /// Equal names have equal bytes, as they have one place in the index; `String` would also equate
   /// K with the Kelvin sign.
   public static func == (left: AssetID, right: AssetID) -> Bool {
-    haveSameBytes(left.key, right.key) && haveSameBytes(left.namespace, right.namespace)
-  }
-
-  private static func haveSameBytes(_ left: String, _ right: String) -> Bool {
-    let (left, right) = (left.utf8Span.span, right.utf8Span.span)
-    guard left.count == right.count else { return false }
-    // The names of one call begin alike.
-    for index in left.indices.reversed() where left[index] != right[index] { return false }
-    return true
+    left.key.hasBytes(of: right.key) && left.namespace.hasBytes(of: right.namespace)
   }
 
   /// Hashes no more than what `==` compares.
   public func hash(into hasher: inout Hasher) {
-    hasher.combine(namespace)
     hasher.combine(key)
   }
 
+  private static let publicPrefixes = ["registry.", "governance.", "public."]
   /// Namespaces that everybody may ask for beside those that begin so.
-  private static let publicNamespaces: Set<String> = [
+  private static let publicNamespaces = [
     "relay.client", "relay.epoch", "relay.header", "relay.channel", "relay.identity",
   ]
 
@@ -53,17 +46,30 @@ public struct AssetID: Hashable, Sendable {
   /// chains are followed. These lie in the first half of the index: a proof that one of them is
   /// absent names its neighbours.
   public var isPublic: Bool {
-    ["registry.", "governance.", "public."].contains { namespace.hasPrefix($0) }
+    Self.publicPrefixes.contains { namespace.hasPrefix($0) }
       || Self.publicNamespaces.contains(namespace)
   }
 
   /// The asset's place in the index.
   /// - Source: docs/spec/04-state.md, rule S1.
   public func indexKey(_ suite: any CryptoSuite) -> Digest {
-    let name = Array(namespace.utf8)
-    precondition(name.count <= Self.byteLimit, "namespaces are short constants")
-    return suite.hash(.assetKey, [UInt8(name.count)] + name + Array(key.utf8))
-      .beginning(withBit: !isPublic)
+    suite.hash(.assetKey, hashedName).beginning(withBit: !isPublic)
+  }
+
+  /// The places of many assets.
+  public static func indexKeys(of assets: [AssetID], _ suite: any CryptoSuite) -> [Digest] {
+    zip(assets, suite.hashes(.assetKey, assets.map(\.hashedName))).map {
+      $1.beginning(withBit: !$0.isPublic)
+    }
+  }
+
+  private var hashedName: [UInt8] {
+    precondition(namespace.utf8.count <= Self.byteLimit, "namespaces are short constants")
+    var bytes = [UInt8](capacity: 1 + namespace.utf8.count + key.utf8.count)
+    bytes.append(UInt8(namespace.utf8.count))
+    bytes += namespace.utf8
+    bytes += key.utf8
+    return bytes
   }
 }
 

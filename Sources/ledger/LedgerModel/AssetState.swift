@@ -24,11 +24,11 @@ public struct AssetLeaf: Hashable, Sendable {
 
   /// `sequence 8 ‖ position 8 ‖ head 32 ‖ value digest 32`, integers big-endian.
   public var encoded: [UInt8] {
-    var bytes = sequence.bigEndianBytes
-    bytes.reserveCapacity(Self.byteCount)
-    bytes += position.bigEndianBytes
-    bytes += head.bytes
-    bytes += valueDigest.bytes
+    var bytes = [UInt8](capacity: Self.byteCount)
+    bytes.append(bigEndian: sequence)
+    bytes.append(bigEndian: position)
+    bytes.append(digest: head)
+    bytes.append(digest: valueDigest)
     return bytes
   }
 
@@ -69,6 +69,24 @@ public struct AssetState: Hashable, Sendable {
   }
 }
 
+/// An asset as a contract sees it: without digests, which are made once its block has run.
+public struct AssetValue: Hashable, Sendable {
+  /// The open part.
+  public let value: [UInt8]
+  /// The part that few may see; empty for most assets.
+  public let closed: [UInt8]
+  /// Events in its trail.
+  public let eventCount: UInt64
+
+  public init(value: [UInt8], closed: [UInt8] = [], eventCount: UInt64) {
+    (self.value, self.closed, self.eventCount) = (value, closed, eventCount)
+  }
+
+  public init(_ state: AssetState) {
+    self.init(value: state.value, closed: state.closed, eventCount: state.leaf.sequence + 1)
+  }
+}
+
 // S7. A value is committed to so that its closed part can be left out of an answer.
 extension CryptoSuite {
   /// The digest of a value's closed part; zero if it has none. The asset's name is in it, so that
@@ -81,5 +99,20 @@ extension CryptoSuite {
   /// - Parameter closed: The digest of its closed part.
   public func valueDigest(_ value: [UInt8], closed: Digest = .zero) -> Digest {
     hash(.assetValue, closed.bytes + value)
+  }
+
+  /// The digests of many values, each with the index key of its asset.
+  public func valueDigests(_ values: [(asset: Digest, value: AssetValue)]) -> [Digest] {
+    func joined(_ digest: Digest, _ part: [UInt8]) -> [UInt8] {
+      var bytes = [UInt8](capacity: Digest.byteCount + part.count)
+      bytes.append(digest: digest)
+      bytes += part
+      return bytes
+    }
+    let closedParts = values.compactMap { $1.closed.isEmpty ? nil : joined($0, $1.closed) }
+    var closed = hashes(.closedPart, closedParts).makeIterator()
+    return hashes(
+      .assetValue,
+      values.map { joined($1.closed.isEmpty ? .zero : closed.next() ?? .zero, $1.value) })
   }
 }

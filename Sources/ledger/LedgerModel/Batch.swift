@@ -11,7 +11,7 @@ public struct Batch: Sendable {
     var content = UInt32(transactions.count).bigEndianBytes
     content.reserveCapacity(4 + 96 * transactions.count)
     for transaction in transactions {
-      content += transaction.id.bytes
+      content.append(digest: transaction.id)
       content += transaction.signature.bytes
     }
     digest = suite.hash(.batch, content)

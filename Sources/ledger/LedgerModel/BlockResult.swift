@@ -58,15 +58,10 @@ public struct BlockResult: Sendable {
   /// Size of the operation log with what was logged so far.
   public var logSize: UInt64 { logStart + UInt64(records.count) }
 
-  package mutating func log(_ record: LogRecord, digest: Digest, suite: any CryptoSuite) {
-    records.append(record)
-    leafHashes.append(LogRecord.leafHash(kind: record.kind, digest: digest, suite))
-  }
-
-  /// Takes back what was logged from this position on.
-  package mutating func truncate(to position: UInt64) {
-    let count = Int(position - logStart)
-    records.removeSubrange(count...)
-    leafHashes.removeSubrange(count...)
+  package mutating func log(
+    _ entries: [(record: LogRecord, digest: Digest)], suite: any CryptoSuite
+  ) {
+    records += entries.map(\.record)
+    leafHashes += LogRecord.leafHashes(entries, suite)
   }
 }

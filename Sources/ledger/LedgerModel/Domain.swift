@@ -41,4 +41,9 @@ extension CryptoSuite {
   public func hash(_ domain: Domain, _ message: [UInt8]) -> Digest {
     hash(domain: domain.rawValue, message.span)
   }
+
+  /// The same for many messages, which is faster than one by one.
+  public func hashes(_ domain: Domain, _ messages: [[UInt8]]) -> [Digest] {
+    hashes(domain: domain.rawValue, of: messages)
+  }
 }

@@ -2,6 +2,8 @@
 public enum Limits {
   /// Calls under one signature (D15): a batch executes within one block interval.
   public static let callsPerTransaction = 8_192
+  /// Transactions that share a request. Together they have no more calls than one may have.
+  public static let transactionsPerRequest = 256
   /// Bytes of one call's arguments: far above any contract's largest argument message.
   public static let argumentBytes = 64 * 1_024
   /// Bytes of one attachment: a sealed e-invoice with its image fits.

@@ -47,7 +47,21 @@ public enum LogRecord: Hashable, Sendable {
 
   /// The same for a digest already computed.
   public static func leafHash(kind: UInt8, digest: Digest, _ suite: any CryptoSuite) -> Digest {
-    let entry = [kind] + digest.bytes
+    let entry = entry(kind, digest)
     return suite.hash(domain: 0x00, entry.span)
+  }
+
+  /// The same for many.
+  static func leafHashes(
+    _ records: [(record: LogRecord, digest: Digest)], _ suite: any CryptoSuite
+  ) -> [Digest] {
+    suite.hashes(domain: 0x00, of: records.map { entry($0.kind, $1) })
+  }
+
+  private static func entry(_ kind: UInt8, _ digest: Digest) -> [UInt8] {
+    var bytes = [UInt8](capacity: 1 + Digest.byteCount)
+    bytes.append(kind)
+    bytes.append(digest: digest)
+    return bytes
   }
 }

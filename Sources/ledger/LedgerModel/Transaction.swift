@@ -106,11 +106,12 @@ extension Transaction {
   /// The `SignedTransaction` message.
   /// - Parameter withAttachments: False for what is kept: attachments are stored by digest.
   public func encoded(withAttachments: Bool = true) -> [UInt8] {
-    var wire = WireSignedTransaction()
-    wire.body = body.data
-    wire.signature = signature.bytes.data
-    if withAttachments { wire.attachments = attachments.map(\.data) }
-    return wire.encoded
+    let contents = withAttachments ? attachments : []
+    var writer = WireWriter(capacity: contents.reduce(body.count + 72) { $0 + $1.count + 5 })
+    writer.bytes(1, body)
+    writer.bytes(2, signature.bytes)
+    for content in contents { writer.bytes(3, content, evenEmpty: true) }
+    return writer.bytes
   }
 
   /// Reads a `SignedTransaction` and checks everything that needs no state: sizes, counts, digests.
@@ -127,14 +128,13 @@ extension Transaction {
   public init(
     opening envelope: TransactionEnvelope, attachmentsIncluded: Bool = true
   ) throws(ModelFault) {
-    let signed: WireSignedTransaction
-    let wire: WireTransactionBody
-    do {
-      signed = try WireSignedTransaction(strict: envelope.bytes, limit: Limits.transactionBytes)
-      wire = try WireTransactionBody(strict: envelope.body, limit: Limits.transactionBytes)
-    } catch {
-      throw .wire(error)
-    }
+    try self.init(unchecked: envelope)
+    if attachmentsIncluded { try Self.checkAttachments(of: [self], envelope.suite) }
+  }
+
+  private init(unchecked envelope: TransactionEnvelope) throws(ModelFault) {
+    let wire = envelope.head
+    attachments = try envelope.attachments()
     chainID = envelope.chainID
     member = envelope.member
     idempotencyKey = wire.idempotencyKey.octets
@@ -150,26 +150,27 @@ extension Transaction {
     case .UNRECOGNIZED(let mode):
       throw .invalid(field: "mode", value: "\(mode)", remedy: "use independent or all-or-nothing")
     }
-    guard 1...Limits.callsPerTransaction ~= wire.calls.count else {
+    calls = try envelope.calls()
+    guard 1...Limits.callsPerTransaction ~= calls.count else {
       throw .invalid(
-        field: "calls", value: "\(wire.calls.count)",
+        field: "calls", value: "\(calls.count)",
         remedy: "put 1 to \(Limits.callsPerTransaction) calls under one signature")
     }
-    var calls: [Call] = []
-    calls.reserveCapacity(wire.calls.count)
-    for (index, call) in wire.calls.enumerated() {
-      calls.append(try Call(call, index: index))
-    }
-    self.calls = calls
     signature = envelope.signature
-    attachments = signed.attachments.map(\.octets)
     body = envelope.body
     id = envelope.id
     if Member.isValidator(member) { try checkReport() }
-    if attachmentsIncluded { try checkAttachments(envelope.suite) }
   }
 
-  private func checkAttachments(_ suite: any CryptoSuite) throws(ModelFault) {
+  /// Checks that transactions bring the contents that their calls name, hashing all together.
+  public static func checkAttachments(
+    of transactions: [Transaction], _ suite: any CryptoSuite
+  ) throws(ModelFault) {
+    var found = suite.hashes(.attachment, transactions.flatMap(\.attachments)).makeIterator()
+    for transaction in transactions { try transaction.checkAttachments(&found) }
+  }
+
+  private func checkAttachments(_ found: inout [Digest].Iterator) throws(ModelFault) {
     let named = calls.lazy.flatMap(\.attachments)
     let count = calls.reduce(0) { $0 + $1.attachments.count }
     guard count == attachments.count else {
@@ -183,7 +184,7 @@ extension Transaction {
           field: "attachments", value: "\(content.count) bytes",
           remedy: "an attachment has at most \(Limits.attachmentBytes) bytes")
       }
-      guard suite.hash(.attachment, content) == digest else {
+      guard found.next() == digest else {
         throw .invalid(
           field: "attachments", value: digest.hex,
           remedy: "the content sent does not have this digest: send the content that was signed")
@@ -193,10 +194,13 @@ extension Transaction {
 }
 
 extension Transaction.Call {
-  fileprivate init(_ wire: WireCall, index: Int) throws(ModelFault) {
+  /// The fields of a `Call` message, not checked yet.
+  typealias Fields = (contract: String, method: String, arguments: [UInt8], attachments: [[UInt8]])
+
+  init(_ wire: Fields, index: Int) throws(ModelFault) {
     contract = try wire.contract.checkedName(field: "calls[\(index)].contract")
     method = try wire.method.checkedName(field: "calls[\(index)].method")
-    arguments = wire.arguments.octets
+    arguments = wire.arguments
     guard arguments.count <= Limits.argumentBytes else {
       throw .invalid(
         field: "calls[\(index)].arguments", value: "\(arguments.count) bytes",

@@ -14,7 +14,11 @@ public struct TransactionEnvelope: Sendable {
   /// The whole `SignedTransaction`.
   let bytes: [UInt8]
   let body: [UInt8]
+  /// The body without its calls, which are its last fields.
+  let head: WireTransactionBody
   let suite: any CryptoSuite
+  /// Where the calls begin in `body`, and the attachments in `bytes`.
+  private let starts: (calls: Int, attachments: Int)
 
   private static let signedName = WireSignedTransaction.protoMessageName
   private static let bodyName = WireTransactionBody.protoMessageName
@@ -30,11 +34,10 @@ public struct TransactionEnvelope: Sendable {
   public init(_ bytes: [UInt8], suite: any CryptoSuite) throws(ModelFault) {
     self.bytes = bytes
     self.suite = suite
-    let head: WireTransactionBody
     let signature: [UInt8]
     do {
-      (body, signature) = try Self.parts(of: bytes)
-      head = try Self.head(of: body)
+      (body, signature, starts.attachments) = try Self.parts(of: bytes)
+      (head, starts.calls) = try Self.head(of: body)
     } catch {
       throw .wire(error)
     }
@@ -52,30 +55,51 @@ public struct TransactionEnvelope: Sendable {
     id = suite.hash(.transaction, body)
   }
 
+  /// The calls, each within its limits.
+  func calls() throws(ModelFault) -> [Transaction.Call] {
+    func fields(_ call: inout WireReader) -> Transaction.Call.Fields? {
+      (call.string(1) ?? "", call.string(2) ?? "", call.bytes(3) ?? [], call.list(4))
+    }
+    var reader = WireReader(body, from: starts.calls)
+    var calls: [Transaction.Call] = []
+    while let call = reader.nested(Int(Self.callsField), fields) {
+      calls.append(try Transaction.Call(call, index: calls.count))
+    }
+    guard reader.isAtEnd else { throw .wire(WireTransactionBody.fault(of: body)) }
+    return calls
+  }
+
+  /// The contents that travel beside the body.
+  func attachments() throws(ModelFault) -> [[UInt8]] {
+    var reader = WireReader(bytes, from: starts.attachments)
+    let contents = reader.list(3)
+    guard reader.isAtEnd else { throw .wire(WireSignedTransaction.fault(of: bytes)) }
+    return contents
+  }
+
   private static func parts(
     of bytes: [UInt8]
-  ) throws(WireFault) -> (body: [UInt8], signature: [UInt8]) {
+  ) throws(WireFault) -> (body: [UInt8], signature: [UInt8], end: Int) {
     guard bytes.count <= Limits.transactionBytes else {
       throw .tooLarge(message: signedName, bytes: bytes.count, limit: Limits.transactionBytes)
     }
     try signedCounts.check(bytes, of: signedName)
-    var parts: [UInt64: [UInt8]] = [:]
-    var fields = EncodedFields(bytes)
-    while let field = try fields.next(of: signedName), field.number < 3 {
-      guard field.isDelimited else { throw .malformed(message: signedName) }
-      parts[field.number] = Array(bytes[field.content])
+    var reader = WireReader(bytes)
+    let parts = (reader.bytes(1) ?? [], reader.bytes(2) ?? [], reader.position)
+    var rest = EncodedFields(bytes, in: reader.position..<bytes.count)
+    if let field = try rest.next(of: signedName), field.number < 3 {
+      throw field.isDelimited ? .notCanonical(message: signedName) : .malformed(message: signedName)
     }
-    return (parts[1] ?? [], parts[2] ?? [])
+    return parts
   }
 
-  /// The body without its calls, which are its last fields.
-  private static func head(of body: [UInt8]) throws(WireFault) -> WireTransactionBody {
+  private static func head(of body: [UInt8]) throws(WireFault) -> (WireTransactionBody, end: Int) {
     try bodyCounts.check(body, of: bodyName)
     var end = 0
     var fields = EncodedFields(body)
     while let field = try fields.next(of: bodyName), field.number < callsField {
       end = field.content.upperBound
     }
-    return try WireTransactionBody(strict: Array(body.prefix(end)), limit: Limits.transactionBytes)
+    return (try WireTransactionBody(strict: Array(body.prefix(end)), limit: end), end)
   }
 }

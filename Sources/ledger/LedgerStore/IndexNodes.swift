@@ -19,40 +19,38 @@ struct IndexNodes: IndexNodeSource {
   }
 }
 
-/// The same with the newest state's nodes kept in memory: updates read them again and again, while
-/// proofs of older states would only fill the memory with what is never read twice.
+/// The same with the upper levels of the newest state kept in memory: updates read them again and
+/// again, while a deeper node or one of an older state is hardly ever read twice.
 final class RecentNodes: IndexNodeSource, Sendable {
-  /// Nodes kept. With 16 children each a node takes some 1.2 KB, but most have three or four.
-  private static let countMax = 65_536
+  /// Half-bytes that lead to the deepest nodes kept. These are at most 69,905 of 1.2 KB each.
+  private static let depthMax = 4
 
   private let source: IndexNodes
-  private let recent = Mutex<[NodeKey: IndexNode]>([:])
+  /// One node for each path.
+  private let recent = Mutex<[Int: (version: IndexVersion, node: IndexNode)]>([:])
 
   init(_ source: IndexNodes) {
     self.source = source
   }
 
   func node(_ key: NodeKey) throws(LedgerFault) -> IndexNode? {
-    if let node = recent.withLock({ $0[key] }) { return node }
-    let node = try source.node(key)
-    if let node { recent.withLock { Self.keep(node, key, &$0) } }
-    return node
+    let kept = Self.slot(of: key).flatMap { slot in recent.withLock { $0[slot] } }
+    return kept?.version == key.version ? kept?.node : try source.node(key)
   }
 
   /// Takes over the nodes of an update that was written.
   func adopt(_ update: IndexUpdate) {
     recent.withLock { recent in
-      for key in update.staleNodes { recent[key] = nil }
-      for (key, node) in update.newNodes { Self.keep(node, key, &recent) }
+      for (key, node) in update.newNodes {
+        if let slot = Self.slot(of: key) { recent[slot] = (key.version, node) }
+      }
     }
   }
 
-  /// When full, all but the upper levels go: those are read by every update.
-  private static func keep(
-    _ node: IndexNode, _ key: NodeKey, _ recent: inout [NodeKey: IndexNode]
-  ) {
-    if recent.count >= countMax { recent = recent.filter { $0.key.nibbleCount <= 3 } }
-    recent[key] = node
+  /// The path as a number that begins with the digit 1.
+  private static func slot(of key: NodeKey) -> Int? {
+    guard key.nibbleCount <= depthMax else { return nil }
+    return (0..<key.nibbleCount).reduce(1) { $0 << 4 | key.path.nibble($1) }
   }
 }
 

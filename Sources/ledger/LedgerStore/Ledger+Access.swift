@@ -44,7 +44,12 @@ extension Ledger {
 extension AssetState {
   /// Leaf 80, length of the closed part 2, closed part, value.
   var encoded: [UInt8] {
-    leaf.encoded + UInt16(closed.count).bigEndianBytes + closed + value
+    var bytes = [UInt8](capacity: AssetLeaf.byteCount + 2 + closed.count + value.count)
+    bytes += leaf.encoded
+    bytes.append(bigEndian: UInt16(closed.count))
+    bytes += closed
+    bytes += value
+    return bytes
   }
 
   /// The encoded leaf, the closed part and the value of what is stored.

@@ -248,14 +248,14 @@ extension Ledger {
       throw .missing(what: "log record", place: "\(positions.lowerBound + UInt64(records.count))")
     }
     let log = now().log
-    for (position, record) in zip(positions, records) {
-      let proof: InclusionProof
-      do {
-        proof = try log.inclusionProof(
-          of: position, inSize: log.size, pages: LogPages(store: store))
-      } catch {
-        throw LedgerFault(error)
-      }
+    let proofs: [InclusionProof]
+    do {
+      proofs = try log.inclusionProofs(
+        of: positions, inSize: log.size, pages: LogPages(store: store))
+    } catch {
+      throw LedgerFault(error)
+    }
+    for (position, (record, proof)) in zip(positions, zip(records, proofs)) {
       let leaf = record.leafHash(suite)
       guard proof.verify(leafHash: leaf, head: log.head, suite: suite) else {
         throw .inconsistent(

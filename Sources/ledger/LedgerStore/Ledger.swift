@@ -7,8 +7,8 @@ internal import Wire
 
 /// The ledger of one node: blocks, operation log, assets and index over a key-value store.
 ///
-/// One thread writes (`commit`), any thread reads. Every executed block is one atomic, synced
-/// batch, so what was acknowledged survives a crash at any moment (docs/spec/09-storage.md, L1).
+/// One thread writes (`commit`), any thread reads. Every executed block is one atomic batch, so a
+/// crash at any moment leaves the state after some block (docs/spec/09-storage.md, L1).
 public final class Ledger: Sendable {
   /// Versions of the index that stay provable behind the newest: enough for any client in flight.
   public static let versionsKept: UInt64 = 1_024
@@ -120,18 +120,21 @@ public final class Ledger: Sendable {
 
   func keep(_ link: WireEpochLink, _ epoch: UInt64) { links.withLock { $0[epoch] = link } }
 
-  /// Writes a block and all that executing it changed, in one synced batch.
-  /// - Parameter block: With its certificate, if it became final by its own; `nil` for the genesis
-  ///   state.
+  /// Writes a block and all that executing it changed, in one batch.
+  /// - Parameters:
+  ///   - block: With its certificate, if it became final by its own; `nil` for the genesis state.
+  ///   - sync: False if the block is durable already, and is executed again after a power cut.
   /// - Throws: `LedgerFault.notNext` before anything is written, if the block does not follow.
-  public func commit(_ result: BlockResult, of block: StoredBlock?) throws(LedgerFault) {
-    _ = try commit(result, of: block, timing: { _, body throws(LedgerFault) in try body() })
+  public func commit(
+    _ result: BlockResult, of block: StoredBlock?, sync: Bool = true
+  ) throws(LedgerFault) {
+    try commit(result, of: block, sync: sync) { _, body throws(LedgerFault) in try body() }
   }
 
   /// The same, giving each stage (`merkle`, `store`) to `timing`, which runs it.
   @discardableResult
   public func commit(
-    _ result: BlockResult, of block: StoredBlock?,
+    _ result: BlockResult, of block: StoredBlock?, sync: Bool,
     timing: (CommitStage, () throws(LedgerFault) -> Void) throws(LedgerFault) -> Void
   ) throws(LedgerFault) -> ExecutedState {
     var next = now()
@@ -165,7 +168,7 @@ public final class Ledger: Sendable {
         batch.put(Tables.meta, Meta.chain, genesis.chainID.bytes)
       }
       batch.put(Tables.meta, Meta.tip, result.height.bigEndianBytes)
-      try write(batch, sync: true)
+      try write(batch, sync: sync)
     }
     if let index { recentNodes.adopt(index) }
     current.withLock { $0 = next }
@@ -175,7 +178,8 @@ public final class Ledger: Sendable {
   private func updateIndex(
     _ result: BlockResult, _ submitted: [(key: Digest, transaction: Digest)], base: IndexVersion?
   ) throws(LedgerFault) -> IndexUpdate {
-    let assets = result.updates.map { ($0.indexKey, $0.after.leaf.digest(suite)) }
+    let leaves = suite.hashes(.indexLeaf, result.updates.map(\.after.leaf.encoded))
+    let assets = zip(result.updates, leaves).map { ($0.indexKey, $1) }
     let submissions = submitted.map {
       ($0.key, Submission.leafDigest(of: $0.transaction, suite))
     }
@@ -212,12 +216,12 @@ public final class Ledger: Sendable {
   ) throws(LedgerFault) {
     for (key, node) in index.newNodes { batch.put(Tables.nodes, key.encoded, node.encoded) }
     if !index.staleNodes.isEmpty {
-      batch.put(
-        Tables.stale, height.bigEndianBytes,
-        index.staleNodes.flatMap { key in
-          let bytes = key.encoded
-          return [UInt8(bytes.count)] + bytes
-        })
+      var keys: [UInt8] = []
+      for key in index.staleNodes.lazy.map(\.encoded) {
+        keys.append(UInt8(key.count))
+        keys += key
+      }
+      batch.put(Tables.stale, height.bigEndianBytes, keys)
     }
     guard height > Self.versionsKept, height.isMultiple(of: 64) else { return }
     // What a block replaced is needed by the states before it.

@@ -1,3 +1,4 @@
+internal import Cryptography
 internal import LedgerModel
 
 /// Consecutive records of the operation log, stored as one value: few large writes instead of many
@@ -38,7 +39,7 @@ struct LogSegment {
     bytes.reserveCapacity(records.reduce(0) { $0 + 5 + $1.bytes.count })
     for record in records {
       bytes.append(record.kind)
-      bytes += UInt32(record.bytes.count).bigEndianBytes
+      bytes.append(bigEndian: UInt32(record.bytes.count))
       bytes += record.bytes
     }
     return bytes

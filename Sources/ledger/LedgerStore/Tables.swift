@@ -11,15 +11,15 @@ public enum Tables {
   /// Header hash 32 → `Block` without certificate, proposed and not yet final.
   static let proposals = Table("proposals")
   /// Batch digest 32 → `Batch`.
-  static let batches = Table("batches")
+  static let batches = Table("batches", values: .digests)
   /// Transaction id 32 → `SignedTransaction` without attachments.
-  static let transactions = Table("transactions", holdsLargeValues: true)
+  static let transactions = Table("transactions", values: .large)
   /// Digest 32 → content.
-  static let attachments = Table("attachments", holdsLargeValues: true)
+  static let attachments = Table("attachments", values: .large)
   /// Transaction id 32 → height 8, first receipt's position 8, number of receipts 4.
-  static let receipts = Table("receipts")
+  static let receipts = Table("receipts", values: .digests)
   /// Index key 32 → id 32 of the transaction that was executed under an idempotency key.
-  static let submissions = Table("submissions")
+  static let submissions = Table("submissions", values: .digests)
   /// Index key 32 → `IndexLeaf`, closed part and value, with their lengths: the newest state.
   static let assets = Table("assets")
   /// Index key 32, height 8 → the state that the block of this height replaced.
@@ -27,9 +27,9 @@ public enum Tables {
   /// Position of the first record 8 → `LogSegment`: the records of one block, or a part of them.
   static let log = Table("log")
   /// Level 1, index 8 → a full page of the log's tree.
-  static let pages = Table("pages")
+  static let pages = Table("pages", values: .digests)
   /// Node key → node of the index.
-  static let nodes = Table("nodes")
+  static let nodes = Table("nodes", values: .digests)
   /// Height at which they became stale 8 → node keys, each with its length before it 1.
   static let stale = Table("stale")
   /// Height 8 → `StateRecord`.

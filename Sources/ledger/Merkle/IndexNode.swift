@@ -47,6 +47,15 @@ public struct IndexNode: Hashable, Sendable {
   /// The children that there are, in the order of their half-bytes.
   private var children: [Child] = []
 
+  /// Spares hashing what an update does not change; no part of what the node is.
+  var known = InnerHashes()
+
+  public static func == (left: IndexNode, right: IndexNode) -> Bool {
+    left.occupied == right.occupied && left.children == right.children
+  }
+
+  public func hash(into hasher: inout Hasher) { hasher.combine(children) }
+
   /// A node without children, which is stored nowhere.
   init() {}
 
@@ -56,6 +65,7 @@ public struct IndexNode: Hashable, Sendable {
     set {
       precondition(newValue != nil, "the index only grows")
       guard let newValue else { return }
+      known.forget(above: nibble)
       if occupied & bit(nibble) == 0 {
         children.insert(newValue, at: position(nibble))
         occupied |= bit(nibble)
@@ -89,7 +99,9 @@ public struct IndexNode: Hashable, Sendable {
 
   /// What a binary subtree holds.
   enum Content {
-    case empty, single(Child), several
+    case empty
+    case single(Child)
+    case several
   }
 
   /// What the binary subtree over half-bytes `first ..< first + width` holds.
@@ -118,20 +130,22 @@ extension IndexNode {
   /// its child is; both are big-endian.
   public var encoded: [UInt8] {
     var leaves: UInt16 = 0
-    var body: [UInt8] = []
+    var bytes = [UInt8](capacity: 4 + 2 * Digest.byteCount * children.count)
+    bytes.append(bigEndian: UInt32(occupied) << 16)
     for nibble in 0..<Self.width {
       switch self[nibble] {
       case nil: continue
       case .leaf(let leaf):
         leaves |= bit(nibble)
-        body += leaf.key.bytes
-        body += leaf.value.bytes
+        bytes.append(digest: leaf.key)
+        bytes.append(digest: leaf.value)
       case .subtree(let version, let hash):
-        body.appendVarint(version.rawValue)
-        body += hash.bytes
+        bytes.appendVarint(version.rawValue)
+        bytes.append(digest: hash)
       }
     }
-    return occupied.bigEndianBytes + leaves.bigEndianBytes + body
+    (bytes[2], bytes[3]) = (UInt8(leaves >> 8), UInt8(leaves & 0xff))
+    return bytes
   }
 
   /// Reads what `encoded` writes.

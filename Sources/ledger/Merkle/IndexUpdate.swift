@@ -14,9 +14,14 @@ public struct IndexUpdate: Sendable {
   public let staleNodes: [NodeKey]
 }
 
-/// Computes one update: a walk over the sorted entries and the nodes they touch, each of which is
-/// read once and hashed once.
+/// Computes one update. A walk over the sorted entries reads each node that they touch once and
+/// builds the new ones; then those are hashed level by level, from the deepest on.
 struct IndexWriter<Source: IndexNodeSource> {
+  /// Nodes above this depth keep their inner hashes, 1 KB each: they are few and change often.
+  private static var depthsRemembered: Int { 4 }
+
+  /// New nodes by depth, in the order of their paths. The hashes of new children are still zero.
+  private var levels: [[(key: NodeKey, node: IndexNode)]] = []
   private let tree: IndexTree<Source>
   private let version: IndexVersion
   private(set) var newNodes: [(key: NodeKey, node: IndexNode)] = []
@@ -32,11 +37,11 @@ struct IndexWriter<Source: IndexNodeSource> {
   mutating func writeRoot(
     _ entries: ArraySlice<IndexLeaf>, base: IndexVersion?
   ) throws(IndexFault<Source.Fault>) -> Digest? {
-    guard let base else { return try write(entries, in: IndexNode(), depth: 0) }
+    guard let base else { return try writeSubtree(entries, at: .root) }
     let key = NodeKey(rootOf: base)
-    let hash = try write(entries, in: try tree.node(key), depth: 0)
-    if hash != nil { staleNodes.append(key) }
-    return hash
+    guard try write(entries, in: try tree.node(key), depth: 0) else { return nil }
+    staleNodes.append(key)
+    return hashLevels()
   }
 
   /// Builds the subtree of a place from all its leaves (sorted, keys distinct, not empty).
@@ -44,14 +49,41 @@ struct IndexWriter<Source: IndexNodeSource> {
   mutating func writeSubtree(
     _ leaves: ArraySlice<IndexLeaf>, at place: IndexPlace
   ) throws(IndexFault<Source.Fault>) -> Digest? {
-    try write(leaves, in: IndexNode(), depth: place.nibbleCount)
+    try write(leaves, in: IndexNode(), depth: place.nibbleCount) ? hashLevels() : nil
+  }
+
+  /// Moves the nodes of `levels` to `newNodes`, each with the hashes of its children.
+  /// - Returns: The hash of the topmost.
+  private mutating func hashLevels() -> Digest? {
+    var below: [(path: Digest, hash: Digest)] = []
+    while var level = levels.popLast(), !level.isEmpty {
+      let depth = levels.count
+      var parent = 0
+      for (path, hash) in below {
+        while level[parent].key.path != path.prefix(nibbles: depth) { parent += 1 }
+        level[parent].node[path.nibble(depth)] = .subtree(version: version, hash: hash)
+      }
+      below = []
+      for start in stride(from: 0, to: level.count, by: NodeHasher.nodesMax) {
+        let group = start..<min(start + NodeHasher.nodesMax, level.count)
+        let hasher = NodeHasher(group.map { level[$0].node }, suite: tree.suite)
+        for (offset, index) in group.enumerated() {
+          below.append((level[index].key.path, hasher.hash(of: offset)))
+          if depth < Self.depthsRemembered {
+            level[index].node.known = hasher.innerHashes(of: offset)
+          }
+        }
+      }
+      newNodes += level
+    }
+    return below.first?.hash
   }
 
   /// Places `entries`, which share their first `depth` half-bytes, in the node there.
-  /// - Returns: The hash of the new node, or `nil` if the old one already says the same.
+  /// - Returns: False if the old node already says the same.
   private mutating func write(
     _ entries: ArraySlice<IndexLeaf>, in old: IndexNode, depth: Int
-  ) throws(IndexFault<Source.Fault>) -> Digest? {
+  ) throws(IndexFault<Source.Fault>) -> Bool {
     var node = old
     var hasChanged = false
     var rest = entries
@@ -64,10 +96,10 @@ struct IndexWriter<Source: IndexNodeSource> {
         hasChanged = true
       }
     }
-    guard hasChanged, let first = entries.first else { return nil }
-    newNodes.append(
-      (NodeKey(version: version, prefixOf: first.key, nibbleCount: depth), node))
-    return node.hash(tree.suite)
+    guard hasChanged, let first = entries.first else { return false }
+    while levels.count <= depth { levels.append([]) }
+    levels[depth].append((NodeKey(version: version, prefixOf: first.key, nibbleCount: depth), node))
+    return true
   }
 
   /// Places `group`, which begins with `first` and shares `depth` half-bytes, on one child.
@@ -89,8 +121,8 @@ struct IndexWriter<Source: IndexNodeSource> {
       node = try tree.node(key)
       replaced = key
     }
-    guard let hash = try write(group, in: node, depth: depth) else { return nil }
+    guard try write(group, in: node, depth: depth) else { return nil }
     if let replaced { staleNodes.append(replaced) }
-    return .subtree(version: version, hash: hash)
+    return .subtree(version: version, hash: .zero)
   }
 }

@@ -24,10 +24,8 @@ extension CryptoSuite {
     precondition(nodes.count.nonzeroBitCount == 1, "a complete subtree has 1, 2, 4, … nodes")
     var row = Array(nodes)
     while row.count > 1 {
-      for parent in 0..<row.count / 2 {
-        row[parent] = logNode(row[2 * parent], row[2 * parent + 1])
-      }
-      row.removeLast(row.count / 2)
+      let pairs = (0..<row.count / 2).map { (row[2 * $0], row[2 * $0 + 1]) }
+      row = hashes(domain: 0x01, ofPairs: pairs)
     }
     return row[0]
   }

@@ -39,7 +39,7 @@ public struct LogPage: Hashable, Sendable {
   public var encoded: [UInt8] {
     var bytes = Self.key(level: level, index: index)
     bytes.reserveCapacity(Self.byteCount)
-    for digest in digests { bytes.append(contentsOf: digest.bytes) }
+    for digest in digests { bytes.append(digest: digest) }
     return bytes
   }
 

@@ -107,7 +107,14 @@ public struct MerkleLog: Sendable {
   ///   caller keeps them, the log does not.
   public mutating func append(_ leafHashes: [Digest]) -> [LogPage] {
     var filled: [LogPage] = []
-    for leaf in leafHashes { append(leaf, &filled) }
+    var rest = leafHashes[...]
+    while !rest.isEmpty {
+      // The largest complete subtree that begins here: its rows are hashed at once.
+      let fitting = Int.bitWidth - 1 - rest.count.leadingZeroBitCount
+      let width = 1 << min(fitting, size.trailingZeroBitCount, LogPage.height - 1)
+      append(subtree: rest.prefix(width), &filled)
+      rest = rest.dropFirst(width)
+    }
     return filled
   }
 
@@ -126,10 +133,10 @@ public struct MerkleLog: Sendable {
     size & ~UInt64(LogPage.digestCount - 1)
   }
 
-  private mutating func append(_ leaf: Digest, _ filled: inout [LogPage]) {
-    var node = leaf
-    var height = 0
-    addEntry(node, level: 0, &filled)
+  private mutating func append(subtree leaves: ArraySlice<Digest>, _ filled: inout [LogPage]) {
+    var node = suite.logSubtree(over: leaves)
+    var height = leaves.count.trailingZeroBitCount
+    for leaf in leaves { addEntry(leaf, level: 0, &filled) }
     // As in binary addition, each peak of the same height is carried into one of double width.
     while size >> UInt64(height) & 1 == 1 {
       node = suite.logNode(peaks.removeLast(), node)
@@ -139,7 +146,7 @@ public struct MerkleLog: Sendable {
       }
     }
     peaks.append(node)
-    size += 1
+    size += UInt64(leaves.count)
   }
 
   private mutating func addEntry(_ entry: Digest, level: Int, _ filled: inout [LogPage]) {

@@ -1,4 +1,4 @@
-internal import Cryptography
+public import Cryptography
 
 /// Which state of the index a node belongs to, usually the height of the block that wrote it.
 public struct IndexVersion: Hashable, Comparable, Sendable {
@@ -25,12 +25,12 @@ public struct NodeKey: Hashable, Sendable {
   public let version: IndexVersion
   /// Half-bytes from the root to the node, 0 ... `nibblesMax`.
   public let nibbleCount: Int
-  /// The half-bytes, two to a byte, the earlier one high, padded with zero.
-  private let packed: [UInt8]
+  /// The half-bytes, padded with zero.
+  public let path: Digest
 
   /// The key of the root of `version`.
   public init(rootOf version: IndexVersion) {
-    (self.version, nibbleCount, packed) = (version, 0, [])
+    (self.version, nibbleCount, path) = (version, 0, .zero)
   }
 
   /// The key of the node to which the first `nibbleCount` half-bytes of `key` lead.
@@ -38,10 +38,7 @@ public struct NodeKey: Hashable, Sendable {
     precondition((0...Self.nibblesMax).contains(nibbleCount), "no node has such a path")
     self.version = version
     self.nibbleCount = nibbleCount
-    packed = stride(from: 0, to: nibbleCount, by: 2).map { index in
-      let low = index + 1 < nibbleCount ? key.nibble(index + 1) : 0
-      return UInt8(key.nibble(index) << 4 | low)
-    }
+    path = key.prefix(nibbles: nibbleCount)
   }
 
   /// The storage key: `version` (8 bytes, big-endian) `‖ nibbleCount ‖ packed half-bytes`.
@@ -51,7 +48,12 @@ public struct NodeKey: Hashable, Sendable {
   /// merging them. Reads are for exact keys, so they need filters and not neighbours; what is read
   /// most, the upper levels, is also what the latest versions rewrote together.
   public var encoded: [UInt8] {
-    version.rawValue.bigEndianBytes + [UInt8(nibbleCount)] + packed
+    var bytes = [UInt8](capacity: 9 + Digest.byteCount)
+    bytes.append(bigEndian: version.rawValue)
+    bytes.append(UInt8(nibbleCount))
+    bytes.append(digest: path)
+    bytes.removeLast((Self.nibblesMax - nibbleCount) / 2)
+    return bytes
   }
 
   /// Reads what `encoded` writes.
@@ -59,13 +61,7 @@ public struct NodeKey: Hashable, Sendable {
   public init(decoding bytes: [UInt8]) throws(MerkleDecodingFault) {
     var reader = ByteReader(bytes)
     version = IndexVersion(try reader.integer())
-    nibbleCount = Int(try reader.byte())
-    guard nibbleCount <= Self.nibblesMax else { throw .malformed(.pathLength) }
-    let packed = reader.rest()
-    guard packed.count == (nibbleCount + 1) / 2 else { throw .malformed(.pathLength) }
-    if nibbleCount % 2 == 1, let last = packed.last, last & 15 != 0 {
-      throw .malformed(.pathPadding)
-    }
-    self.packed = packed
+    let place = try IndexPlace(decoding: reader.rest())
+    (nibbleCount, path) = (place.nibbleCount, place.path)
   }
 }

@@ -77,9 +77,8 @@ extension BlockExecutor {
 extension BlockExecutor {
   /// Starts the next epoch: applies what was decided up to `end.executedHeight`.
   func startEpoch(
-    after end: EpochEnd, at block: BlockPlace, state: some StateView,
-    _ assets: inout WorkingAssets, _ result: inout BlockResult
-  ) throws(StateFault) {
+    after end: EpochEnd, at block: BlockPlace, state: some StateView, _ assets: inout WorkingAssets
+  ) throws(StateFault) -> ValidatorSet {
     try assets.load([Governance.pending, Registry.validators], from: state)
     let pending =
       if let bytes = assets.state(Governance.pending)?.value {
@@ -98,7 +97,7 @@ extension BlockExecutor {
     }
     let plan = EpochPlan(due, from: registry)
     for outcome in plan.outcomes {
-      try record(outcome, at: block, &assets, &result)
+      try record(outcome, &assets)
     }
     var start = WireEpochStart()
     start.epoch = plan.registry.epoch
@@ -107,19 +106,17 @@ extension BlockExecutor {
       var rest = WirePendingChanges()
       rest.decisions = pending.filter { $0.height > end.executedHeight }
       append(
-        to: Governance.pending, Governance.startEpoch, rest.encoded, start.encoded, at: block,
-        &assets, &result)
+        to: Governance.pending, Governance.startEpoch, rest.encoded, start.encoded, &assets)
     }
     append(
       to: Registry.validators, Governance.startEpoch, plan.registry.validatorRecord.wire.encoded,
-      start.encoded, at: block, &assets, &result)
-    result.nextEpoch = plan.registry.validators
+      start.encoded, &assets)
+    return plan.registry.validators
   }
 
   /// The changes of a proposal in their assets' trails, and what became of it in its own.
   private func record(
-    _ outcome: EpochPlan.Outcome, at block: BlockPlace, _ assets: inout WorkingAssets,
-    _ result: inout BlockResult
+    _ outcome: EpochPlan.Outcome, _ assets: inout WorkingAssets
   ) throws(StateFault) {
     let asset = Governance.proposal(outcome.proposal)
     var proposal = try stored { [assets] () throws(ModelFault) in
@@ -133,34 +130,32 @@ extension BlockExecutor {
         details.index = UInt32(event.index)
         details.change = event.change
         append(
-          to: event.write.asset, event.change.operation, event.write.value, details.encoded,
-          at: block, &assets, &result)
+          to: event.write.asset, event.change.operation, event.write.value, details.encoded, &assets
+        )
       }
       proposal.status = .applied
       append(
-        to: asset, "apply", proposal.encoded, [], at: block, &assets, &result)
+        to: asset, "apply", proposal.encoded, [], &assets)
     case .failure(let refusal):
       proposal.status = .impossible
       proposal.obstacle.code = refusal.code.name
       proposal.obstacle.field = refusal.field
       proposal.obstacle.value = refusal.value
       append(
-        to: asset, "obstruct", proposal.encoded, proposal.obstacle.encoded, at: block, &assets,
-        &result)
+        to: asset, "obstruct", proposal.encoded, proposal.obstacle.encoded, &assets)
     }
   }
 
   /// Appends an event that no transaction caused: its transaction id is zero.
   private func append(
     to asset: AssetID, _ operation: String, _ value: [UInt8], _ details: [UInt8],
-    at block: BlockPlace, _ assets: inout WorkingAssets, _ result: inout BlockResult
+    _ assets: inout WorkingAssets
   ) {
-    let applied = assets.apply(
+    assets.apply(
       PendingEvent(
         asset: asset, operation: operation, value: value, details: details,
         actor: Governance.actor),
-      transactionID: .zero, callIndex: 0, at: block, position: result.logSize)
-    result.log(applied.record, digest: applied.digest, suite: suite)
+      transactionID: .zero, callIndex: 0)
   }
 }
 

@@ -45,10 +45,11 @@ public struct BlockExecutor: Sendable {
       height: height, timeMs: timeMs,
       contracts: rules.contracts(ofVersion: try settings(state).rulesVersion))
     let prepared = transactions.map { $0.calls.map { Self.prepare($0, block.contracts) } }
-    var assets = WorkingAssets(suite: suite)
+    var assets = WorkingAssets(suite: suite, block: block, logSize: logSize)
     try assets.load(touched(by: transactions, prepared), from: state)
     let standing = try standing(assets)
-    var result = BlockResult(height: height, logStart: logSize)
+    // Members change only at the end of an epoch.
+    var members: [String: Member] = [:]
     var submitted: Set<Submission> = []
     var budget = BlockBudget()
     for (transaction, calls) in zip(transactions, prepared) {
@@ -57,23 +58,23 @@ public struct BlockExecutor: Sendable {
         try state.transaction(transaction.submission) == nil
       else { continue }
       let admitted = Result { () throws(Refusal) in
-        try admit(transaction, at: block, assets, standing.roster)
+        try admit(transaction, at: block, assets, standing.roster, &members)
       }
       let outcomes: [Receipt.Outcome]
       switch admitted {
       case .success(let caller):
         outcomes = try run(
-          transaction, calls, caller: caller, at: block, standing, state, &assets,
-          &budget, &result)
+          transaction, calls, caller: caller, at: block, standing, state, &assets, &budget)
       case .failure(let refusal):
         outcomes = calls.map { _ in .refused(.init(refusal)) }
       }
-      record(outcomes, of: transaction, height: height, &result)
+      assets.record(Self.receipts(outcomes, of: transaction, height: height), of: transaction)
     }
-    if let endingEpoch {
-      try startEpoch(after: endingEpoch, at: block, state: state, &assets, &result)
+    let nextEpoch = try endingEpoch.map { (end) throws(StateFault) in
+      try startEpoch(after: end, at: block, state: state, &assets)
     }
-    result.updates = assets.updates
+    var result = assets.result()
+    result.nextEpoch = nextEpoch
     return result
   }
 
@@ -94,19 +95,15 @@ public struct BlockExecutor: Sendable {
     }
   }
 
-  /// Every asset that the block may touch, each once, in first-touch order.
+  /// Every asset that the block may touch, as far as arguments tell.
   private func touched(
     by transactions: [Transaction], _ prepared: [[Result<DecodedCall, Refusal>]]
   ) -> [AssetID] {
     guard !transactions.isEmpty else { return [] }
     var ids = Standing.assets
-    var seen = Set(ids)
     for (transaction, calls) in zip(transactions, prepared) {
-      let source = Member.source(of: transaction.member)
-      if seen.insert(source).inserted { ids.append(source) }
-      for case .success(let call) in calls {
-        for id in call.touches where seen.insert(id).inserted { ids.append(id) }
-      }
+      ids.append(Member.source(of: transaction.member))
+      for case .success(let call) in calls { ids += call.touches }
     }
     return ids
   }
@@ -117,7 +114,8 @@ public struct BlockExecutor: Sendable {
 
   /// X2.
   private func admit(
-    _ transaction: Transaction, at block: BlockPlace, _ assets: WorkingAssets, _ roster: Roster
+    _ transaction: Transaction, at block: BlockPlace, _ assets: WorkingAssets, _ roster: Roster,
+    _ members: inout [String: Member]
   ) throws(Refusal) -> Member {
     guard block.height <= transaction.validUntil else {
       throw Refusal(
@@ -129,10 +127,12 @@ public struct BlockExecutor: Sendable {
         .validTooLong, field: "valid_until_height",
         value: "\(transaction.validUntil), the block is \(block.height)")
     }
-    guard let state = assets.state(Member.source(of: transaction.member)),
-      let member = Member(id: transaction.member, source: state.value)
-    else {
-      throw Refusal(.unknownMember, field: "member", value: transaction.member)
+    let id = transaction.member
+    if members[id] == nil, let state = assets.state(Member.source(of: id)) {
+      members[id] = Member(id: id, source: state.value)
+    }
+    guard let member = members[id] else {
+      throw Refusal(.unknownMember, field: "member", value: id)
     }
     try member.checkStanding(atMs: block.timeMs, roster: roster)
     return member
@@ -141,10 +141,9 @@ public struct BlockExecutor: Sendable {
   private func run(
     _ transaction: Transaction, _ calls: [Result<DecodedCall, Refusal>], caller: Member,
     at block: BlockPlace, _ standing: Standing, _ state: some StateView,
-    _ assets: inout WorkingAssets, _ budget: inout BlockBudget, _ result: inout BlockResult
+    _ assets: inout WorkingAssets, _ budget: inout BlockBudget
   ) throws(StateFault) -> [Receipt.Outcome] {
-    let logBefore = result.logSize
-    assets.beginUndo()
+    let logBefore = assets.logSize
     var outcomes: [Receipt.Outcome] = []
     for (index, prepared) in calls.enumerated() {
       let call = transaction.calls[index]
@@ -157,16 +156,12 @@ public struct BlockExecutor: Sendable {
           permitted, call, touches, of: transaction.chainID, caller: caller, at: block, standing,
           assets)
         for event in pending {
-          let applied = assets.apply(
-            event, transactionID: transaction.id, callIndex: index, at: block,
-            position: result.logSize)
-          result.log(applied.record, digest: applied.digest, suite: suite)
+          assets.apply(event, transactionID: transaction.id, callIndex: index)
         }
         outcomes.append(.done(events: pending.count))
       } catch {
         if transaction.isAllOrNothing {
-          assets.undo()
-          result.truncate(to: logBefore)
+          assets.undo(from: logBefore)
           return Self.rolledBack(calls.count, because: error, at: index)
         }
         outcomes.append(.refused(.init(error)))
@@ -182,16 +177,16 @@ public struct BlockExecutor: Sendable {
     _ assets: inout WorkingAssets, _ budget: inout BlockBudget
   ) throws(StateFault) -> [AssetID] {
     guard case .success(let call) = permitted else { return [] }
-    let derived = call.derived(assets.state)
+    let derived = call.derived(assets.reader)
     guard budget.take(assets: derived.count, by: caller.organisation) else {
       permitted = .failure(Refusal(.assetsUsed, field: "assets", value: "\(derived.count)"))
       return []
     }
-    try assets.loadMissing(derived, from: state)
     guard !derived.isEmpty else { return call.touches }
+    try assets.load(derived, from: state)
     // What those are may name further ones.
-    let further = call.derived(assets.state)
-    try assets.loadMissing(further, from: state)
+    let further = call.derived(assets.reader)
+    try assets.load(further, from: state)
     return call.touches + further
   }
 
@@ -223,7 +218,7 @@ public struct BlockExecutor: Sendable {
       CallScope(
         chainID: chainID, caller: caller, height: block.height, timeMs: block.timeMs,
         attachments: call.attachments, suite: suite, standing: standing, contracts: block.contracts,
-        touches: touches, read: assets.state))
+        touches: touches, read: assets.reader))
   }
 
   private static func rolledBack(
@@ -237,27 +232,16 @@ public struct BlockExecutor: Sendable {
     }
   }
 
-  private func record(
-    _ outcomes: [Receipt.Outcome], of transaction: Transaction, height: UInt64,
-    _ result: inout BlockResult
-  ) {
-    let first = result.logSize
-    var receipts: [Receipt] = []
-    receipts.reserveCapacity(outcomes.count)
-    for (index, outcome) in outcomes.enumerated() {
+  private static func receipts(
+    _ outcomes: [Receipt.Outcome], of transaction: Transaction, height: UInt64
+  ) -> [Receipt] {
+    outcomes.indices.map { index in
       let call = transaction.calls[index]
-      let receipt = Receipt(
+      return Receipt(
         transactionID: transaction.id, callIndex: index, height: height,
         member: transaction.member, contract: call.contract, method: call.method,
-        outcome: outcome)
-      let record = LogRecord.receipt(receipt.encoded)
-      result.log(record, digest: record.digest(suite), suite: suite)
-      receipts.append(receipt)
+        outcome: outcomes[index])
     }
-    result.transactions.append(
-      BlockResult.Executed(
-        id: transaction.id, submission: transaction.submission, firstReceipt: first,
-        receipts: receipts))
   }
 }
 

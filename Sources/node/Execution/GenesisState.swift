@@ -11,8 +11,8 @@ extension BlockExecutor {
   /// - Source: docs/spec/06-registry.md, rule G3.
   public static func genesisState(_ genesis: Genesis) -> BlockResult {
     let suite = genesis.suite
-    var assets = WorkingAssets(suite: suite)
-    var result = BlockResult(height: 0, logStart: 0)
+    var assets = WorkingAssets(
+      suite: suite, block: BlockPlace(height: 0, timeMs: genesis.timeMs), logSize: 0)
     let organisations = genesis.organisations.map { organisation in
       var record = organisation
       record.members = genesis.members.filter { $0.organisation == record.id }.map(\.id)
@@ -37,14 +37,11 @@ extension BlockExecutor {
       (Roster.asset, roster.wire.encoded), (ChainSettings.asset, genesis.settings.wire.encoded),
     ]
     for (asset, value) in organisations + members + registers + index + current {
-      let applied = assets.apply(
+      assets.apply(
         PendingEvent(
           asset: asset, operation: "genesis", value: value, details: [], actor: "genesis"),
-        transactionID: genesis.chainID, callIndex: 0,
-        at: BlockPlace(height: 0, timeMs: genesis.timeMs), position: result.logSize)
-      result.log(applied.record, digest: applied.digest, suite: suite)
+        transactionID: genesis.chainID, callIndex: 0)
     }
-    result.updates = assets.updates
-    return result
+    return assets.result()
   }
 }

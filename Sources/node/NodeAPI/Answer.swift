@@ -12,7 +12,7 @@ enum Answer {
 
   /// A message in the form that the client asked for.
   static func message(
-    _ message: some Message, as form: Form, status: HTTPResponse.Status = .ok
+    _ message: some WireMessage, as form: Form, status: HTTPResponse.Status = .ok
   ) throws(Problem) -> Response {
     guard let bytes = try? form.encode(message) else { throw .unencodable }
     return response(status, form.contentType, ByteBuffer(bytes: bytes))

@@ -50,7 +50,7 @@ enum Form: Sendable {
   }
 
   /// Field names are those of the schema, 64-bit integers are strings and bytes are base64.
-  func encode(_ message: some Message) throws -> [UInt8] {
+  func encode(_ message: some WireMessage) throws -> [UInt8] {
     switch self {
     case .protobuf: return message.encoded
     case .json:

@@ -1,6 +1,7 @@
 internal import HTTPTypes
 internal import Hummingbird
 internal import HummingbirdCore
+internal import LedgerModel
 internal import NIOCore
 internal import Wire
 
@@ -28,6 +29,7 @@ struct NodeRoutes: Sendable {
   var all: [Route] {
     [
       Route(.post, "/v1/transactions", handler: submit),
+      Route(.post, "/v1/submissions", handler: submitEach),
       Route(.get, "/v1/transactions/{id}", handler: receipts),
       Route(.get, "/v1/assets/{namespace}/{key}", parameters: ["at_least"], handler: asset),
       Route(.post, "/v1/assets", handler: assets),
@@ -67,6 +69,37 @@ struct NodeRoutes: Sendable {
         if case .success = receipt.outcome { true } else { false }
       }
       return try Answer.message(outcome, as: call.form, status: succeeded ? .ok : .conflict)
+    }
+  }
+
+  @Sendable private func submitEach(_ call: Call) async throws -> Response {
+    try await call.withBody(
+      WireSubmissions.self, limit: limits.submissionsBytes, json: limits.jsonBytes, memory: memory
+    ) { bytes in
+      let transactions = try Self.transactions(in: bytes)
+      var response = WireSubmissionsResponse()
+      response.answers = try await service.submit(each: transactions).map { result in
+        var answer = WireSubmissionAnswer()
+        switch result {
+        case .success(let executed): answer.executed = executed
+        case .failure(let problem): answer.problem = WireProblem(problem)
+        }
+        return answer
+      }
+      return try Answer.message(response, as: call.form)
+    }
+  }
+
+  private static func transactions(in body: [UInt8]) throws(Problem) -> [[UInt8]] {
+    let most = Limits.transactionsPerRequest
+    do {
+      return try WireSubmissions.list(in: body, limit: body.count, most: most)
+    } catch .tooMany(message: _, field: _, limit: _) {
+      throw Problem(
+        "request.invalid", status: 400, field: "transactions", value: "> \(most)",
+        remedy: "send a Submissions message with 1 to \(most) transactions")
+    } catch {
+      throw .malformedBody("Submissions", reason: "\(error)")
     }
   }
 

@@ -19,8 +19,14 @@ public protocol NodeService: Sendable {
   /// The node as it answers whoever asks this question.
   func answering(_ question: Question) async throws(Problem) -> any NodeService
 
-  /// Admits an encoded `SignedTransaction` and answers when its block is executed and on disk.
+  /// Admits an encoded `SignedTransaction` and answers when its block is durable and executed.
   func submit(_ transaction: [UInt8]) async throws(Problem) -> WireSubmitResponse
+
+  /// The same for several that have nothing to do with each other; answers in their order.
+  /// - Throws: What keeps the node from taking any.
+  func submit(
+    each transactions: [[UInt8]]
+  ) async throws(Problem) -> [Result<WireSubmitResponse, Problem>]
   /// The receipts of an executed transaction, each with its log proof.
   func receipts(of transaction: Digest) async throws(Problem) -> WireReceiptsResponse
   /// The asset's value, or proof that it does not exist.
@@ -72,4 +78,19 @@ public protocol NodeService: Sendable {
   ) async throws(Problem) -> [WireFeedItem]
   /// Metrics in the Prometheus text format.
   func metrics() async -> String
+}
+
+extension NodeService {
+  /// Submits one after the other.
+  public func submit(
+    each transactions: [[UInt8]]
+  ) async throws(Problem) -> [Result<WireSubmitResponse, Problem>] {
+    var answers: [Result<WireSubmitResponse, Problem>] = []
+    for bytes in transactions {
+      do { answers.append(.success(try await submit(bytes))) } catch {
+        answers.append(.failure(error))
+      }
+    }
+    return answers
+  }
 }

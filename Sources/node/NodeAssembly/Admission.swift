@@ -76,15 +76,38 @@ final class Admission: Sendable {
 
   /// What becomes of a submission that is acceptable.
   enum Verdict: Sendable {
-    case new(Transaction, epoch: UInt64)
+    case new(Transaction)
     /// It was executed before.
     case repeated(Digest, Submissions.Outcome)
   }
 
-  /// Whatever is not signed by a member costs no more than its bytes.
-  func judge(_ bytes: [UInt8]) throws(Problem) -> Verdict {
-    // Read before the member's key, so that a key is never taken for a newer epoch's.
-    let epoch = ledger.epoch.number
+  /// What the transactions of one request share.
+  struct Judging {
+    /// Read before any member's key, so that a key is never taken for a newer epoch's.
+    let epoch: UInt64
+    fileprivate var signers: [String: (member: Member, key: PublicKey)] = [:]
+    fileprivate var calls = 0
+    /// Transactions that no member has signed.
+    fileprivate var unsigned = 0
+    /// What a stranger can make a node check with one request.
+    private static let unsignedMax = 4
+
+    /// Refuses to go on with a request that has caused as much work as one may.
+    fileprivate func checkWork() throws(Problem) {
+      guard calls > Limits.callsPerTransaction || unsigned >= Self.unsignedMax else { return }
+      throw Problem(
+        "request.too_much_work", status: 429, field: "transactions", value: "",
+        remedy: "a request ends after \(Limits.callsPerTransaction) calls or \(Self.unsignedMax) "
+          + "transactions without a valid signature: send this one again", retryAfter: 1)
+    }
+  }
+
+  func beginJudging() -> Judging { Judging(epoch: ledger.epoch.number) }
+
+  /// Whatever is not signed by a member costs no more than its bytes and one check.
+  func judge(_ bytes: [UInt8], _ judging: inout Judging) throws(Problem) -> Verdict {
+    try judging.checkWork()
+    judging.unsigned += 1
     let envelope = try decoded { () throws(ModelFault) in
       try TransactionEnvelope(bytes, suite: ledger.suite)
     }
@@ -93,9 +116,8 @@ final class Admission: Sendable {
         "transaction.other_chain", status: 409, field: "chain_id", value: envelope.chainID.hex,
         remedy: "this node serves chain \(ledger.genesis.chainID.hex): sign for that chain")
     }
-    let member = try member(envelope.member)
+    let (member, key) = try signer(envelope.member, &judging)
     try Stages.time(stages.verify) { () throws(Problem) in
-      let key = try key(of: member)
       guard ledger.suite.isValid(envelope.signature, of: envelope.id.bytes.span, by: key)
       else {
         throw Problem(
@@ -103,15 +125,27 @@ final class Admission: Sendable {
           status: 401)
       }
     }
+    judging.unsigned -= 1
     let transaction = try decoded { () throws(ModelFault) in
       try Transaction(opening: envelope)
     }
+    judging.calls += transaction.calls.count
+    try judging.checkWork()
     if let answer = ledger.earlierAnswer(to: transaction) {
       return .repeated(transaction.id, try answer.get())
     }
     try checkStanding(of: member)
     try checkValidity(transaction)
-    return .new(transaction, epoch: epoch)
+    return .new(transaction)
+  }
+
+  private func signer(_ id: String, _ judging: inout Judging) throws(Problem) -> (Member, PublicKey)
+  {
+    if let known = judging.signers[id] { return known }
+    let member = try member(id)
+    let signer = (member, try key(of: member))
+    judging.signers[id] = signer
+    return signer
   }
 
   private func decoded<Value>(

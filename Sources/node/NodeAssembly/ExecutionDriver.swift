@@ -24,6 +24,10 @@ final class ExecutionDriver: Sendable {
   private let proposedRules: ProposedRules
   private let toExecute = Mailbox<FinalBlock?>()
   private let toWrite = Mailbox<Executed?>()
+  /// Blocks that the writing thread was given and has not written.
+  private let unwritten = Atomic<Int>(0)
+  /// Log records of a block that is written in less time than handing it over takes.
+  private static let smallBlockRecords = 64
   /// Called after each block with the state that is now on disk.
   private let executed: @Sendable (ExecutedState) -> Void
   /// Called once if the ledger cannot be read or written.
@@ -58,7 +62,7 @@ final class ExecutionDriver: Sendable {
       for work in toExecute.receive(waitMs: 60_000) {
         guard let work else { return }
         do {
-          toWrite.send(Executed(work: work, result: try result(of: work)))
+          try pass(Executed(work: work, result: try result(of: work)))
         } catch {
           return failed(error)
         }
@@ -73,6 +77,8 @@ final class ExecutionDriver: Sendable {
         guard let block else { return }
         do {
           try write(block)
+          pending.remove(block.result)
+          unwritten.subtract(1, ordering: .releasing)
         } catch {
           return failed(error)
         }
@@ -80,29 +86,35 @@ final class ExecutionDriver: Sendable {
     }
   }
 
+  /// Has a block written after those before it.
+  private func pass(_ block: Executed) throws(LedgerFault) {
+    let isQuick = block.work.isDurable && block.result.records.count <= Self.smallBlockRecords
+    if isQuick, unwritten.load(ordering: .acquiring) == 0 { return try write(block) }
+    pending.add(block.result)
+    unwritten.add(1, ordering: .relaxed)
+    toWrite.send(block)
+  }
+
   private func result(of work: FinalBlock) throws(StateFault) -> BlockResult {
     let header = work.block.header
-    let result = try Stages.time(stages.execute) { () throws(StateFault) in
+    return try Stages.time(stages.execute) { () throws(StateFault) in
       try executor.execute(
         work.transactions, height: header.height, timeMs: header.timeMs, logSize: pending.logSize,
         endingEpoch: header.endsEpoch
           ? EpochEnd(epoch: header.epoch, executedHeight: header.executed.height) : nil,
         state: pending)
     }
-    pending.add(result)
-    return result
   }
 
-  /// Writes a block with its certificate in one synced batch, then tells who waits.
+  /// Writes a block with its certificate in one batch, then tells who waits.
   private func write(_ block: Executed) throws(LedgerFault) {
-    let state = try ledger.commit(block.result, of: block.work.block) {
+    let state = try ledger.commit(block.result, of: block.work.block, sync: !block.work.isDurable) {
       (stage, body) throws(LedgerFault) in
       switch stage {
       case .merkle: try Stages.time(stages.merkle, body)
       case .store: try Stages.time(stages.store, body)
       }
     }
-    pending.remove(block.result)
     stages.blocks.add(1, ordering: .relaxed)
     acknowledge(block.work, block.result)
     proposedRules.look(at: block.result)

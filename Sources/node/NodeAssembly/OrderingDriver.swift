@@ -45,6 +45,10 @@ final class OrderingDriver {
   /// Making an overview costs as much as handling a vote, so not each time.
   private static let overviewMs: UInt64 = 50
   private static let messagesPerFlush = 256
+  /// A batch up to this size is checked sooner than another thread is woken for it.
+  private static let smallBatch = (bytes: 8 * 1_024, transactions: 2)
+  /// Whether one was checked here since the mailbox was read: a flood goes to the checkers.
+  private var hasChecked = false
   private var overviewDueMs: UInt64 = 0
   private var refusals = RefusalLog()
   private var quorum = QuorumWatch()
@@ -78,6 +82,7 @@ final class OrderingDriver {
     try flush()
     while true {
       let messages = mailbox.receive(waitMs: waitMs())
+      hasChecked = false
       for (index, message) in messages.enumerated() {
         // What has been decided does not wait for a long queue behind it.
         if index > 0, index.isMultiple(of: Self.messagesPerFlush) { try flush() }
@@ -111,6 +116,12 @@ final class OrderingDriver {
     let actions = try Stages.time(stages.journal) { () throws(NodeCoreFault) in
       try core.flush()
     }
+    // What one step decided leaves together, so a small batch travels with its proposal.
+    var outgoing: [PeerLinks.Outgoing] = []
+    for case .send(let message, let peers) in actions {
+      outgoing.append((message.kind.rawValue, message.encoded, peers.map { PeerKey($0.key) }))
+    }
+    links?.send(outgoing)
     for action in actions { perform(action) }
     let now = clock().steadyMs
     if now >= overviewDueMs {
@@ -123,18 +134,16 @@ final class OrderingDriver {
 
   private func perform(_ action: NodeCore.Action) {
     switch action {
-    case .send(let message, let peers):
-      links?.broadcast(
-        kind: message.kind.rawValue, message.encoded, to: peers.map { PeerKey($0.key) })
+    case .send: break  // Before all others.
     case .readBatch(let bytes, let peer):
-      work { [ledger, stages] in
+      work(isQuick: bytes.count <= Self.smallBatch.bytes) { [ledger, stages] in
         let result = Stages.time(stages.verify) {
           Result { () throws(BatchFault) in try BatchCheck.decode(bytes, suite: ledger.suite) }
         }
         return .batchRead(result, byteCount: bytes.count, from: peer)
       }
     case .checkBatch(let batch, let question):
-      work { [batchCheck, stages] in
+      work(isQuick: isSmallAndNew(batch)) { [batchCheck, stages] in
         .batchChecked(Stages.time(stages.verify) { batchCheck.judge(batch, question) })
       }
     case .checkBlocks(let bytes, let check, let peer):
@@ -196,8 +205,18 @@ final class OrderingDriver {
     }
   }
 
+  /// What was executed before is compared with the stored copy, which may lie on a slow disk.
+  private func isSmallAndNew(_ batch: Batch) -> Bool {
+    batch.transactions.count <= Self.smallBatch.transactions
+      && batch.transactions.allSatisfy { (try? ledger.transaction($0.submission)) == nil }
+  }
+
   /// Runs a check; its answer comes back as an event.
-  private func work(_ body: @escaping @Sendable () -> NodeCore.Event) {
+  private func work(isQuick: Bool = false, _ body: @escaping @Sendable () -> NodeCore.Event) {
+    if isQuick, !hasChecked {
+      hasChecked = true
+      return mailbox.send(.event(body()))
+    }
     checkers.submit { [mailbox] state in
       if state == .active { mailbox.send(.event(body())) }
     }

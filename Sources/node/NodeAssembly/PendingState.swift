@@ -9,8 +9,7 @@ internal import Synchronization
 /// writing through this view. Nothing of it is acknowledged or proven before it is written.
 final class PendingState: StateView {
   private struct Pending {
-    /// `nil` until a block was executed since the start.
-    var logSize: UInt64?
+    var logSize: UInt64 = 0
     /// By index key, with the height that made it.
     var assets: [Digest: (height: UInt64, state: AssetState)] = [:]
     var transactions: [Submission: (height: UInt64, id: Digest)] = [:]
@@ -25,7 +24,7 @@ final class PendingState: StateView {
   }
 
   /// Size of the operation log after the newest executed block.
-  var logSize: UInt64 { pending.withLock { $0.logSize } ?? ledger.executed.logSize }
+  var logSize: UInt64 { max(pending.withLock { $0.logSize }, ledger.executed.logSize) }
 
   func assets(_ indexKeys: [Digest]) throws(StateFault) -> [AssetState?] {
     // Looked up before the store: a block that is written meanwhile is then in one of the two.

@@ -3,6 +3,7 @@ internal import LedgerModel
 internal import NodeAPI
 internal import NodeCore
 internal import Synchronization
+internal import Wire
 
 /// Who waits for which transaction. Bounded in number and time: clients that give up are not
 /// noticed, and a node that orders nothing must still answer questions.
@@ -13,21 +14,64 @@ final class Submissions: Sendable {
   struct Outcome: Sendable {
     let height: UInt64
     let receipts: [Receipt]
+
+    func response(to id: Digest, isRepeated: Bool = false) -> WireSubmitResponse {
+      var response = WireSubmitResponse()
+      response.transactionID = id.bytes.data
+      response.height = height
+      response.receipts = receipts.map(\.wire)
+      response.repeatedSubmission = isRepeated
+      return response
+    }
   }
 
-  /// Most that wait at once: half of the connections that the API accepts.
+  /// An answer as the API gives it.
+  typealias Reply = Result<WireSubmitResponse, Problem>
+
+  /// A client that waits until each of its transactions has a reply.
+  final class Request: Sendable {
+    private let submissions: Submissions
+    private let continuation: CheckedContinuation<[Reply], Never>
+    private let state: Mutex<(replies: [Reply?], missing: Int)>
+
+    init(
+      _ count: Int, to submissions: Submissions, _ continuation: CheckedContinuation<[Reply], Never>
+    ) {
+      self.submissions = submissions
+      self.continuation = continuation
+      state = Mutex((Array(repeating: nil, count: count), count))
+    }
+
+    /// Called once for each place.
+    func reply(_ reply: Reply, at place: Int) {
+      let all = state.withLock { state in
+        state.replies[place] = reply
+        state.missing -= 1
+        return state.missing == 0 ? state.replies : nil
+      }
+      guard let all else { return }
+      _ = submissions.state.withLock { $0.requests.remove(ObjectIdentifier(self)) }
+      continuation.resume(returning: all.compactMap { $0 })
+    }
+  }
+
+  /// Most requests that wait at once: half of the connections that the API accepts.
   private static let countMax = 2_048
   /// How long one waits; its transaction stays, and may be ordered later.
   private static let patienceMs: UInt64 = 20_000
 
   private struct Waiter {
-    let continuation: CheckedContinuation<Answer, Never>
+    let request: Request
+    let place: Int
     let sinceMs: UInt64
+
+    func tell(_ reply: Reply) { request.reply(reply, at: place) }
   }
 
   private struct State {
     var waiters: [Digest: [Waiter]] = [:]
-    var count = 0
+    /// Those with a transaction that was accepted: strangers take no place.
+    var requests: Set<ObjectIdentifier> = []
     /// When one may next have waited for too long.
     var nextExpiryMs: UInt64 = 0
     /// What everyone is told from now on.
@@ -37,21 +81,17 @@ final class Submissions: Sendable {
   private let state = Mutex(State())
 
   /// - Returns: Whether the transaction is to be ordered: false if it is under way for another
-  ///   submitter, or if too many wait.
-  func wait(for id: Digest, _ continuation: CheckedContinuation<Answer, Never>) -> Bool {
-    let waiter = Waiter(continuation: continuation, sinceMs: Clock.now().steadyMs)
-    let isFirst: Result<Bool, Problem> = state.withLock { state in
-      if let problem = state.closing { return .failure(problem) }
-      guard state.count < Self.countMax else { return .failure(.tooManyWait(Self.countMax)) }
-      state.count += 1
+  ///   submitter.
+  func wait(for id: Digest, in request: Request, at place: Int) throws(Problem) -> Bool {
+    let waiter = Waiter(request: request, place: place, sinceMs: Clock.now().steadyMs)
+    return try state.withLock { (state) throws(Problem) in
+      if let problem = state.closing { throw problem }
+      guard
+        state.requests.count < Self.countMax || state.requests.contains(ObjectIdentifier(request))
+      else { throw .tooManyWait(Self.countMax) }
+      state.requests.insert(ObjectIdentifier(request))
       state.waiters[id, default: []].append(waiter)
-      return .success(state.waiters[id]?.count == 1)
-    }
-    do throws(Problem) {
-      return try isFirst.get()
-    } catch {
-      continuation.resume(returning: .failure(error))
-      return false
+      return state.waiters[id]?.count == 1
     }
   }
 
@@ -62,12 +102,9 @@ final class Submissions: Sendable {
   func isAwaited(_ id: Digest) -> Bool { state.withLock { $0.waiters[id] != nil } }
 
   func resolve(_ id: Digest, _ answer: Answer) {
-    let waiters = state.withLock { state in
-      let waiters = state.waiters.removeValue(forKey: id) ?? []
-      state.count -= waiters.count
-      return waiters
-    }
-    for waiter in waiters { waiter.continuation.resume(returning: answer) }
+    guard let waiters = state.withLock({ $0.waiters.removeValue(forKey: id) }) else { return }
+    let reply = answer.map { $0.response(to: id) }
+    for waiter in waiters { waiter.tell(reply) }
   }
 
   /// Answers those who have waited for too long. Called at least once a second.
@@ -82,10 +119,9 @@ final class Submissions: Sendable {
         expired += waiters.filter { nowMs >= $0.sinceMs + Self.patienceMs }
         state.waiters[id] = patient.isEmpty ? nil : patient
       }
-      state.count -= expired.count
       return expired
     }
-    for waiter in expired { waiter.continuation.resume(returning: .failure(.notOrderedYet)) }
+    for waiter in expired { waiter.tell(.failure(.notOrderedYet)) }
   }
 
   /// Answers everyone, now and from now on, because the node stops: a server that stops waits for
@@ -93,10 +129,10 @@ final class Submissions: Sendable {
   func close(_ problem: Problem) {
     let all = state.withLock { state in
       state.closing = problem
-      defer { (state.waiters, state.count) = ([:], 0) }
+      defer { state.waiters = [:] }
       return state.waiters.values.flatMap { $0 }
     }
-    for waiter in all { waiter.continuation.resume(returning: .failure(problem)) }
+    for waiter in all { waiter.tell(.failure(problem)) }
   }
 }
 

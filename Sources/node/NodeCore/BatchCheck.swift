@@ -129,11 +129,12 @@ public struct BatchCheck: Sendable {
       // Of one that is executed, another signature could be anything.
       if earlier?.signature != transaction.signature, !isKnown { unproven.append(transaction) }
     }
+    var keys: [String: PublicKey] = [:]
     let result = Result { () throws(BatchFault) in
       if openCount == 0, !question.isWanted { throw .settled }
       for transaction in unproven {
         work += 1
-        try check(transaction)
+        try check(transaction, &keys)
       }
       return CheckedBatch(batch, epoch: question.epoch)
     }
@@ -142,65 +143,67 @@ public struct BatchCheck: Sendable {
       batch, result, work: work, isNews: isValid && 2 * newCount >= batch.transactions.count)
   }
 
-  private func check(_ transaction: Transaction) throws(BatchFault) {
+  /// - Parameter keys: Of the members that came before in this batch.
+  private func check(
+    _ transaction: Transaction, _ keys: inout [String: PublicKey]
+  ) throws(BatchFault) {
     guard transaction.chainID == chainID else { throw .otherChain(transaction.chainID) }
-    guard let key = key(transaction.member) else { throw .unknownMember(transaction.member) }
+    let member = transaction.member
+    guard let key = keys[member] ?? key(member) else { throw .unknownMember(member) }
+    keys[member] = key
     guard suite.isValid(transaction.signature, of: transaction.id.bytes.span, by: key) else {
       throw .wrongSignature(transaction: transaction.id, member: transaction.member)
     }
   }
 
   /// Encodes a batch for peers.
-  public static func encode(_ batch: Batch) -> [UInt8] { wire(batch.transactions).encoded }
+  public static func encode(_ batch: Batch) -> [UInt8] {
+    encode(batch.transactions.map { $0.encoded() })
+  }
 
   /// Encodes a batch of encoded transactions for peers.
   public static func encode(_ transactions: [[UInt8]]) -> [UInt8] {
-    var wire = WirePeerBatch()
-    wire.transactions = transactions.map(\.data)
-    return wire.encoded
-  }
-
-  static func wire(_ transactions: [Transaction]) -> WirePeerBatch {
-    var wire = WirePeerBatch()
-    wire.transactions = transactions.map { $0.encoded().data }
-    return wire
+    WirePeerBatch.encoded(list: transactions)
   }
 
   /// Reads a batch; signatures are not checked.
   public static func decode(
     _ bytes: [UInt8], suite: any CryptoSuite
   ) throws(BatchFault) -> Batch {
-    let wire: WirePeerBatch
+    let transactions: [[UInt8]]
     do {
-      wire = try WirePeerBatch(
-        strict: bytes, limit: PeerMessage.Kind.batch.byteLimit,
-        counts: FieldCounts(most: [1: transactionsMax]))
+      transactions = try WirePeerBatch.list(
+        in: bytes, limit: PeerMessage.Kind.batch.byteLimit, most: transactionsMax)
     } catch .tooMany(message: _, field: _, limit: _) {
       throw .count(transactionsMax + 1)
     } catch {
       throw .malformed(.wire(error))
     }
-    return try decode(wire, suite: suite)
+    return try decode(transactions: transactions, suite: suite)
   }
 
   static func decode(
-    _ wire: WirePeerBatch, suite: any CryptoSuite
+    transactions encoded: [[UInt8]], suite: any CryptoSuite
   ) throws(BatchFault) -> Batch {
-    guard 1...transactionsMax ~= wire.transactions.count else {
-      throw .count(wire.transactions.count)
-    }
+    guard 1...transactionsMax ~= encoded.count else { throw .count(encoded.count) }
     var transactions: [Transaction] = []
-    transactions.reserveCapacity(wire.transactions.count)
+    transactions.reserveCapacity(encoded.count)
     var calls = 0
-    for bytes in wire.transactions {
+    for bytes in encoded {
       do {
-        transactions.append(try Transaction(decoding: bytes.octets, suite: suite))
+        transactions.append(
+          try Transaction(decoding: bytes, suite: suite, attachmentsIncluded: false))
       } catch {
         throw .malformed(error)
       }
       // At once: the rest of a large one is not decoded.
       calls += transactions[transactions.count - 1].calls.count
       guard transactions.count == 1 || calls <= callsMax else { throw .calls(calls) }
+    }
+    do {
+      try Transaction.checkAttachments(of: transactions, suite)
+    } catch {
+      throw .malformed(error)
     }
     var ids: Set<Digest> = []
     for transaction in transactions where !ids.insert(transaction.id).inserted {

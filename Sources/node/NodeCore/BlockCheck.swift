@@ -246,9 +246,9 @@ extension NodeCore {
     switch wait {
     case .block: message = .blockRequest(proposal.block)
     case .batches(let digests):
-      // Those that are being checked have come already.
+      // N11: a proposal overtakes its batches. Those that are being checked have come already.
       let absent = digests.filter { checking[$0] == nil }
-      guard !absent.isEmpty else { return }
+      guard !absent.isEmpty, now.steadyMs >= check.sinceMs + graceMs else { return }
       message = .batchRequest(absent)
     case .parent:
       guard let parent = check.parent else { return }

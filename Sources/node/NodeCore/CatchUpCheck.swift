@@ -9,6 +9,8 @@ public struct FinalBlock: Sendable {
   public let block: StoredBlock
   /// In the block's order; empty where the store has them (after a restart).
   public let batches: [Batch]
+  /// Whether its results may wait for the next sync (L1).
+  public internal(set) var isDurable = false
 
   public init(block: StoredBlock, batches: [Batch]) {
     self.block = block
@@ -88,7 +90,7 @@ public struct CatchUpCheck: Sendable {
     for (digest, wire) in zip(block.batches, package.batches) {
       let batch: Batch
       do {
-        batch = try BatchCheck.decode(wire, suite: suite)
+        batch = try BatchCheck.decode(transactions: wire.transactions.map(\.octets), suite: suite)
       } catch {
         throw .batch(error)
       }

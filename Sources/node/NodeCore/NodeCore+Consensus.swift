@@ -64,7 +64,7 @@ extension NodeCore {
     case .vote(let permitted):
       leave(.vote(try sign(permitted)))
     case .broadcastCertificate(let certificate):
-      leave(.certificate(certificate))
+      passOn(certificate)
     case .verifyBlock(let proposal, let parent):
       checks[proposal] = BlockCheck(
         proposal: proposal, parent: parent, sinceMs: now.steadyMs)
@@ -72,7 +72,7 @@ extension NodeCore {
       if let newest = blocks.last { finalisations[newest] = certificate }
       undelivered += blocks
     case .epochEnded:
-      break  // The next epoch begins when the block is executed.
+      sendHeldCertificates()  // The next epoch begins when the block is executed.
     case .armTimer(let timer, let view, let milliseconds):
       timers[timer] = (view, now.steadyMs + UInt64(milliseconds))
     case .evidence(let first, let second):
@@ -103,11 +103,30 @@ extension NodeCore {
 
   /// Sends to all other validators what must not leave before the journal is synced (N1).
   private mutating func leave(_ message: PeerMessage) {
-    let peers = validatorPeers
-    guard !peers.isEmpty else { return }
-    mustSync = true
-    send(message, to: peers)
+    // Also without links: the vote counts here, and may make a block final.
+    if office.count > 1 { mustSync = true }
+    send(message, to: validatorPeers)
   }
+
+  /// N11. While votes arrive, every validator makes the certificates of blocks by itself. So those
+  /// wait a moment, and a finalization takes the place of all that it settles.
+  private mutating func passOn(_ certificate: Certificate) {
+    guard office.count > 1 else { return }
+    let subject = certificate.subject
+    if heldCertificates.isEmpty { certificatesDueMs = now.steadyMs + graceMs }
+    if subject.kind == .finalize { heldCertificates.removeAll { $0.subject.view <= subject.view } }
+    heldCertificates.append(certificate)
+    if subject.kind == .nullify { sendHeldCertificates() }
+  }
+
+  /// They need no sync: this node's votes in them had theirs.
+  mutating func sendHeldCertificates() {
+    for certificate in heldCertificates { send(.certificate(certificate), to: validatorPeers) }
+    heldCertificates = []
+  }
+
+  /// How long this node counts on what is probably on its way.
+  var graceMs: UInt64 { min(Bound.graceMs, UInt64(settings.networkDelayMs) / 8) }
 
   /// Remembers certificates of blocks, so that each is kept with its own.
   mutating func note(_ record: JournalRecord) {

@@ -8,11 +8,15 @@ extension NodeCore {
   /// Hands over final blocks in order, as far as they are held.
   mutating func deliver() throws(NodeCoreFault) {
     while let hash = undelivered.first {
-      guard let block = try held(hash) else {
+      guard var block = try held(hash) else {
         catchUp.isNeeded = true
         return
       }
       undelivered.removeFirst()
+      // A quorum synced the block before its votes left: no power cut undoes it, and its results
+      // follow from it. But the next epoch's validators must not begin on what may come again.
+      block.isDurable =
+        office.count > 1 && !block.block.header.endsEpoch || settings.sabotage == .skipSync
       try handOver(block)
     }
   }

@@ -189,6 +189,8 @@ extension NodeCore {
     due += timers.values.map(\.atMs)
     due += lostAtMs.values.map { $0 + Bound.lossMs }
     due += checks.values.compactMap(\.askedAtMs).map { $0 + Bound.retryMs }
+    due += checks.values.map { $0.sinceMs + graceMs }
+    if !heldCertificates.isEmpty { due.append(certificatesDueMs) }
     if let waitingSinceMs { due.append(waitingSinceMs + Bound.gatheringMs) }
     if let request {
       due += [

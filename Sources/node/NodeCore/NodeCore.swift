@@ -21,6 +21,7 @@ public import LedgerStore
 /// - N8. A node that may have forgotten its votes votes only in views above those.
 /// - N9. A lie of a validator that this node can prove is reported to the ledger.
 /// - N10. A node without blocks takes over the newest state, and goes on from there.
+/// - N11. Certificates and requests for batches wait a moment, in which most become needless.
 ///
 /// - Source: docs/spec/17-peers.md.
 public struct NodeCore {
@@ -49,7 +50,7 @@ public struct NodeCore {
     case joined(JoiningStep.Outcome)
     /// Answers `serveBlocks`, `serveBatches` and `serveSnapshot`: so many bytes were read and sent.
     case served(Int, to: PeerID)
-    /// The block of this height is executed and on disk.
+    /// The block of this height is executed and written.
     case executed(ExecutedState)
     /// Time has passed: at least `nextWake` asks for one.
     case tick
@@ -200,6 +201,9 @@ public struct NodeCore {
   var journalViews: [(number: UInt64, epoch: UInt64, view: UInt64)] = []
   /// Finalisations of blocks not handed over yet: each is kept with the certificate of its own.
   var finalisations: [Digest: Certificate] = [:]
+  /// Certificates that the others get when they are due (N11).
+  var heldCertificates: [Certificate] = []
+  var certificatesDueMs: UInt64 = 0
   /// Messages of the next epoch that came before it began here.
   var early: [(message: PeerMessage, from: PeerID)] = []
 
@@ -401,6 +405,7 @@ public struct NodeCore {
     for (timer, value) in due.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
       try tell(.timerFired(timer, view: value.view))
     }
+    if certificatesDueMs <= now.steadyMs { sendHeldCertificates() }
     try disseminate()
     try advanceChecks()
     startChecks()

@@ -6,6 +6,8 @@ extension NodeCore {
     case consensus(BrokenRule)
     /// N1: nothing is journaled.
     case skipJournal
+    /// L1: no results are synced, also where no vote made their block durable.
+    case skipSync
     /// N3: notarizes a block whose batches are not held.
     case voteWithoutData
     /// N8: votes although it has forgotten its votes.

@@ -54,6 +54,8 @@ extension NodeCore {
     public static let lossMs: UInt64 = 100
     /// Between two requests for the same missing thing.
     public static let retryMs: UInt64 = 200
+    /// How long votes and batches are taken to be on their way, before anything is sent for them.
+    public static let graceMs: UInt64 = 50
     /// Between two status messages.
     public static let statusMs: UInt64 = 1_000
     /// Wrong signatures of one peer that are looked at between two status rounds.

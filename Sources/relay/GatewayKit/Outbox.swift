@@ -14,7 +14,7 @@ public struct Outbox: Sendable {
   /// Lanes, entries and failures.
   public static let lanes = Table("outbox")
   /// Documents that wait for delivery.
-  public static let documents = Table("outbox.documents", holdsLargeValues: true)
+  public static let documents = Table("outbox.documents", values: .large)
   /// All that a store needs for outboxes.
   public static let tables = [lanes, documents]
 

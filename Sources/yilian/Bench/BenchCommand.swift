@@ -25,6 +25,9 @@ struct BenchCommand: AsyncParsableCommand {
   @Option(help: "Concurrent clients, comma-separated.")
   var clients = "1,4,16,64"
 
+  @Option(help: "Single signed records that share requests, as a gateway sends them.")
+  var shared = 0
+
   @Option(help: "Records sent as signed batches.")
   var batched = 32_768
 
@@ -63,6 +66,9 @@ struct BenchCommand: AsyncParsableCommand {
     }
   }
 
+  /// Requests of a gateway that are under way at once.
+  private static let gatewayClients = 8
+
   private var clientCounts: [Int] {
     clients.split(separator: ",").map { Int($0.trimmingCharacters(in: .whitespaces)) ?? 0 }
   }
@@ -87,6 +93,15 @@ struct BenchCommand: AsyncParsableCommand {
         report.singles.append(
           try await BenchRun(ledger: ledger, clients: count, url: ledger.connection.url)
             .run(transactions, callsEach: 1))
+      }
+      if shared > 0 {
+        let transactions = try await workload.transactions(shared, callsEach: 1)
+        Terminal.error("\(Self.gatewayClients) clients, \(shared) single signed records …")
+        report.shared = try await BenchRun(
+          ledger: ledger, clients: Self.gatewayClients, url: ledger.connection.url
+        ).run(
+          transactions, callsEach: 1,
+          inOneRequest: min(Limits.transactionsPerRequest, 2_000_000 / payload))
       }
       if batched > 0 {
         let transactions = try await workload.transactions(

@@ -12,6 +12,7 @@ struct BenchReport {
   /// The bare rate without tables; for the suite `sm` only.
   var openSSLVerifyRate: Double?
   var singles: [BenchResult] = []
+  var shared: BenchResult?
   var batches: BenchResult?
   var after = WireStatusResponse()
 
@@ -35,12 +36,16 @@ struct BenchReport {
           + "each validator checks each signature.",
       ]
     }
+    if let shared {
+      lines += ["", "## Single signed records, \(shared.inOneRequest) in a request", ""]
+      lines += Terminal.markdownTable([Self.header, row(shared)])
+    }
     if let batches {
       lines += ["", "## Signed batches of \(batchSize)", ""]
       lines += Terminal.markdownTable([Self.header, row(batches)])
     }
     lines += ["", "## CPU of the node by stage, µs per record", ""]
-    let loads = singles + [batches].compactMap { $0 }
+    let loads = singles + [shared, batches].compactMap { $0 }
     lines += Terminal.markdownTable([Self.stageHeader] + loads.map(stages))
     lines += ["", "## Memory and disk", ""]
     lines += Terminal.markdownTable([["measure", "value"]] + footprint)
@@ -50,7 +55,7 @@ struct BenchReport {
   private var conditions: [[String]] {
     [
       ["suite", before.suite],
-      ["fsync", "one synced write for each block, before it is acknowledged"],
+      ["fsync", "a quorum has synced each block before it is acknowledged"],
       ["transport", "HTTP/1.1 on loopback, protobuf, no TLS; generator and node on one machine"],
       [
         "record", "blue invoice, \(payload) byte file sealed client-side, key wrapped to its owner",
@@ -107,9 +112,8 @@ struct BenchReport {
     ]
     let micros = parts.map { Double($0.1 - $0.0) / 1_000 / Double(result.records) }
     let all = micros.reduce(0, +)
-    let name =
-      result.callsEach == 1
-      ? "\(result.clients) clients, single" : "\(result.clients) clients, batches"
+    let load = result.callsEach > 1 ? "batches" : result.inOneRequest > 1 ? "shared" : "single"
+    let name = "\(result.clients) clients, \(load)"
     return [name] + micros.map(Self.tenth) + [
       Self.tenth(all), Self.tenth(all - micros[1] - micros[3]),
     ]

@@ -9,6 +9,8 @@ internal import Wording
 struct BenchResult {
   var clients: Int
   var callsEach: Int
+  /// Transactions that shared a request.
+  var inOneRequest: Int
   var records: Int
   var refused: Int
   var seconds: Double
@@ -33,7 +35,9 @@ struct BenchRun {
   let clients: Int
   let url: String
 
-  func run(_ transactions: [[UInt8]], callsEach: Int) async throws -> BenchResult {
+  func run(
+    _ transactions: [[UInt8]], callsEach: Int, inOneRequest: Int = 1
+  ) async throws -> BenchResult {
     let before = try await ledger.connection.status()
     let cpuBefore = await cpuMs()
     let taken = Counter()
@@ -48,7 +52,7 @@ struct BenchRun {
         group.enter()
         Thread {
           do {
-            let part = try Self.client(url, transactions, taken, callsEach: callsEach)
+            let part = try Self.client(url, transactions, taken, inOneRequest: inOneRequest)
             parts.withLock { $0.append(part) }
           } catch {
             failure.withLock { $0 = error }
@@ -64,7 +68,8 @@ struct BenchRun {
     let after = try await ledger.connection.status()
     let done = parts.withLock { $0 }
     return BenchResult(
-      clients: clients, callsEach: callsEach, records: transactions.count * callsEach,
+      clients: clients, callsEach: callsEach, inOneRequest: inOneRequest,
+      records: transactions.count * callsEach,
       refused: done.reduce(0) { $0 + $1.refused }, seconds: seconds,
       latencies: done.flatMap(\.latencies).sorted(), before: before, after: after,
       cpuMs: await cpuMs().compactMap { url, now in cpuBefore[url].map { now - min(now, $0) } })
@@ -80,25 +85,37 @@ struct BenchRun {
   }
 
   private static func client(
-    _ url: String, _ transactions: [[UInt8]], _ taken: Counter, callsEach: Int
+    _ url: String, _ transactions: [[UInt8]], _ taken: Counter, inOneRequest: Int
   ) throws -> (latencies: [Double], refused: Int) {
     let connection = try LoadConnection(url: url)
     var latencies: [Double] = []
     var refused = 0
     while true {
-      let index = taken.next()
-      guard index < transactions.count else { return (latencies, refused) }
+      let next = Array(transactions.dropFirst(taken.next() * inOneRequest).prefix(inOneRequest))
+      guard !next.isEmpty else { return (latencies, refused) }
       let start = ContinuousClock.now
-      let answer = try connection.post("/v1/transactions", transactions[index])
+      let receipts = try submit(next, over: connection).flatMap(\.receipts)
       latencies.append((ContinuousClock.now - start).seconds * 1_000)
-      guard answer.status == 200 || answer.status == 409 else {
-        throw Failure.refused("the node answered with HTTP status \(answer.status)")
-      }
-      // A single record that was done needs no decoding: the status says so.
-      if answer.status == 409 || callsEach > 1 {
-        let response = try WireSubmitResponse(serializedBytes: Array(answer.body))
-        refused += response.receipts.count { !$0.refusal.code.isEmpty }
-      }
+      refused += receipts.count { !$0.refusal.code.isEmpty }
+    }
+  }
+
+  private static func submit(
+    _ transactions: [[UInt8]], over connection: LoadConnection
+  ) throws -> [WireSubmitResponse] {
+    func failure(_ status: some BinaryInteger) -> Failure {
+      .refused("the node answered with HTTP status \(Int(status))")
+    }
+    guard transactions.count > 1 else {
+      let answer = try connection.post("/v1/transactions", transactions[0])
+      guard answer.status == 200 || answer.status == 409 else { throw failure(answer.status) }
+      return [try WireSubmitResponse(strict: Array(answer.body), limit: .max)]
+    }
+    let answer = try connection.post("/v1/submissions", WireSubmissions.encoded(list: transactions))
+    guard answer.status == 200 else { throw failure(answer.status) }
+    return try WireSubmissionsResponse(strict: Array(answer.body), limit: .max).answers.map {
+      guard case .executed(let response) = $0.outcome else { throw failure($0.problem.status) }
+      return response
     }
   }
 }

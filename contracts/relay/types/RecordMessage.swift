@@ -40,7 +40,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
 
   static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID] { [] }
 
-  static func derived(_ packet: RelayPacket, from copy: AssetState?) -> [AssetID] {
+  static func derived(_ packet: RelayPacket, from copy: AssetValue?) -> [AssetID] {
     guard let told = try? record(in: packet) else { return [] }
     return Kind.records.lists(of: copy) + Kind.records.lists(of: copy.subjects, told)
   }

@@ -552,5 +552,8 @@ extension Chinese {
 
     '{1}' lacks its place: write PLACE:NUMBER.
     “{1}”缺少地区：请写作 PLACE:NUMBER
+
+    Single signed records that share requests, as a gateway sends them.
+    合并在同一请求中发送的单独签名记录数（网关的发送方式）。
     """
 }

@@ -74,17 +74,17 @@ struct ImportInvoices: AsyncParsableCommand {
     for round in InvoiceRecorder.Round.allCases {
       var later: [OriginalFile] = []
       let portions = Inbox.portions(of: left)
-      var readings = await inbox.read(portions.first ?? [])
+      var items = try await recorder.seal(inbox.read(portions.first ?? []), in: round)
       for following in (portions + [[]]).dropFirst() {
         Terminal.progress(progress(rows.count, of: files.count, after: .now - start))
-        // The next files are read while the nodes work on these.
-        async let next = inbox.read(following)
-        let done = try await recorder.record(readings, in: round)
-        readings = await next
+        // The next files are read and sealed while the nodes work on these.
+        async let next = recorder.seal(inbox.read(following), in: round)
+        let done = try await recorder.record(items, in: round)
         Terminal.progress("")
         if !json { done.rows.forEach { $0.show() } }
         rows += done.rows
         later += done.later
+        items = try await next
       }
       left = later
     }

@@ -13,8 +13,8 @@ struct Inbox {
 
   /// A page of a PDF takes some tenths of a second, and people want to see progress.
   private static let portionCount = 64
-  /// Each portion opens its archive anew.
-  private static let archivedPortionCount = 1_024
+  /// For data, which is read at once, and for an archive, which each portion opens anew.
+  private static let largePortionCount = 1_024
   private static let portionBytes = 16 << 20
 
   let parser: InvoiceParser
@@ -25,7 +25,8 @@ struct Inbox {
     var bytes = 0
     for file in files {
       let size = min(file.bytesCount, OriginalFiles.bytesMax)
-      let most = file.isArchived ? archivedPortionCount : portionCount
+      let isData = [".xml", ".json"].contains(where: file.name.lowercased().hasSuffix)
+      let most = isData || file.isArchived ? largePortionCount : portionCount
       if bytes + size > portionBytes || portions.last.map({ $0.count >= most }) != false {
         portions.append([])
         bytes = 0

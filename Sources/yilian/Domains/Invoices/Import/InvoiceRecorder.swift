@@ -19,10 +19,21 @@ struct InvoiceRecorder {
     var later: [OriginalFile] = []
   }
 
-  /// Invoices under one signature: one receipt page of proofs.
-  private static let batchCount = 64
-  /// Bytes under one signature, well below what a node takes.
-  private static let batchBytes = 16 << 20
+  /// An invoice that is ready to be submitted.
+  struct Sealed: Sendable {
+    let reading: Inbox.Reading
+    let invoice: Invoice
+    let call: PreparedCall
+  }
+
+  /// A file, sealed if it is an invoice of this round.
+  enum Item: Sendable {
+    case sealed(Sealed)
+    case other(Inbox.Reading)
+  }
+
+  /// Records that are opened, or get a further file, under one signature.
+  private static let openedCount = 64
 
   let ledger: RemoteLedger
   let identity: Identity
@@ -32,23 +43,31 @@ struct InvoiceRecorder {
   let parser: InvoiceParser
   let signers: InvoiceSigners
 
-  func record(_ readings: [Inbox.Reading], in round: Round) async throws -> Done {
+  /// Does on all cores what needs no node.
+  func seal(_ readings: [Inbox.Reading], in round: Round) async throws -> [Item] {
+    try await readings.mapOnAllCores { reading in
+      guard case .success(.invoice(let invoice, _)) = reading.content,
+        round == (invoice.isRed ? .red : .blue), reading.bytes.count <= SealedContent.bytesMax
+      else { return .other(reading) }
+      let call = try ledger.prepare(
+        invoice, file: reading.bytes, owner: owner, index: index,
+        signed: signers.judge(invoice, readBy: parser), by: identity)
+      return .sealed(Sealed(reading: reading, invoice: invoice, call: call))
+    }
+  }
+
+  /// Submits a portion of the inbox, whose bounds are well below what a node takes at once.
+  func record(_ items: [Item], in round: Round) async throws -> Done {
     var done = Done()
-    var batch: [(Inbox.Reading, Invoice)] = []
+    var batch: [Sealed] = []
     var additions: [Addition] = []
-    for reading in readings {
+    for case .sealed(let sealed) in items { batch.append(sealed) }
+    for case .other(let reading) in items {
       switch reading.content {
       case .failure(let fault):
         done.rows.append(ImportRow(reading.file, fault))
       case .success(let content) where reading.bytes.count > SealedContent.bytesMax:
         done.rows.append(tooLarge(reading, content.reference))
-      case .success(.invoice(let invoice, _)) where round == (invoice.isRed ? .red : .blue):
-        let bytes = batch.reduce(reading.bytes.count) { $0 + $1.0.bytes.count }
-        if batch.count == Self.batchCount || bytes > Self.batchBytes {
-          try await submit(batch, &done)
-          batch = []
-        }
-        batch.append((reading, invoice))
       case .success(let content) where round == .furtherFiles:
         switch try await add(reading, content) {
         case .done(let row): done.rows.append(row)
@@ -59,26 +78,28 @@ struct InvoiceRecorder {
       }
     }
     if !batch.isEmpty { try await submit(batch, &done) }
-    for start in stride(from: 0, to: additions.count, by: Self.batchCount) {
-      done.rows += try await submit(Array(additions[start...].prefix(Self.batchCount)), .filed)
+    for start in stride(from: 0, to: additions.count, by: Self.openedCount) {
+      done.rows += try await submit(Array(additions[start...].prefix(Self.openedCount)), .filed)
     }
     return done
   }
 
   /// Records invoices; one that is there with another file is for the last round.
-  private func submit(_ batch: [(Inbox.Reading, Invoice)], _ done: inout Done) async throws {
-    let calls = try await batch.mapOnAllCores { reading, invoice in
-      try ledger.prepare(
-        invoice, file: reading.bytes, owner: owner, index: index,
-        signed: signers.judge(invoice, readBy: parser), by: identity)
-    }
-    let links = await ledger.links(of: batch.map(\.1))
+  private func submit(_ batch: [Sealed], _ done: inout Done) async throws {
+    let calls = batch.map(\.call)
+    let links = await ledger.links(of: batch.map(\.invoice))
     let receipts = try await ledger.submit(
       calls.map(\.call) + links, attachments: calls.flatMap(\.attachments), by: identity)
-    let outcomes = receipts.map { ReceiptOutcome($0) }
-    let known = zip(batch, outcomes).filter { $1.code == "record.conflict" }.map { $0.0.1 }
-    let use = await open(known)
-    for ((reading, invoice), var outcome) in zip(batch, outcomes) {
+    let outcomes = zip(batch, receipts).map { ($0, ReceiptOutcome($1)) }
+    for start in stride(from: 0, to: outcomes.count, by: Self.openedCount) {
+      await note(outcomes[start...].prefix(Self.openedCount), &done)
+    }
+  }
+
+  private func note(_ outcomes: ArraySlice<(Sealed, ReceiptOutcome)>, _ done: inout Done) async {
+    let use = await open(outcomes.filter { $1.code == "record.conflict" }.map(\.0.invoice))
+    for (sealed, var outcome) in outcomes {
+      let (reading, invoice) = (sealed.reading, sealed.invoice)
       if outcome.code == "record.conflict" {
         switch await standing(of: reading, invoice, under: use) {
         case .same: (outcome.done, outcome.already) = (true, true)

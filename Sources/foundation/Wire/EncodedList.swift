@@ -1,0 +1,22 @@
+internal import SwiftProtobuf
+
+// Messages whose only field is a list of transactions, which are hashed as they came.
+
+extension WireMessage {
+  /// The message with these encoded elements as its field 1.
+  public static func encoded(list elements: [[UInt8]]) -> [UInt8] {
+    var writer = WireWriter(capacity: elements.reduce(0) { $0 + $1.count + 5 })
+    for element in elements { writer.bytes(1, element, evenEmpty: true) }
+    return writer.bytes
+  }
+
+  /// Undoes `encoded(list:)`; no element is decoded.
+  /// - Throws: `WireFault` for more than `limit` bytes or `most` elements, and for other fields.
+  public static func list(in bytes: [UInt8], limit: Int, most: Int) throws(WireFault) -> [[UInt8]] {
+    try checkSize(of: bytes, limit: limit, counts: FieldCounts(most: [1: most]))
+    var reader = WireReader(bytes)
+    let elements = reader.list(1)
+    guard reader.isAtEnd else { throw .notCanonical(message: protoMessageName) }
+    return elements
+  }
+}

@@ -1,0 +1,383 @@
+// DO NOT EDIT. Written by scripts/generate from invoices.proto.
+// swift-format-ignore-file
+
+internal import SwiftProtobuf
+public import Wire
+
+extension InvoiceFacts: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+    if let value = reader.sint64(3) { self.amountFen = value }
+    if let value = reader.uint32(4) { self.issueDate = value }
+    if let value = reader.string(5) { self.institution = value }
+    if let value = reader.string(6) { self.region = value }
+    if let value = reader.enumeration(7, Swift.type(of: self.signed)) { self.signed = value }
+    if let value = reader.string(8) { self.institutionName = value }
+    if let value = reader.message(9, InvoiceSettled.self) { self.settled = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+    writer.sint64(3, self.amountFen)
+    writer.uint32(4, self.issueDate)
+    writer.string(5, self.institution)
+    writer.string(6, self.region)
+    writer.enumeration(7, self.signed)
+    writer.string(8, self.institutionName)
+    if self.hasSettled { writer.message(9, self.settled) }
+  }
+}
+
+extension InvoiceSettled: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.id = value }
+    if let value = reader.uint32(2) { self.date = value }
+    if let value = reader.sint64(3) { self.pooledFen = value }
+    if let value = reader.sint64(4) { self.selfPaidFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.id)
+    writer.uint32(2, self.date)
+    writer.sint64(3, self.pooledFen)
+    writer.sint64(4, self.selfPaidFen)
+  }
+}
+
+extension InvoicePutBlue: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, InvoiceFacts.self) { self.facts = value }
+    if let value = reader.string(2) { self.owner = value }
+    if let value = reader.message(3, RecordContent.self) { self.content = value }
+    if let value = reader.message(4, RecordSubjects.self) { self.subjects = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasFacts { writer.message(1, self.facts) }
+    writer.string(2, self.owner)
+    if self.hasContent { writer.message(3, self.content) }
+    if self.hasSubjects { writer.message(4, self.subjects) }
+  }
+}
+
+extension InvoicePutRed: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, InvoiceFacts.self) { self.facts = value }
+    if let value = reader.string(2) { self.owner = value }
+    if let value = reader.message(3, RecordContent.self) { self.content = value }
+    if let value = reader.message(4, RecordSubjects.self) { self.subjects = value }
+    if let value = reader.string(5) { self.blueCode = value }
+    if let value = reader.string(6) { self.blueNumber = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasFacts { writer.message(1, self.facts) }
+    writer.string(2, self.owner)
+    if self.hasContent { writer.message(3, self.content) }
+    if self.hasSubjects { writer.message(4, self.subjects) }
+    writer.string(5, self.blueCode)
+    writer.string(6, self.blueNumber)
+  }
+}
+
+extension InvoicePutDetail: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+    if let value = reader.message(3, RecordContent.self) { self.content = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+    if self.hasContent { writer.message(3, self.content) }
+  }
+}
+
+extension InvoicePrint: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+  }
+}
+
+extension InvoiceExchangePaper: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+    if let value = reader.string(3) { self.paperCode = value }
+    if let value = reader.string(4) { self.paperNumber = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+    writer.string(3, self.paperCode)
+    writer.string(4, self.paperNumber)
+  }
+}
+
+extension InvoiceLock: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+    if let value = reader.string(3) { self.purpose = value }
+    if let value = reader.uint64(4) { self.expiresMs = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+    writer.string(3, self.purpose)
+    writer.uint64(4, self.expiresMs)
+  }
+}
+
+extension InvoiceUnlock: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+  }
+}
+
+extension InvoicePost: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+    if let value = reader.sint64(3) { self.amountFen = value }
+    if let value = reader.string(4) { self.postingID = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+    writer.sint64(3, self.amountFen)
+    writer.string(4, self.postingID)
+  }
+}
+
+extension InvoiceUnpost: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+    if let value = reader.string(3) { self.postingID = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+    writer.string(3, self.postingID)
+  }
+}
+
+extension InvoiceState: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, RecordHead.self) { self.head = value }
+    if let value = reader.message(2, InvoiceFacts.self) { self.facts = value }
+    if let value = reader.enumeration(3, Swift.type(of: self.status)) { self.status = value }
+    if let value = reader.string(4) { self.relatedCode = value }
+    if let value = reader.string(5) { self.relatedNumber = value }
+    if let value = reader.uint32(6) { self.prints = value }
+    if let value = reader.message(7, InvoicePaper.self) { self.paper = value }
+    if let value = reader.message(8, InvoiceHold.self) { self.hold = value }
+    while let value = reader.message(9, InvoicePosting.self) { self.postings.append(value) }
+    while let value = reader.message(10, InvoiceTurn.self) { self.turns.append(value) }
+    if let value = reader.message(11, InvoiceUse.self) { self.use = value }
+    if let value = reader.message(12, InvoiceLink.self) { self.link = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasHead { writer.message(1, self.head) }
+    if self.hasFacts { writer.message(2, self.facts) }
+    writer.enumeration(3, self.status)
+    writer.string(4, self.relatedCode)
+    writer.string(5, self.relatedNumber)
+    writer.uint32(6, self.prints)
+    if self.hasPaper { writer.message(7, self.paper) }
+    if self.hasHold { writer.message(8, self.hold) }
+    for value in self.postings { writer.message(9, value) }
+    for value in self.turns { writer.message(10, value) }
+    if self.hasUse { writer.message(11, self.use) }
+    if self.hasLink { writer.message(12, self.link) }
+  }
+}
+
+extension InvoiceLink: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.settlement = value }
+    while let value = reader.string(2, evenEmpty: true) { self.differing.append(value) }
+    if let value = reader.sint64(3) { self.pooledFen = value }
+    if let value = reader.bool(4) { self.ended = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.settlement)
+    for value in self.differing { writer.string(2, value, evenEmpty: true) }
+    writer.sint64(3, self.pooledFen)
+    writer.bool(4, self.ended)
+  }
+}
+
+extension InvoiceTurn: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.unit = value }
+    if let value = reader.uint32(2) { self.count = value }
+    if let value = reader.data(3) { self.chain = value }
+    if let value = reader.uint64(4) { self.lockedMs = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.unit)
+    writer.uint32(2, self.count)
+    writer.data(3, self.chain)
+    writer.uint64(4, self.lockedMs)
+  }
+}
+
+extension InvoiceUse: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.sint64(1) { self.postedFen = value }
+    if let value = reader.uint64(2) { self.lockedUntilMs = value }
+    if let value = reader.string(3) { self.redCode = value }
+    if let value = reader.string(4) { self.redNumber = value }
+    if let value = reader.bool(5) { self.annulled = value }
+    if let value = reader.uint32(6) { self.after = value }
+    if let value = reader.uint64(7) { self.events = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.sint64(1, self.postedFen)
+    writer.uint64(2, self.lockedUntilMs)
+    writer.string(3, self.redCode)
+    writer.string(4, self.redNumber)
+    writer.bool(5, self.annulled)
+    writer.uint32(6, self.after)
+    writer.uint64(7, self.events)
+  }
+}
+
+extension InvoicePassage: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.channel = value }
+    if let value = reader.uint64(2) { self.sequence = value }
+    if let value = reader.bool(3) { self.ending = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.channel)
+    writer.uint64(2, self.sequence)
+    writer.bool(3, self.ending)
+  }
+}
+
+extension InvoicePaper: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+    if let value = reader.uint64(3) { self.timeMs = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+    writer.uint64(3, self.timeMs)
+  }
+}
+
+extension InvoiceHold: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.holder = value }
+    if let value = reader.string(2) { self.purpose = value }
+    if let value = reader.uint64(3) { self.expiresMs = value }
+    if let value = reader.uint64(4) { self.sinceMs = value }
+    if let value = reader.data(5) { self.chain = value }
+    if let value = reader.message(6, InvoicePassage.self) { self.passage = value }
+    if let value = reader.string(7) { self.unit = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.holder)
+    writer.string(2, self.purpose)
+    writer.uint64(3, self.expiresMs)
+    writer.uint64(4, self.sinceMs)
+    writer.data(5, self.chain)
+    if self.hasPassage { writer.message(6, self.passage) }
+    writer.string(7, self.unit)
+  }
+}
+
+extension InvoicePosting: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.postingID = value }
+    if let value = reader.string(2) { self.unit = value }
+    if let value = reader.string(3) { self.member = value }
+    if let value = reader.sint64(4) { self.amountFen = value }
+    if let value = reader.uint64(5) { self.timeMs = value }
+    if let value = reader.data(6) { self.chain = value }
+    if let value = reader.message(7, InvoicePassage.self) { self.passage = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.postingID)
+    writer.string(2, self.unit)
+    writer.string(3, self.member)
+    writer.sint64(4, self.amountFen)
+    writer.uint64(5, self.timeMs)
+    writer.data(6, self.chain)
+    if self.hasPassage { writer.message(7, self.passage) }
+  }
+}
+
+extension InvoiceAsk: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.string(2) { self.record = value }
+    if let value = reader.string(3) { self.keeper = value }
+    if let value = reader.data(4) { self.checkCode = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.string(2, self.record)
+    writer.string(3, self.keeper)
+    writer.data(4, self.checkCode)
+  }
+}
+
+extension InvoiceReply: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.enumeration(2, Swift.type(of: self.verdict)) { self.verdict = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.enumeration(2, self.verdict)
+  }
+}
+
+extension InvoiceQuestion: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, InvoiceAsk.self) { self.ask = value }
+    if let value = reader.string(2) { self.member = value }
+    if let value = reader.enumeration(3, Swift.type(of: self.verdict)) { self.verdict = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasAsk { writer.message(1, self.ask) }
+    writer.string(2, self.member)
+    writer.enumeration(3, self.verdict)
+  }
+}

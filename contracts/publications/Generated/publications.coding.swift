@@ -1,0 +1,201 @@
+// DO NOT EDIT. Written by scripts/generate from publications.proto.
+// swift-format-ignore-file
+
+internal import SwiftProtobuf
+public import Wire
+
+extension PublicationFacts: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.enumeration(1, Swift.type(of: self.sort)) { self.sort = value }
+    if let value = reader.string(2) { self.title = value }
+    if let value = reader.string(3) { self.document = value }
+    if let value = reader.uint32(4) { self.published = value }
+    if let value = reader.uint32(5) { self.fromDate = value }
+    if let value = reader.uint32(6) { self.untilDate = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.enumeration(1, self.sort)
+    writer.string(2, self.title)
+    writer.string(3, self.document)
+    writer.uint32(4, self.published)
+    writer.uint32(5, self.fromDate)
+    writer.uint32(6, self.untilDate)
+  }
+}
+
+extension PublicationPut: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, RecordDraft.self) { self.draft = value }
+    if let value = reader.message(2, PublicationFacts.self) { self.facts = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasDraft { writer.message(1, self.draft) }
+    if self.hasFacts { writer.message(2, self.facts) }
+  }
+}
+
+extension PublicationState: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, RecordHead.self) { self.head = value }
+    if let value = reader.message(2, PublicationFacts.self) { self.facts = value }
+    if let value = reader.enumeration(3, Swift.type(of: self.status)) { self.status = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasHead { writer.message(1, self.head) }
+    if self.hasFacts { writer.message(2, self.facts) }
+    writer.enumeration(3, self.status)
+  }
+}
+
+extension PublicationTerm: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint32(1) { self.fromDate = value }
+    if let value = reader.uint32(2) { self.untilDate = value }
+    if case .none = self.what, let value = reader.message(3, PublicationCharge.self) { self.charge = value }
+    if case .none = self.what, let value = reader.message(4, PublicationBenefit.self) { self.benefit = value }
+    if case .none = self.what, let value = reader.message(5, PublicationMapping.self) { self.mapping = value }
+    if case .none = self.what, let value = reader.message(6, PublicationThreshold.self) { self.threshold = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint32(1, self.fromDate)
+    writer.uint32(2, self.untilDate)
+    if case .charge(let value)? = self.what { writer.message(3, value) }
+    if case .benefit(let value)? = self.what { writer.message(4, value) }
+    if case .mapping(let value)? = self.what { writer.message(5, value) }
+    if case .threshold(let value)? = self.what { writer.message(6, value) }
+  }
+}
+
+extension PublicationCharge: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.enumeration(2, Swift.type(of: self.grade)) { self.grade = value }
+    if let value = reader.uint32(3) { self.firstSelfPaidBp = value }
+    if let value = reader.sint64(4) { self.limit = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.enumeration(2, self.grade)
+    writer.uint32(3, self.firstSelfPaidBp)
+    writer.sint64(4, self.limit)
+  }
+}
+
+extension PublicationBenefit: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.sint64(1) { self.deductibleFen = value }
+    while let value = reader.message(2, PublicationTier.self) { self.tiers.append(value) }
+    if let value = reader.sint64(3) { self.capFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.sint64(1, self.deductibleFen)
+    for value in self.tiers { writer.message(2, value) }
+    writer.sint64(3, self.capFen)
+  }
+}
+
+extension PublicationTier: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.sint64(1) { self.aboveFen = value }
+    if let value = reader.uint32(2) { self.ratioBp = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.sint64(1, self.aboveFen)
+    writer.uint32(2, self.ratioBp)
+  }
+}
+
+extension PublicationMapping: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+  }
+}
+
+extension PublicationThreshold: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.sint64(1) { self.least = value }
+    if let value = reader.sint64(2) { self.most = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.sint64(1, self.least)
+    writer.sint64(2, self.most)
+  }
+}
+
+extension PublicationSetItems: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    while let value = reader.message(2, PublicationItem.self) { self.items.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    for value in self.items { writer.message(2, value) }
+  }
+}
+
+extension PublicationItem: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.message(2, PublicationTerm.self) { self.term = value }
+    if let value = reader.uint32(3) { self.endedDate = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    if self.hasTerm { writer.message(2, self.term) }
+    writer.uint32(3, self.endedDate)
+  }
+}
+
+extension PublicationItemState: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.publication = value }
+    if let value = reader.string(2) { self.code = value }
+    while let value = reader.message(3, PublicationTerm.self) { self.terms.append(value) }
+    if let value = reader.uint64(4) { self.version = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.publication)
+    writer.string(2, self.code)
+    for value in self.terms { writer.message(3, value) }
+    writer.uint64(4, self.version)
+  }
+}
+
+extension PublicationForwardedItems: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    while let value = reader.string(2, evenEmpty: true) { self.codes.append(value) }
+    if let value = reader.uint64(3) { self.position = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    for value in self.codes { writer.string(2, value, evenEmpty: true) }
+    writer.uint64(3, self.position)
+  }
+}
+
+extension PublicationToldItems: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, PublicationItemState.self) { self.items.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.items { writer.message(1, value) }
+  }
+}

@@ -1,0 +1,81 @@
+// DO NOT EDIT. Written by scripts/generate from settlements.proto.
+// swift-format-ignore-file
+
+internal import SwiftProtobuf
+public import Wire
+
+extension SettlementFacts: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.carePlace = value }
+    if let value = reader.string(2) { self.enrolmentPlace = value }
+    if let value = reader.uint32(3) { self.date = value }
+    if let value = reader.string(4) { self.institution = value }
+    if let value = reader.string(5) { self.institutionName = value }
+    if let value = reader.string(6) { self.insurance = value }
+    if let value = reader.sint64(7) { self.totalFen = value }
+    if let value = reader.sint64(8) { self.pooledFen = value }
+    if let value = reader.sint64(9) { self.accountFen = value }
+    if let value = reader.sint64(10) { self.cashFen = value }
+    if let value = reader.sint64(11) { self.otherFen = value }
+    if let value = reader.sint64(12) { self.selfPaidFen = value }
+    if let value = reader.string(13) { self.voucher = value }
+    if let value = reader.string(14) { self.invoice = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.carePlace)
+    writer.string(2, self.enrolmentPlace)
+    writer.uint32(3, self.date)
+    writer.string(4, self.institution)
+    writer.string(5, self.institutionName)
+    writer.string(6, self.insurance)
+    writer.sint64(7, self.totalFen)
+    writer.sint64(8, self.pooledFen)
+    writer.sint64(9, self.accountFen)
+    writer.sint64(10, self.cashFen)
+    writer.sint64(11, self.otherFen)
+    writer.sint64(12, self.selfPaidFen)
+    writer.string(13, self.voucher)
+    writer.string(14, self.invoice)
+  }
+}
+
+extension SettlementPut: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, RecordDraft.self) { self.draft = value }
+    if let value = reader.message(2, SettlementFacts.self) { self.facts = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasDraft { writer.message(1, self.draft) }
+    if self.hasFacts { writer.message(2, self.facts) }
+  }
+}
+
+extension SettlementLink: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.string(2) { self.invoice = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.string(2, self.invoice)
+  }
+}
+
+extension SettlementState: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, RecordHead.self) { self.head = value }
+    if let value = reader.message(2, SettlementFacts.self) { self.facts = value }
+    if let value = reader.enumeration(3, Swift.type(of: self.status)) { self.status = value }
+    if let value = reader.string(4) { self.invoice = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasHead { writer.message(1, self.head) }
+    if self.hasFacts { writer.message(2, self.facts) }
+    writer.enumeration(3, self.status)
+    writer.string(4, self.invoice)
+  }
+}
