@@ -6,8 +6,9 @@ extension EndToEnd {
   /// Counts, unlike times, show a new sync or wake-up on a busy machine too.
   @Suite("What a block costs")
   struct BlockCost {
-    /// For each block and node, with one client.
-    private static let bounds = ["syncs": 2.2, "writes": 22, "reads": 14, "waits": 32]
+    /// For each block and node, with one client. Usual are 2, 19, 11 and 24; on a slow machine
+    /// the certificates of every block are due (N11).
+    private static let bounds = ["syncs": 2.3, "writes": 28, "reads": 20, "waits": 38]
 
     @Test("A block takes two syncs of each validator, and few other system calls")
     func systemCalls() async throws {

@@ -98,7 +98,7 @@ final class Admission: Sendable {
       throw Problem(
         "request.too_much_work", status: 429, field: "transactions", value: "",
         remedy: "a request ends after \(Limits.callsPerTransaction) calls or \(Self.unsignedMax) "
-          + "transactions without a valid signature: send this one again", retryAfter: 1)
+          + "transactions without a valid signature: resend this one", retryAfter: 1)
     }
   }
 

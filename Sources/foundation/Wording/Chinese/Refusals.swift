@@ -661,7 +661,7 @@ extension Chinese {
     other nodes then serve the old content
     归档已损坏（{1}）：请保留数据目录，并从 node.json 中删除 archive；较早的内容将由其他节点提供
 
-    a request ends after {1} calls or {2} transactions without a valid signature: send this one again
+    a request ends after {1} calls or {2} transactions without a valid signature: resend this one
     一个请求在 {1} 个调用或 {2} 笔签名无效的交易之后不再处理：请重新发送此交易
 
     send a Submissions message with 1 to {1} transactions
