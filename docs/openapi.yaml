@@ -176,6 +176,29 @@ paths:
         "431": {$ref: "#/components/responses/HeadTooLarge"}
         "500": {$ref: "#/components/responses/Failed"}
         "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/assets/{namespace}/{key}/listed:
+    get:
+      operationId: listed
+      summary: A list's newest events, and the records that they name under the same header.
+      parameters:
+        - {$ref: "#/components/parameters/namespace"}
+        - {$ref: "#/components/parameters/key"}
+        - {$ref: "#/components/parameters/at_least"}
+      responses:
+        "200":
+          description: The history, then up to 8 MiB of values that who asks may see; or the absence.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/ProofBundle"}}
+            application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
   /v1/assets/{namespace}/{key}/contents/{digest}:
     get:
       operationId: document

@@ -71,6 +71,16 @@ extension NodeConnection {
       isPublic: namespace.isPublic)
   }
 
+  /// The same of a list, followed by values of the records in it.
+  public func listed(
+    namespace: String, key: String, atLeast height: UInt64 = 0
+  ) async throws(ClientFault) -> WireProofBundle {
+    try await ask(
+      WireProofBundle.self,
+      "/v1/assets/\(namespace.pathSegment)/\(key.pathSegment)/listed?at_least=\(height)",
+      isPublic: namespace.isPublic)
+  }
+
   /// A document of a public record, byte for byte.
   public func document(
     _ digest: Digest, namespace: String, key: String

@@ -327,8 +327,10 @@ extension RemoteLedger {
   ) async throws(LedgerClientFault) -> ListedRecords {
     var listed = ListedRecords()
     var names: [AssetID] = []
+    var values: [AssetID: ProvenValue] = [:]
     for list in lists {
-      let answer = try await trail(of: list)
+      let (answer, records) = try await self.listed(in: list)
+      for record in records { values[record.asset] = record }
       listed.header = answer.header
       guard let trail = answer.fact else { continue }
       do {
@@ -343,8 +345,11 @@ extension RemoteLedger {
     }
     // Each change of its sums lists a record again.
     var known: Set<AssetID> = []
-    listed.records = try await allValues(of: names.filter { known.insert($0).inserted })
-      .compactMap(\.self)
+    names = names.filter { known.insert($0).inserted }
+    for case let record? in try await allValues(of: names.filter { values[$0] == nil }) {
+      values[record.asset] = record
+    }
+    listed.records = names.compactMap { values[$0] }
     return listed
   }
 

@@ -118,11 +118,36 @@ public struct RemoteLedger: Sendable {
   public func trail(
     of asset: AssetID, most: Int = .max
   ) async throws(LedgerClientFault) -> ProvenAnswer<ProvenTrail> {
-    var (bundle, verified) = try await proven { (height) async throws(ClientFault) in
+    let (bundle, verified) = try await proven { (height) async throws(ClientFault) in
       try await connection.trail(namespace: asset.namespace, key: asset.key, atLeast: height)
     }
+    guard verified.facts.count == 1 else {
+      throw .notProven(.otherAnswer(expected: "trail of \(asset)", found: "something else"))
+    }
+    return try await trail(of: asset, most: most, beginning: bundle, verified)
+  }
+
+  /// The history of a list, and those of its records that came in the same answer.
+  func listed(
+    in list: AssetID
+  ) async throws(LedgerClientFault) -> (ProvenAnswer<ProvenTrail>, records: [ProvenValue]) {
+    var (bundle, verified) = try await proven { (height) async throws(ClientFault) in
+      try await connection.listed(namespace: list.namespace, key: list.key, atLeast: height)
+    }
+    bundle.items = Array(bundle.items.prefix(1))
+    return (
+      try await trail(of: list, most: .max, beginning: bundle, verified),
+      verified.facts.compactMap { if case .value(let value) = $0 { value } else { nil } }
+    )
+  }
+
+  /// Asks for the pages before the one with which an answer begins.
+  private func trail(
+    of asset: AssetID, most: Int, beginning: WireProofBundle, _ verified: VerifiedBundle
+  ) async throws(LedgerClientFault) -> ProvenAnswer<ProvenTrail> {
+    var bundle = beginning
     switch verified.facts.first {
-    case .trail(var trail) where trail.current.asset == asset && verified.facts.count == 1:
+    case .trail(var trail) where trail.current.asset == asset:
       while trail.events.count < most, let position = trail.earlierPosition {
         let page = try await asking { () async throws(ClientFault) in
           try await connection.trailPage(endingAt: position)

@@ -16,6 +16,16 @@ public struct RocksOptions: Hashable, Sendable {
 
   public init() {}
 
+  /// For a ledger. Its keys are hashes, so what is written out is merged with all of a level: the
+  /// more comes at a time, the less each record costs.
+  public static let ledger: RocksOptions = {
+    var options = RocksOptions()
+    options.blockCacheBytes = 96 << 20
+    options.writeBufferBytes = 128 << 20
+    options.writeAheadLogBytes = 256 << 20
+    return options
+  }()
+
   /// For a store that is seldom read, beside another.
   public static let archive: RocksOptions = {
     var options = RocksOptions()

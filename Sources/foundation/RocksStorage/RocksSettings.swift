@@ -38,6 +38,7 @@ struct RocksSettings: ~Copyable {
   private static let blobBytesMin: UInt64 = 512
   private static let bloomBitsPerKey = 10.0
   private static let bufferFilterShare = 0.005
+  private static let newFilesMerged: Int32 = 8
   private static let backgroundJobsMax: Int32 = 2
   /// Merges are cut to this size: all jobs together fit into the default disk reserve.
   private static let mergeBytesMax: UInt64 = 512 << 20
@@ -80,8 +81,9 @@ struct RocksSettings: ~Copyable {
     rocksdb_options_set_wal_bytes_per_sync(settings, bytesPerSync)
     rocksdb_options_set_max_manifest_file_size(settings, manifestBytesMax)
     rocksdb_options_set_level_compaction_dynamic_level_bytes(settings, 1)
-    // Keys are hashes, so each merge of new files rewrites the whole first level: it stays as
-    // small as they are together.
+    // Each merge of new files rewrites the whole first level: they come many at a time, and it
+    // stays about as small as they are together.
+    rocksdb_options_set_level0_file_num_compaction_trigger(settings, newFilesMerged)
     rocksdb_options_set_max_bytes_for_level_base(settings, UInt64(options.writeBufferBytes))
 
     rocksdb_options_set_info_log_level(settings, infoLogLevelWarning)

@@ -34,6 +34,7 @@ struct NodeRoutes: Sendable {
       Route(.get, "/v1/assets/{namespace}/{key}", parameters: ["at_least"], handler: asset),
       Route(.post, "/v1/assets", handler: assets),
       Route(.get, "/v1/assets/{namespace}/{key}/trail", parameters: ["at_least"], handler: trail),
+      Route(.get, "/v1/assets/{namespace}/{key}/listed", parameters: ["at_least"], handler: listed),
       Route(.get, "/v1/assets/{namespace}/{key}/contents/{digest}", handler: document),
       Route(.get, "/v1/records/{namespace}/{key}", parameters: ["at_least"]) {
         try await decoded($0, withTrail: false)
@@ -128,6 +129,13 @@ struct NodeRoutes: Sendable {
   @Sendable private func trail(_ call: Call) async throws -> Response {
     try Answer.message(
       try await service.answering(call.question()).trail(
+        namespace: call.text(0, "namespace"), key: call.text(1, "key"),
+        atLeast: call.query["at_least"] ?? 0), as: call.form)
+  }
+
+  @Sendable private func listed(_ call: Call) async throws -> Response {
+    try Answer.message(
+      try await service.answering(call.question()).listed(
         namespace: call.text(0, "namespace"), key: call.text(1, "key"),
         atLeast: call.query["at_least"] ?? 0), as: call.form)
   }

@@ -41,6 +41,12 @@ public protocol NodeService: Sendable {
   func trail(
     namespace: String, key: String, atLeast height: UInt64
   ) async throws(Problem) -> WireProofBundle
+  /// The same of a list, and under the same header the records that those events name, as far as
+  /// they fit an answer and who asks may see them.
+  func listed(
+    namespace: String, key: String, atLeast height: UInt64
+  ) async throws(Problem) -> WireProofBundle
+
   /// The asset's value as decoded JSON beside its proof, and its newest events if they are wanted.
   func decoded(
     namespace: String, key: String, withTrail: Bool, atLeast height: UInt64
@@ -81,6 +87,13 @@ public protocol NodeService: Sendable {
 }
 
 extension NodeService {
+  /// Leaves the records to a further question.
+  public func listed(
+    namespace: String, key: String, atLeast height: UInt64
+  ) async throws(Problem) -> WireProofBundle {
+    try await trail(namespace: namespace, key: key, atLeast: height)
+  }
+
   /// Submits one after the other.
   public func submit(
     each transactions: [[UInt8]]

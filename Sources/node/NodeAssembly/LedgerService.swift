@@ -124,15 +124,43 @@ struct LedgerService: NodeService {
     try await check(assets)
     return try await read { [assets] () throws(LedgerFault) in
       let anchor = try anchor()
-      var items: [WireProofItem] = []
-      var size = 0
-      for asset in assets {
-        let item = try ledger.prove(asset, at: anchor, showsClosed: reader.seesClosedParts)
-        size += item.encoded.count
-        guard items.isEmpty || size <= Self.batchBytes else { break }
-        items.append(item)
+      return anchor.bundle(try values(of: assets, at: anchor))
+    }
+  }
+
+  /// Of the first so many that fit an answer, and at least of one.
+  private func values(of assets: [AssetID], at anchor: Ledger.Anchor) throws(LedgerFault)
+    -> [WireProofItem]
+  {
+    var items: [WireProofItem] = []
+    var size = 0
+    for asset in assets {
+      let item = try ledger.prove(asset, at: anchor, showsClosed: reader.seesClosedParts)
+      size += item.encoded.count
+      guard items.isEmpty || size <= Self.batchBytes else { break }
+      items.append(item)
+    }
+    return items
+  }
+
+  func listed(
+    namespace: String, key: String, atLeast height: UInt64
+  ) async throws(Problem) -> WireProofBundle {
+    let list = try checked(namespace, key)
+    try await waitUntilProven(height)
+    try await check([list])
+    return try await read { () throws(LedgerFault) in
+      let anchor = try anchor()
+      let item = try ledger.proveTrail(list, at: anchor, showsClosed: reader.seesClosedParts)
+      let isList = BuiltinContracts.assets(in: namespace)?.value is RecordTotals.Type
+      var (records, known) = ([AssetID](), Set<AssetID>())
+      for event in isList ? item.trail.events : [] {
+        guard let record = try? AssetEvent(decoding: event.octets).listedRecord(),
+          known.insert(record).inserted, try reader.maySee(record)
+        else { continue }
+        records.append(record)
       }
-      return anchor.bundle(items)
+      return anchor.bundle([item] + (try values(of: records, at: anchor)))
     }
   }
 
@@ -357,5 +385,14 @@ extension Ledger {
     // One from before a snapshot, or in an archive that was given up, is with other nodes.
     throw heldFrom > 1
       ? notHeld("content \(digest)") : .missing(what: "attachment", place: digest.hex)
+  }
+}
+
+extension AssetEvent {
+  /// The record that an event of a list names. A list's namespace begins with that of its records.
+  fileprivate func listedRecord() throws(WireFault) -> AssetID {
+    AssetID(
+      namespace: String(asset.namespace.prefix { $0 != "." }),
+      key: try RecordListed(strict: details, limit: Limits.valueBytes).record)
   }
 }

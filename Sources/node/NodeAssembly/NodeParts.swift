@@ -49,7 +49,7 @@ struct NodeParts {
     }
     do {
       store = try RocksStore(
-        path: Self.file(configuration.data, in: home).path, tables: Tables.all)
+        path: Self.file(configuration.data, in: home).path, tables: Tables.all, options: .ledger)
     } catch {
       throw .ledger(.storage(error))
     }
