@@ -45,12 +45,7 @@ public struct AssetLeaf: Hashable, Sendable {
 
   /// What the index tree hashes.
   public func digest(_ suite: any CryptoSuite) -> Digest {
-    Self.digest(ofEncoded: encoded, suite)
-  }
-
-  /// The same of the leaf's bytes.
-  public static func digest(ofEncoded leaf: [UInt8], _ suite: any CryptoSuite) -> Digest {
-    suite.hash(.indexLeaf, leaf)
+    suite.hash(.indexLeaf, encoded)
   }
 }
 

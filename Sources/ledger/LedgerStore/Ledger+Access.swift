@@ -54,13 +54,13 @@ extension AssetState {
 
   /// The encoded leaf, the closed part and the value of what is stored.
   static func parts(
-    ofStored bytes: [UInt8], place: String
+    ofStored bytes: [UInt8], place: @autoclosure () -> String
   ) throws(LedgerFault) -> (leaf: [UInt8], closed: [UInt8], value: [UInt8]) {
     let closedStart = AssetLeaf.byteCount + 2
     guard bytes.count >= closedStart,
       let closedCount = UInt16(bigEndian: bytes[AssetLeaf.byteCount..<closedStart]),
       bytes.count >= closedStart + Int(closedCount)
-    else { throw .malformed(what: "asset", place: place, reason: "\(bytes.count) bytes") }
+    else { throw .malformed(what: "asset", place: place(), reason: "\(bytes.count) bytes") }
     let valueStart = closedStart + Int(closedCount)
     return (
       Array(bytes[..<AssetLeaf.byteCount]), Array(bytes[closedStart..<valueStart]),
@@ -69,21 +69,23 @@ extension AssetState {
   }
 
   /// The leaf of what is stored.
-  static func leaf(ofStored bytes: [UInt8], place: String) throws(LedgerFault) -> AssetLeaf {
+  static func leaf(ofStored bytes: [UInt8], place: @autoclosure () -> String) throws(LedgerFault)
+    -> AssetLeaf
+  {
     do {
       return try AssetLeaf(decoding: Array(bytes.prefix(AssetLeaf.byteCount)))
     } catch {
-      throw .malformed(what: "asset", place: place, reason: "\(error)")
+      throw .malformed(what: "asset", place: place(), reason: "\(error)")
     }
   }
 
-  init(decodingStored bytes: [UInt8], place: String) throws(LedgerFault) {
-    let parts = try Self.parts(ofStored: bytes, place: place)
+  init(decodingStored bytes: [UInt8], place: @autoclosure () -> String) throws(LedgerFault) {
+    let parts = try Self.parts(ofStored: bytes, place: place())
     do {
       self.init(
         leaf: try AssetLeaf(decoding: parts.leaf), value: parts.value, closed: parts.closed)
     } catch {
-      throw .malformed(what: "asset", place: place, reason: "\(error)")
+      throw .malformed(what: "asset", place: place(), reason: "\(error)")
     }
   }
 }

@@ -129,28 +129,32 @@ extension Ledger {
 
   /// Reads a part and writes what its entries say; whether they are right, their hash tells.
   private func content(of part: WireSnapshotPart, _ batch: inout WriteBatch) -> IndexPart? {
-    guard part.entries.isEmpty else {
-      var leaves: [IndexLeaf] = []
-      for entry in part.entries {
-        guard let key = Digest(entry.key.octets) else { return nil }
-        if let transaction = Digest(entry.transaction.octets) {
-          leaves.append(
-            IndexLeaf(key: key, value: Submission.leafDigest(of: transaction, suite)))
-          batch.put(Tables.submissions, key.bytes, transaction.bytes)
-          continue
-        }
-        let stored = entry.asset.octets
-        guard let (leaf, closed, value) = try? AssetState.parts(ofStored: stored, place: key.hex),
-          closed.count <= Limits.closedBytes,
-          suite.valueDigest(value, closed: suite.closedDigest(closed, of: key))
-            == (try? AssetLeaf(decoding: leaf))?.valueDigest
-        else { return nil }
-        leaves.append(IndexLeaf(key: key, value: AssetLeaf.digest(ofEncoded: leaf, suite)))
-        batch.put(Tables.assets, key.bytes, stored)
-      }
-      return .leaves(leaves)
+    guard !part.entries.isEmpty else {
+      return (try? IndexNode(decoding: part.node.octets)).map { .node($0) }
     }
-    return (try? IndexNode(decoding: part.node.octets)).map { .node($0) }
+    // The digests of assets' leaves are made together, afterwards.
+    var entries: [(key: Digest, digest: Digest?)] = []
+    var assets: [(key: Digest, state: AssetState)] = []
+    for entry in part.entries {
+      let name = entry.key.octets
+      guard let key = Digest(name) else { return nil }
+      if let transaction = Digest(entry.transaction.octets) {
+        entries.append((key, Submission.leafDigest(of: transaction, suite)))
+        batch.put(Tables.submissions, name, transaction.bytes)
+        continue
+      }
+      let stored = entry.asset.octets
+      guard let state = try? AssetState(decodingStored: stored, place: key.hex),
+        state.closed.count <= Limits.closedBytes, state.leaf.sequence < .max
+      else { return nil }
+      entries.append((key, nil))
+      assets.append((key, state))
+      batch.put(Tables.assets, name, stored)
+    }
+    let values = suite.valueDigests(assets.map { ($0, AssetValue($1)) })
+    guard values == assets.map(\.state.leaf.valueDigest) else { return nil }
+    var leaves = suite.hashes(.indexLeaf, assets.map(\.state.leaf.encoded)).makeIterator()
+    return .leaves(entries.map { IndexLeaf(key: $0, value: $1 ?? leaves.next() ?? .zero) })
   }
 
   /// Deletes entries in steps, so that no batch grows with the store.
