@@ -1,4 +1,4 @@
-internal import Dispatch
+internal import Foundation
 internal import Synchronization
 
 extension Array where Element: Sendable {
@@ -15,5 +15,19 @@ extension Array where Element: Sendable {
       }
       return results.withLock { $0 }
     }.compactMap { try $0?.get() }
+  }
+
+  /// The elements in their order, in one share for each core.
+  var shares: [[Element]] {
+    let cores = ProcessInfo.processInfo.activeProcessorCount
+    let size = Swift.max(1, (count + cores - 1) / cores)
+    return stride(from: 0, to: count, by: size).map { Array(self[$0...].prefix(size)) }
+  }
+}
+
+/// Does work that takes long on a thread for it: the cooperative ones answer everybody else.
+func onThread<Value: Sendable>(_ work: @escaping @Sendable () -> Value) async -> Value {
+  await withCheckedContinuation { continuation in
+    DispatchQueue.global().async { continuation.resume(returning: work()) }
   }
 }

@@ -5,8 +5,13 @@ internal import Wording
 
 /// The files that a command was given, with what is in folders and ZIP archives.
 struct FileList {
-  let files: [OriginalFile]
-  private let places: [String: Int]
+  /// What threads can share of a list: each reads with its own.
+  struct Names: Sendable {
+    fileprivate let files: [OriginalFile]
+    fileprivate let places: [String: Int]
+  }
+
+  let names: Names
   private let reader = OriginalFiles()
 
   init(_ paths: [String]) throws {
@@ -17,9 +22,17 @@ struct FileList {
           "\(path) cannot be read: \(Words(finished: error.localizedDescription))")
       }
     }
-    self.files = files
-    places = Dictionary(zip(files.map(\.name), files.indices)) { first, _ in first }
+    let places = Dictionary(zip(files.map(\.name), files.indices)) { first, _ in first }
+    names = Names(files: files, places: places)
   }
+
+  init(_ names: Names) {
+    self.names = names
+  }
+
+  var files: [OriginalFile] { names.files }
+
+  func bytes(of file: OriginalFile) throws(DocumentFault) -> [UInt8] { try reader.read(file) }
 
   func source(of file: OriginalFile) throws(DocumentFault) -> ByteSource {
     try reader.source(of: file)
@@ -35,7 +48,7 @@ struct FileList {
           .map { String($0.dropFirst(folder.count)) }
       },
       open: { path throws(DocumentFault) in
-        guard let place = places[folder + path] else {
+        guard let place = names.places[folder + path] else {
           return file.isArchived ? nil : try neighbour(path, in: String(folder))
         }
         return try source(of: files[place])
@@ -58,5 +71,31 @@ struct FileList {
     case "SM3": SuiteID.sm.suite.hash(bytes.span).bytes
     default: nil
     }
+  }
+}
+
+extension [OriginalFile] {
+  /// A page of a PDF takes some tenths of a second, and people want to see progress.
+  private static let portionCount = 64
+  /// For data, which is read at once, and for an archive, which each portion opens anew.
+  private static let largePortionCount = 1_024
+  private static let portionBytes = 16 << 20
+
+  /// The files in their order, in portions that fit in memory.
+  var portions: [[OriginalFile]] {
+    var portions: [[OriginalFile]] = []
+    var bytes = 0
+    for file in self {
+      let size = Swift.min(file.bytesCount, OriginalFiles.bytesMax)
+      let isData = [".xml", ".json"].contains(where: file.name.lowercased().hasSuffix)
+      let most = isData || file.isArchived ? Self.largePortionCount : Self.portionCount
+      if bytes + size > Self.portionBytes || portions.last.map({ $0.count >= most }) != false {
+        portions.append([])
+        bytes = 0
+      }
+      portions[portions.count - 1].append(file)
+      bytes += size
+    }
+    return portions
   }
 }

@@ -59,9 +59,16 @@ struct ImportRecords<Kind: RecordCommands>: AsyncParsableCommand {
         owner: try await ledger.member(owner ?? identity.member),
         index: try await ledger.newestIndex(for: identity), person: person ?? "",
         updates: update, rehearses: options.rehearse)
-      var records = RecordImport(submitter, reading: reading)
+      var records = RecordImport(submitter)
       if !json { records.show = { Terminal.print($0, $1) } }
-      for file in list.files { try await records.add(file, of: list) }
+      let reader = RecordReader<Kind>(reading: reading, names: list.names)
+      for var files in list.files.portions {
+        while !files.isEmpty {
+          let findings = try await reader.read(files)
+          for (file, found) in zip(files, findings) { try await records.add(found, in: file.name) }
+          files.removeFirst(findings.count)
+        }
+      }
       outcome = try await records.finish()
     }
     if json { try Terminal.json(outcome) }
@@ -114,52 +121,38 @@ struct RecordImport<Kind: RecordCommands> {
 
   private typealias Batch = [(place: String, record: NewRecord)]
 
-  /// Calls under one signature: one receipt page of proofs.
-  private static var batchCount: Int { 64 }
+  /// Calls under one signature.
+  private static var batchCount: Int { 1_024 }
   /// Bytes under one signature, well below what a node takes.
   private static var batchBytes: Int { 16 << 20 }
 
   let submitter: RecordSubmitter<Kind>
-  let reading: Kind.Reading
   var show: (_ subject: Words, _ fact: Words) -> Void = { _, _ in }
 
-  private let files = FileReader()
   private var batch: Batch = []
   /// The batch that is on its way. There is one at a time, which keeps the order of the files.
   private var sent: (batch: Batch, refusals: Task<[Receipt.Refused?], any Error>)?
-  private var batchedBytes = 0
+  private var batched = (calls: 0, bytes: 0)
   private var outcome = Outcome()
 
-  init(_ submitter: RecordSubmitter<Kind>, reading: Kind.Reading) {
-    (self.submitter, self.reading) = (submitter, reading)
+  init(_ submitter: RecordSubmitter<Kind>) {
+    self.submitter = submitter
   }
 
   /// Records what a file says.
-  mutating func add(_ file: OriginalFile, of list: FileList) async throws {
-    do {
-      let source = try list.source(of: file)
-      if file.name.hasSuffix(".jsonl") { return try await add(lines: source, of: file.name) }
-      let folder = list.folder(of: file)
-      let content = try files.read(source, in: folder).content
-      guard var records = try reading.records(in: content, beside: folder) else {
-        outcome.others += 1
-        return show("other", "\(file.name): \(Words(finished: content.kind.words))")
+  mutating func add(_ finding: RecordReader<Kind>.Finding, in file: String) async throws {
+    switch finding {
+    case .records(let records):
+      for record in records { try await add(record, from: file) }
+    case .lines(let source):
+      do { try await add(lines: source, of: file) } catch let fault as DocumentFault {
+        refuse(file, Failure(fault).message)
       }
-      // A file with one record is its main content.
-      if records.count == 1, let schema = Kind.contentSchema {
-        let bytes = try OriginalFiles().read(file)
-        records[0].contents.insert(PlainContent(schema: schema, bytes), at: 0)
-      }
-      for record in records { try await add(record, from: file.name) }
-    } catch let fault as DocumentFault {
-      // Scans and prints beside a package are read as its documents.
-      guard !reading.isEnclosure(file.name) else {
-        outcome.others += 1
-        return
-      }
-      refuse(file.name, Failure(fault).message)
-    } catch let fault as RecordFault {
-      refuse(file.name, fault.reason)
+    case .otherKind(let kind):
+      outcome.others += 1
+      show("other", "\(file): \(kind)")
+    case .enclosure: outcome.others += 1
+    case .refused(let reason): refuse(file, reason)
     }
   }
 
@@ -185,13 +178,12 @@ struct RecordImport<Kind: RecordCommands> {
     else {
       return refuse(place, "a record has at most 4 files of 2 MiB each: divide it, or shrink them")
     }
-    let bytes = record.contents.reduce(0) { $0 + $1.bytes.count }
-    let calls = batch.reduce(0) { $0 + 1 + $1.record.further.count } + 1 + record.further.count
-    if !batch.isEmpty, calls > Self.batchCount || batchedBytes + bytes > Self.batchBytes {
+    let (calls, bytes) = (1 + record.further.count, record.byteCount)
+    if batched.calls + calls > Self.batchCount || batched.bytes + bytes > Self.batchBytes {
       try await submit()
     }
     batch.append((place, record))
-    batchedBytes += bytes
+    batched = (batched.calls + calls, batched.bytes + bytes)
   }
 
   /// Submits what is left.
@@ -206,7 +198,7 @@ struct RecordImport<Kind: RecordCommands> {
     guard !batch.isEmpty else { return }
     let records = batch.map(\.record)
     sent = (batch, Task { [submitter] in try await submitter.submit(records) })
-    (batch, batchedBytes) = ([], 0)
+    (batch, batched) = ([], (0, 0))
   }
 
   /// Waits for the batch that is on its way, and says what became of it.

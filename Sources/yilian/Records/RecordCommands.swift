@@ -88,7 +88,7 @@ extension RecordCommands {
 }
 
 /// Reads files of the field as records, with options for what they leave out.
-protocol RecordReading: ParsableArguments {
+protocol RecordReading: ParsableArguments, Sendable {
   /// What a file says; `nil` if it is of another kind.
   func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
   /// Whether a file of this name is only ever a part of a record, so that it need not be readable.

@@ -73,7 +73,7 @@ struct ImportInvoices: AsyncParsableCommand {
     let start = ContinuousClock.now
     for round in InvoiceRecorder.Round.allCases {
       var later: [OriginalFile] = []
-      let portions = Inbox.portions(of: left)
+      let portions = left.portions
       var items = try await recorder.seal(inbox.read(portions.first ?? []), in: round)
       for following in (portions + [[]]).dropFirst() {
         Terminal.progress(progress(rows.count, of: files.count, after: .now - start))
