@@ -1,0 +1,71 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Locale.ROOT;
+
+import com.google.gson.GsonBuilder;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import yilian.Fact;
+import yilian.Limits;
+import yilian.NotProven;
+import yilian.Verifier;
+
+/** Answers each line of JSON from check.py with the Java client's verdict. */
+final class Judge {
+  static final class Question {
+    String genesis;
+    String bundle;
+    Map<String, Integer> limits;
+    String[] about;
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    var gson = new GsonBuilder().serializeNulls().create();
+    var input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    for (String line; (line = input.readLine()) != null; ) {
+      String verdict = gson.toJson(verdict(gson.fromJson(line, Question.class)));
+      System.out.write((verdict + "\n").getBytes(UTF_8));
+    }
+  }
+
+  private static Map<String, Object> verdict(Question question) throws Exception {
+    var given = question.limits;
+    var limits = given == null ? Limits.STANDARD
+        : new Limits(given.get("bytes"), given.get("items"), given.get("signatures"));
+    try {
+      var verifier = new Verifier(Base64.getDecoder().decode(question.genesis), limits);
+      var proven = verifier.verify(Base64.getDecoder().decode(question.bundle));
+      String[] about = question.about;
+      return Map.of("proven", plain(about == null ? proven : proven.about(about[0], about[1])));
+    } catch (NotProven error) {
+      var words = Pattern.compile("_(.)").matcher(error.fault().name().toLowerCase(ROOT));
+      return Map.of("refused", words.replaceAll(word -> word.group(1).toUpperCase(ROOT)));
+    }
+  }
+
+  private static Object plain(Object thing) throws Exception {
+    if (thing instanceof byte[] bytes) return HexFormat.of().formatHex(bytes);
+    if (thing instanceof Long number) return Long.toUnsignedString(number);
+    if (thing instanceof List<?> list) {
+      var elements = new ArrayList<Object>();
+      for (Object element : list) elements.add(plain(element));
+      return elements;
+    }
+    if (!(thing instanceof Record)) return thing;
+    var fields = new HashMap<String, Object>();
+    if (thing instanceof Fact) {
+      fields.put("kind", thing.getClass().getSimpleName().replace("Logged", "").toLowerCase(ROOT));
+    }
+    for (var field : thing.getClass().getRecordComponents()) {
+      String name = field.getName().replaceAll("[A-Z]", "_$0").toLowerCase(ROOT);
+      fields.put(name, plain(field.getAccessor().invoke(thing)));
+    }
+    return fields;
+  }
+}

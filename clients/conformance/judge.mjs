@@ -1,0 +1,26 @@
+// Answers each line of JSON from check.py with the JavaScript client's verdict.
+
+import { createInterface } from 'node:readline';
+import { NotProven, Verifier } from '../javascript/index.js';
+import { suites } from '../javascript/node.js';
+
+function plain(thing) {
+  if (thing instanceof Uint8Array) return Buffer.from(thing).toString('hex');
+  if (Array.isArray(thing)) return thing.map(plain);
+  if (thing === null || typeof thing === 'boolean') return thing;
+  if (typeof thing !== 'object') return String(thing);
+  const snake = (name) => name.replace(/[A-Z]/g, '_$&').toLowerCase();
+  return Object.fromEntries(Object.keys(thing).map((name) => [snake(name), plain(thing[name])]));
+}
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const { genesis, bundle, limits, about } = JSON.parse(line);
+  try {
+    const verifier = await Verifier.trust(Buffer.from(genesis, 'base64'), suites, limits);
+    const proven = await verifier.verify(Buffer.from(bundle, 'base64'));
+    console.log(JSON.stringify({ proven: plain(about ? proven.about(...about) : proven) }));
+  } catch (error) {
+    if (!(error instanceof NotProven)) throw error;
+    console.log(JSON.stringify({ refused: error.fault }));
+  }
+}

@@ -1,0 +1,35 @@
+"""Answers each line of JSON from check.py with the Python client's verdict."""
+
+import dataclasses
+import json
+import sys
+from base64 import b64decode
+
+import yilian
+
+KINDS = {
+    yilian.Value: "value", yilian.Absence: "absence", yilian.Trail: "trail",
+    yilian.LoggedEvent: "event", yilian.LoggedReceipt: "receipt", yilian.Consistency: "consistency",
+}
+
+
+def plain(thing):
+    if dataclasses.is_dataclass(thing):
+        kind = {"kind": KINDS[type(thing)]} if type(thing) in KINDS else {}
+        return kind | {name: plain(value) for name, value in vars(thing).items()}
+    if isinstance(thing, tuple):
+        return [plain(element) for element in thing]
+    if isinstance(thing, bytes):
+        return thing.hex()
+    return str(thing) if type(thing) is int else thing
+
+
+for question in map(json.loads, sys.stdin):
+    try:
+        limits = yilian.Limits(**question.get("limits", {}))
+        verifier = yilian.Verifier(b64decode(question["genesis"]), limits)
+        proven = verifier.verify(b64decode(question["bundle"]))
+        answer = proven.about(*question["about"]) if "about" in question else proven
+        print(json.dumps({"proven": plain(answer)}))
+    except yilian.NotProven as error:
+        print(json.dumps({"refused": error.fault.value}))

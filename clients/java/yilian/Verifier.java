@@ -1,0 +1,98 @@
+package yilian;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static yilian.Fault.BAD_GENESIS;
+import static yilian.Fault.MALFORMED;
+import static yilian.Fault.TOO_LARGE;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Verifies the bundles of one chain with nothing but its genesis file (docs/spec/05-proofs.md).
+ * It keeps nothing from one bundle to the next, so threads may share it.
+ */
+public final class Verifier {
+  private static final int GENESIS_BYTES_MAX = 4 << 20;
+  private static final int LINKS_MAX = 10_000;
+
+  /** Its parts stay encoded, so that the first bad one ends the work. */
+  private record Bundle(byte[] signed, List<byte[]> items, List<byte[]> links) {}
+
+  private final Limits limits;
+  private final Suite suite;
+  private final Epoch first;
+  private final byte[] chainId;
+
+  /** Trusts a genesis file, with the standard limits. */
+  public Verifier(byte[] genesis) throws NotProven {
+    this(genesis, Limits.STANDARD);
+  }
+
+  /**
+   * Trusts a genesis file, given byte for byte.
+   *
+   * @throws NotProven for any other file
+   */
+  public Verifier(byte[] genesis, Limits limits) throws NotProven {
+    this.limits = limits;
+    BAD_GENESIS.unless(genesis.length <= GENESIS_BYTES_MAX, "the file is too large");
+    var validators = new ArrayList<Epoch.Validator>();
+    try {
+      JsonObject document = JsonParser.parseString(new String(genesis, UTF_8)).getAsJsonObject();
+      BAD_GENESIS.unless(document.get("format").getAsString().equals("1"), "the format is not 1");
+      suite = Suite.named(document.get("suite").getAsString());
+      for (JsonElement record : document.getAsJsonArray("validators")) {
+        validators.add(validator(record.getAsJsonObject()));
+      }
+    } catch (RuntimeException error) {
+      // Gson has a different unchecked exception for each way in which a field can be wrong.
+      throw new NotProven(BAD_GENESIS, "the file is not a genesis document");
+    }
+    try {
+      first = Epoch.of(suite, 0, validators, 0);
+    } catch (NotProven error) {
+      throw new NotProven(BAD_GENESIS, error.reason());
+    }
+    chainId = suite.hash(Domain.GENESIS, genesis);
+  }
+
+  /** Returns the hash of the genesis file. */
+  public byte[] chainId() {
+    return chainId.clone();
+  }
+
+  /**
+   * Returns what a binary ProofBundle proves (P8).
+   *
+   * @throws NotProven if any part of it fails
+   */
+  public Proven verify(byte[] bytes) throws NotProven {
+    TOO_LARGE.unless(bytes.length <= limits.bytes(), "the bundle has " + bytes.length + " bytes");
+    Bundle bundle = Reader.decode(bytes, this::readBundle);
+    MALFORMED.unless(!bundle.items.isEmpty(), "the bundle proves nothing");
+    var epochs = new Epochs(suite, chainId, first, limits.signatures());
+    for (byte[] link : bundle.links) Reader.decode(link, epochs::follow);
+    Header header = epochs.prove(List.of(Reader.decode(bundle.signed, epochs::readSigned)));
+    MALFORMED.unless(header.epoch() == epochs.newest(), "the links lead beyond the header");
+    return new Proven(header, new Items(suite, epochs, header).prove(bundle.items));
+  }
+
+  private Bundle readBundle(Reader r) throws NotProven {
+    MALFORMED.unless(r.uint32(1) == 1, "this is not a bundle of format 1");
+    return new Bundle(
+        r.bytes(2), r.list(3, limits.items(), TOO_LARGE), r.list(4, LINKS_MAX, MALFORMED));
+  }
+
+  private static Epoch.Validator validator(JsonObject record) {
+    // Protobuf's JSON allows both spellings and both alphabets, with or without padding.
+    String key = record.get(record.has("signing_key") ? "signing_key" : "signingKey").getAsString();
+    return new Epoch.Validator(
+        record.get("name").getAsString(),
+        Base64.getDecoder().decode(key.replace('-', '+').replace('_', '/')));
+  }
+}

@@ -1,0 +1,19 @@
+export const EMPTY = new Uint8Array(0);
+export const ZERO = new Uint8Array(32);
+
+export const utf8 = (text) => new TextEncoder().encode(text);
+export const hex = (bytes) => Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');
+export const unhex = (text) => Uint8Array.from(text.match(/../g), (pair) => parseInt(pair, 16));
+export const equal = (a, b) => a.length === b.length && a.every((byte, index) => byte === b[index]);
+export const integer = (bytes) => BigInt(`0x${hex(bytes)}`);
+export const bigEndian = (number, size) => unhex(number.toString(16).padStart(2 * size, '0'));
+
+export function join(...parts) {
+  const joined = new Uint8Array(parts.reduce((size, part) => size + part.length, 0));
+  let position = 0;
+  for (const part of parts) {
+    joined.set(part, position);
+    position += part.length;
+  }
+  return joined;
+}

@@ -1,0 +1,91 @@
+// Proves whole bundles (docs/spec/05-proofs.md, P8). index.d.ts documents the interface.
+
+import { Epochs, makeEpoch } from './epochs.js';
+import { check, NotProven } from './errors.js';
+import { proveItems } from './items.js';
+import { readBundle, readLink } from './messages.js';
+import { Domain, hash } from './suites.js';
+import { decode } from './wire.js';
+
+const GENESIS_BYTES_MAX = 4 << 20;
+const SUITE_NUMBERS = new Map([['sm', 1], ['intl', 2], ['nist', 3]]);
+
+export class Verifier {
+  #chain;
+  #limits;
+
+  constructor(chain, { bytes = 32 << 20, items = 65_536, signatures = 10_000 } = {}) {
+    this.#chain = chain;
+    this.#limits = { bytes, items, signatures };
+  }
+
+  static async trust(genesis, suites, limits) {
+    requireBytes(genesis);
+    check(genesis.length <= GENESIS_BYTES_MAX, 'badGenesis', 'the file is too large');
+    const { format, suiteName, validators } = parseGenesis(genesis);
+    const suiteNumber = SUITE_NUMBERS.get(suiteName);
+    check(format === '1', 'badGenesis', 'the format is not 1');
+    check(suiteNumber, 'badGenesis', 'the suite is unknown');
+    const suite = suites[suiteName];
+    if (!suite) throw new TypeError(`the chain uses the suite '${suiteName}': pass it in 'suites'`);
+    const id = await hash(suite, Domain.genesis, genesis);
+    const first = await makeEpoch(suite, 0n, validators, 0n).catch((error) => {
+      throw error instanceof NotProven ? new NotProven('badGenesis', error.reason) : error;
+    });
+    return new Verifier({ id, suite, suiteNumber, first }, limits);
+  }
+
+  get chainId() {
+    return new Uint8Array(this.#chain.id);
+  }
+
+  async verify(bundle) {
+    requireBytes(bundle);
+    const limits = this.#limits;
+    check(bundle.length <= limits.bytes, 'tooLarge', `the bundle has ${bundle.length} bytes`);
+    // The facts point into these bytes, so the caller must be free to change its own.
+    const copy = new Uint8Array(bundle);
+    const { signed, items, links } = decode(copy, (r) => readBundle(r, limits.items));
+    check(items.length > 0, 'malformed', 'the bundle proves nothing');
+    const epochs = new Epochs(this.#chain, limits.signatures);
+    for (const link of links) await epochs.follow(decode(link, readLink));
+    const header = await epochs.prove([signed]);
+    check(header.epoch === epochs.newest, 'malformed', 'the links lead beyond the header');
+    const facts = await proveItems({ suite: this.#chain.suite, epochs, header }, items);
+    return new Proven(header, facts);
+  }
+}
+
+class Proven {
+  constructor(header, facts) {
+    Object.assign(this, { header, facts });
+  }
+
+  about(namespace, key) {
+    const fact = this.facts.find((fact) => {
+      const named = fact.current ?? fact;
+      return 'key' in named && named.namespace === namespace && named.key === key;
+    });
+    check(fact, 'otherAnswer', `the bundle says nothing about '${namespace}/${key}'`);
+    return fact;
+  }
+}
+
+function requireBytes(bytes) {
+  if (!(bytes instanceof Uint8Array)) throw new TypeError("pass the file's bytes as a Uint8Array");
+}
+
+function parseGenesis(genesis) {
+  try {
+    const document = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(genesis));
+    const validators = document.validators.map((record) => {
+      // Protobuf's JSON allows both spellings and both alphabets, with or without padding.
+      const text = (record.signing_key ?? record.signingKey).replace(/-/g, '+').replace(/_/g, '/');
+      const key = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+      return { name: String(record.name ?? ''), key };
+    });
+    return { format: String(document.format), suiteName: document.suite, validators };
+  } catch {
+    throw new NotProven('badGenesis', 'the file is not a genesis document');
+  }
+}
