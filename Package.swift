@@ -8,6 +8,7 @@ let package = Package(
   products: [
     .executable(name: "yilian-node", targets: ["yilian-node"]),
     .executable(name: "yilian-router", targets: ["yilian-router"]),
+    .executable(name: "yilian-desk", targets: ["yilian-desk"]),
     .executable(name: "yilian", targets: ["yilian"]),
     .library(name: "LedgerClient", targets: ["LedgerClient"]),
     .library(name: "LightVerifier", targets: ["LightVerifier"]),
@@ -42,6 +43,12 @@ let package = Package(
     .systemLibrary(name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"])]),
     .systemLibrary(name: "CLibXML2", pkgConfig: "libxml-2.0", providers: [.apt(["libxml2-dev"])]),
     .systemLibrary(name: "CLibZip", pkgConfig: "libzip", providers: [.apt(["libzip-dev"])]),
+    .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
+    .systemLibrary(name: "CPostgreSQL", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
+    .systemLibrary(
+      name: "CHarfBuzz", pkgConfig: "harfbuzz-subset", providers: [.apt(["libharfbuzz-dev"])]),
+    .systemLibrary(
+      name: "CQREncode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
     // 1. Foundations
     .target(name: "Wording"),
     .target(name: "SM2Curve"),
@@ -114,7 +121,7 @@ let package = Package(
         .product(name: "NIOPosix", package: "swift-nio"),
         .product(name: "Logging", package: "swift-log"),
       ]),
-    .target(name: "NetworkLayout"),
+    .target(name: "NetworkLayout", dependencies: ["Cryptography"]),
     .target(
       name: "Console",
       dependencies: [
@@ -152,6 +159,14 @@ let package = Package(
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
       ]),
     .target(
+      name: "Importing",
+      dependencies: [
+        "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents",
+        "NetworkLayout", "Wording", "Wire", "Cryptography",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .target(
       name: "GatewayKit",
       dependencies: [
         "LedgerModel", "Storage", "Wire",
@@ -178,7 +193,24 @@ let package = Package(
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ]),
+    .target(name: "Projection", dependencies: ["CSQLite", "CPostgreSQL"]),
+    .target(name: "Layout", dependencies: ["Documents", "CLibZip", "CHarfBuzz", "CQREncode"]),
+    .target(name: "CWorkbench", exclude: ["files"]),
     // 5. Assembly
+    .target(
+      name: "Desk",
+      dependencies: [
+        "CWorkbench", "Projection", "Layout", "Importing", "LedgerClient", "NodeAPI",
+        "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
+        "Wire", "Cryptography",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        .product(name: "AsyncHTTPClient", package: "async-http-client"),
+        .product(name: "Logging", package: "swift-log"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
     .target(
       name: "NodeAssembly",
       dependencies: [
@@ -206,6 +238,15 @@ let package = Package(
       ]),
     // 6. Programs
     .executableTarget(
+      name: "yilian-desk",
+      dependencies: [
+        "Desk", "Console", "Importing", "BuiltinContracts", "LedgerModel", "NetworkLayout",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        .product(name: "Logging", package: "swift-log"),
+        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+        .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+      ]),
+    .executableTarget(
       name: "yilian-router",
       dependencies: [
         "RouterAssembly", "Console",
@@ -226,7 +267,8 @@ let package = Package(
     .executableTarget(
       name: "yilian",
       dependencies: [
-        "Console", "LedgerClient", "RouterCore", "LightVerifier", "LedgerModel", "Documents",
+        "Console", "Importing", "LedgerClient", "RouterCore", "LightVerifier", "LedgerModel",
+        "Documents",
         "BuiltinContracts", "NetworkLayout", "Wording", "Wire", "Cryptography",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
@@ -373,10 +415,19 @@ let package = Package(
         "Console", "Wording",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ]),
+    .testTarget(name: "LayoutTests", dependencies: ["Layout", "Documents"]),
+    .testTarget(name: "ProjectionTests", dependencies: ["Projection"]),
+    .testTarget(
+      name: "DeskTests",
+      dependencies: [
+        "Desk", "BuiltinContracts", "NetworkLayout", "NodeAPI", "Wire", "Cryptography",
+        "TestLedger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
     .testTarget(
       name: "EndToEndTests",
       dependencies: [
-        "yilian", "yilian-node", "yilian-router", "LedgerClient", "LightVerifier", "LedgerModel",
+        "yilian", "yilian-node", "yilian-router", "yilian-desk", "Importing", "LedgerClient",
+        "LightVerifier", "LedgerModel",
         "NetworkLayout", "NodeAPI", "NodeCore", "Transport", "BuiltinContracts", "Documents",
         "Wire",
         "Cryptography", "YilianGateway", "GatewayKit", "GatewayConformance", "BureauServer",
@@ -397,14 +448,16 @@ let areas: KeyValuePairs = [
   "foundation": [
     "CRocksDB", "COpenSSL", "CGcrypt", "CSodium", "CLibXML2", "CLibZip", "Wording", "Cryptography",
     "Storage", "RocksStorage", "Wire", "Documents", "Listening", "Transport", "NetworkLayout",
-    "SM2Curve", "CSM3Lanes",
+    "SM2Curve", "CSM3Lanes", "CSQLite", "CHarfBuzz", "CQREncode", "CPostgreSQL",
   ],
   "ledger": ["LedgerModel", "Merkle", "LedgerStore", "LightVerifier"],
   "node": [
     "Execution", "TransactionPool", "Consensus", "NodeCore", "NodeAPI", "Console", "NodeAssembly",
     "yilian-node",
   ],
-  "client": ["LedgerClient"],
+  "client": [
+    "LedgerClient", "Importing", "Projection", "Layout", "CWorkbench", "Desk", "yilian-desk",
+  ],
   "relay": [
     "RouterCore", "GatewayKit", "RESTGateway", "YilianGateway", "RouterAssembly", "yilian-router",
   ],
@@ -419,7 +472,7 @@ for (area, names) in areas {
 // generates.
 let unsafeAllowed: Set = [
   "Cryptography", "RocksStorage", "Documents", "Wire", "BuiltinContracts", "GatewayKit",
-  "SM2Oracle",
+  "SM2Oracle", "Projection", "Layout",
 ]
 for target in package.targets where [.regular, .executable, .test].contains(target.type) {
   target.swiftSettings = [

@@ -1,5 +1,6 @@
 internal import Cryptography
 internal import Documents
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -29,8 +30,8 @@ struct Failure: Error {
     case let fault as LayoutFault: self = .usage("\(fault)")
     case let fault as ModelFault: self = .refused("\(fault)")
     case let fault as CryptographyFault: self = .refused("\(fault)")
-    case let fault as DocumentFault:
-      self = .refused("\(fault.code): \(fault) \(Words(finished: fault.remedy))")
+    case let fault as DocumentFault: self = .refused(FileFault(fault).reason)
+    case let fault as RecordFault: self = .usage(fault.reason)
     default: self = .refused("\(error)")
     }
   }
@@ -44,13 +45,6 @@ struct Failure: Error {
       self = .refused(.refusal(code, field, value, remedy))
     default: self = .refused("\(fault)")
     }
-  }
-}
-
-extension Words {
-  /// What a contract or a node refused, and what to do.
-  static func refusal(_ code: String, _ field: String, _ value: String, _ remedy: String) -> Words {
-    "\(code): \(field) is '\(Words(finished: value))': \(Words(finished: remedy))"
   }
 }
 

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -87,11 +88,6 @@ struct CallOptions: ParsableArguments {
   }
 }
 
-extension Receipt.Refused {
-  /// Whether the ledger has what the call asked for, from before.
-  var isDoneAlready: Bool { BuiltinContracts.code(code)?.isDoneAlready ?? false }
-}
-
 extension RemoteLedger {
   /// The receipt of the member's earlier call with the same arguments; `nil` if no node holds one.
   fileprivate func receipt(
@@ -102,20 +98,5 @@ extension RemoteLedger {
     }
     guard let event else { return nil }
     return try? await receipts(of: event.transactionID).first { $0.callIndex == event.callIndex }
-  }
-
-  /// Waits until another member has answered in an asset.
-  /// - Returns: `nil` if that did not happen in time.
-  func wait<Value: Message>(
-    seconds: Int, for asset: AssetID, until isAnswered: (Value) -> Bool
-  ) async throws -> Value? {
-    let end = ContinuousClock.now + .seconds(seconds)
-    while ContinuousClock.now < end {
-      if let value = try await message(Value.self, of: asset).message, isAnswered(value) {
-        return value
-      }
-      try await Task.sleep(for: .milliseconds(100))
-    }
-    return nil
   }
 }

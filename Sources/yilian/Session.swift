@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Cryptography
 internal import Documents
 internal import Foundation
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
@@ -261,14 +262,6 @@ func withLedger(
     throw Failure(error)
   }
   await ledger.connection.close()
-}
-
-/// The wall clock, milliseconds since 1970.
-func nowMs() -> UInt64 { UInt64(Date().timeIntervalSince1970 * 1_000) }
-
-/// The day in the time of the chain's people, UTC+8.
-func today() -> CalendarDate {
-  CalendarDate(daysSince1970: Int((nowMs() / 1_000 + 8 * 3_600) / 86_400))
 }
 
 /// The time so many seconds from now, milliseconds since 1970. One that no number holds is the

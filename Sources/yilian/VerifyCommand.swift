@@ -38,7 +38,7 @@ struct VerifyCommand: ParsableCommand {
       let bytes = try Files.read(URL(filePath: file))
       let bundle: WireProofBundle
       do {
-        bundle = try WireProofBundle(strict: bytes, limit: Limits.proofFileBytes)
+        bundle = try WireProofBundle(strict: bytes, limit: Limits.proofFileBytes, counts: .bundle)
       } catch {
         throw Failure.refused("NOT PROVEN: \(file): \(ModelFault.wire(error))")
       }

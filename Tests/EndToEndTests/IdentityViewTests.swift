@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Importing
 import Testing
 import Wire
 

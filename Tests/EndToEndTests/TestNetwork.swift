@@ -38,7 +38,8 @@ final class TestNetwork: Sendable {
       path: "yilian-test-\(UUID().uuidString)", directoryHint: .isDirectory)
     defer { try? FileManager.default.removeItem(at: folder) }
     var arguments = [
-      "network", "create", "--dir", folder.path, "--nodes", "1", "--suite", suite,
+      "network", "create", "--dir", folder.path, "--desks", "none", "--nodes", "1", "--suite",
+      suite,
       "--base-port", "\(try ValidatorNetwork.basePort())",
     ]
     let file = FileManager.default.temporaryDirectory.appending(

@@ -49,7 +49,8 @@ final class ValidatorNetwork: Sendable {
       path: "yilian-test-\(UUID().uuidString)", directoryHint: .isDirectory)
     defer { try? FileManager.default.removeItem(at: folder) }
     let made = try await Programs.yilian(
-      "network", "create", "--dir", folder.path, "--nodes", "\(count)", "--observers",
+      "network", "create", "--dir", folder.path, "--desks", "none", "--nodes", "\(count)",
+      "--observers",
       "\(observers)", "--suite", "intl",
       "--base-port", "\(try basePort())")
     try #require(made.status == 0, "\(made)")

@@ -50,7 +50,9 @@ def client_cases(named):
     too_large = {"verdict": {"refused": "tooLarge"}}
     for limit, most in exact.items():
         yield case | too_large | {"name": f"too many {limit}", "limits": exact | {limit: most - 1}}
-    yield case | too_large | {"name": "a flood of items", "bundle": b"\x08\1" + b"\x1a\0" * 65_537}
+    flood = case | too_large | {"name": "a flood of items", "bundle": b"\x08\1" + b"\x1a\0" * 65_537}
+    yield flood
+    yield flood | {"limits": exact | {"bytes": 1 << 20, "items": 65_537}}
     case = named["sm/many-items"]
     for fact in case["verdict"]["proven"]["facts"][-3:]:
         namespace, key = (fact.get("current", fact)[part] for part in ("namespace", "key"))

@@ -21,7 +21,8 @@ export class NotProven extends Error {
 export type Fault =
   | 'badGenesis' | 'tooLarge' | 'malformed' | 'otherChain' | 'otherValidators' | 'unknownEpoch'
   | 'brokenLink' | 'notLinked' | 'contradiction' | 'notFinalised' | 'notInIndex'
-  | 'absenceNotShown' | 'wrongValue' | 'brokenTrail' | 'notInLog' | 'notConsistent' | 'otherAnswer';
+  | 'absenceNotShown' | 'wrongValue' | 'brokenTrail' | 'notInLog' | 'notConsistent' | 'otherAnswer'
+  | 'tooOld';
 
 /** All the cryptography that a verifier needs. */
 export interface Suite {

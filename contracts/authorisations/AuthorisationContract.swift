@@ -19,7 +19,7 @@ public enum AuthorisationContract {
     /// How old the check of an identity may be when somebody consents, in milliseconds.
     static let identityMs: UInt64 = 10 * 60_000
     /// How long a one-time code is good, in milliseconds.
-    static let codeMs: UInt64 = 5 * 60_000
+    public static let codeMs: UInt64 = 5 * 60_000
     /// Approvals at a custodian.
     static let levels: UInt32 = 4
   }

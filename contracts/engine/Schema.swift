@@ -3,6 +3,8 @@
 public enum Schema {
   /// A field of a message.
   public struct Field: Hashable, Sendable {
+    /// As the encoding names it.
+    public let number: Int
     /// As JSON names it, e.g. `totalFen`.
     public let name: String
     /// A type of Protocol Buffers, or the full name of a message or enumeration.
@@ -34,9 +36,12 @@ public enum Schema {
 
   /// What forms call a record's status.
   public static func label(ofStatus status: String, of message: String) -> String {
-    // `selfPaid` is `SELF_PAID` in the schema.
-    let name = status.map { $0.isUppercase ? "_\($0)" : $0.uppercased() }.joined()
-    return label(of: name, in: "\(message).Status")
+    label(of: name(ofStatus: status), in: "\(message).Status")
+  }
+
+  /// A status as the schema writes it: `selfPaid` is `SELF_PAID`.
+  public static func name(ofStatus status: String) -> String {
+    status.map { $0.isUppercase ? "_\($0)" : $0.uppercased() }.joined()
   }
 
   /// The Chinese words with which a comment begins.
@@ -48,17 +53,17 @@ public enum Schema {
     var all: [String: [Field]] = [:]
     var message = ""
     for line in text.split(separator: "\n") {
-      let words = line.split(separator: " ", maxSplits: 2).map(String.init)
+      let words = line.split(separator: " ", maxSplits: 3).map(String.init)
       guard line.hasPrefix("  ") else {
         message = words.last ?? ""
         all[message] = []
         continue
       }
-      let type = words.count > 1 ? words[1] : ""
+      let type = words.count > 2 ? words[2] : ""
       all[message]?.append(
         Field(
-          name: words[0], type: type.trimmingPrefix("*").description,
-          isRepeated: type.hasPrefix("*"), comment: words.count > 2 ? words[2] : ""))
+          number: Int(words[0]) ?? 0, name: words[1], type: type.trimmingPrefix("*").description,
+          isRepeated: type.hasPrefix("*"), comment: words.count > 3 ? words[3] : ""))
     }
     return all
   }()

@@ -128,6 +128,7 @@ public struct NodeConnection: Sendable {
   ) async throws(ClientFault) -> M {
     let bytes = try await fetch(path, post: body, accepting: accepting, isPublic: isPublic)
     do {
+      if type == WireProofBundle.self { try FieldCounts.bundle.check(bytes, of: path) }
       return try M(serializedBytes: bytes)
     } catch {
       throw .protocolViolation(reason: "\(path): the answer is not a \(M.protoMessageName)")

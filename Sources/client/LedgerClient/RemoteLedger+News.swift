@@ -1,4 +1,5 @@
 public import LedgerModel
+public import SwiftProtobuf
 internal import Wire
 
 extension RemoteLedger {
@@ -9,20 +10,33 @@ extension RemoteLedger {
   public func news(
     from position: UInt64, in namespaces: Set<String>, most count: Int
   ) async throws(LedgerClientFault) -> (assets: [AssetID], next: UInt64) {
-    let size = try await status().logSize
-    var assets: [AssetID] = []
+    let (events, next) = try await events(from: position, in: namespaces, most: count)
     var known: Set<AssetID> = []
-    var (newest, next): (AssetEvent?, UInt64?) = (nil, nil)
+    return (events.map(\.event.asset).filter { known.insert($0).inserted }, next)
+  }
+
+  /// The same with each event and its position.
+  public func events(
+    from position: UInt64, in namespaces: Set<String>, most count: Int
+  ) async throws(LedgerClientFault) -> (
+    events: [(position: UInt64, event: AssetEvent)], next: UInt64
+  ) {
+    // Where none of them is for long, the caller still learns how far it has come.
+    let size = min(try await status().logSize, min(position, .max / 2) + 16_384)
+    var events: [(position: UInt64, event: AssetEvent)] = []
+    var next: UInt64?
     do throws(ClientFault) {
       var items = try await connection.events(from: position).makeAsyncIterator()
       while next == nil, let item = try await items.next() {
         if item.kind == .event, let event = try? AssetEvent(decoding: item.record.octets),
           namespaces.contains(event.asset.namespace)
         {
-          if known.insert(event.asset).inserted { assets.append(event.asset) }
-          newest = event
+          events.append((item.position, event))
         }
-        if item.position + 1 >= size || assets.count == count { next = item.position + 1 }
+        guard (position..<UInt64.max).contains(item.position) else {
+          throw .protocolViolation(reason: "an event is not a feed item")
+        }
+        if item.position + 1 >= size || events.count == count { next = item.position + 1 }
       }
     } catch {
       throw .node(error)
@@ -30,8 +44,34 @@ extension RemoteLedger {
     guard let next else {
       throw .node(.unreachable(url: connection.url, reason: "the node ended its events"))
     }
-    try await reach(newest)
-    return (assets, next)
+    try await reach(logSize: next, told: events.last?.event.height ?? 0)
+    return (events, next)
+  }
+
+  /// Waits until a node proves that the log is so long. Callers keep their position: one beyond the
+  /// log would make them wait for ever, also at honest nodes.
+  private func reach(logSize: UInt64, told height: UInt64) async throws(LedgerClientFault) {
+    for _ in 0..<200 {
+      let header = try await values(of: [ChainSettings.asset], atLeast: height).header
+      if header.executed.logSize >= logSize { return }
+      try? await Task.sleep(for: .milliseconds(25))
+    }
+    throw .node(.protocolViolation(reason: "it told of records that it does not prove"))
+  }
+
+  /// Waits until another member has answered in an asset.
+  /// - Returns: `nil` if that did not happen in time.
+  public func wait<Value: Message>(
+    seconds: Int, for asset: AssetID, until isAnswered: (Value) -> Bool
+  ) async throws -> Value? {
+    let end = ContinuousClock.now + .seconds(seconds)
+    while ContinuousClock.now < end {
+      if let value = try await message(Value.self, of: asset).message, isAnswered(value) {
+        return value
+      }
+      try await Task.sleep(for: .milliseconds(100))
+    }
+    return nil
   }
 
   /// Waits until a node proves the state that has this event: events are told some milliseconds

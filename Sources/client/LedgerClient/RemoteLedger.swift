@@ -57,6 +57,9 @@ public struct RemoteLedger: Sendable {
     return copy
   }
 
+  /// Asks the next node from now on, if this one is still the one that is asked.
+  public func leave(_ node: NodeConnection) { nodes.moveOn(from: node) }
+
   /// Begins with a node that says that it is ready, if there is one.
   public func chooseReadyNode() async { await nodes.chooseReady() }
 
@@ -305,7 +308,7 @@ public struct RemoteLedger: Sendable {
   }
 
   /// Blocks for which a transaction stays valid.
-  private static let validBlocks: UInt64 = 10_000
+  public static let validBlocks: UInt64 = 10_000
   /// Times a transaction is submitted before the client gives up; if it knows many nodes, once more
   /// than those.
   private static let attempts = 3
@@ -344,9 +347,16 @@ public struct RemoteLedger: Sendable {
   /// The receipts of a transaction of which only the id is known, each proven. That there are no
   /// more is the node's word.
   public func receipts(of id: Digest) async throws(LedgerClientFault) -> [Receipt] {
-    let verified = try await proven { (_) async throws(ClientFault) in
+    try await provenReceipts(of: id).receipts
+  }
+
+  /// The same with their proof.
+  public func provenReceipts(
+    of id: Digest
+  ) async throws(LedgerClientFault) -> (receipts: [Receipt], bundle: WireProofBundle) {
+    let (bundle, verified) = try await proven { (_) async throws(ClientFault) in
       try await connection.receipts(of: id).bundle
-    }.verified
+    }
     var receipts: [Receipt] = []
     for fact in verified.facts {
       guard case .receipt(let receipt, _) = fact, receipt.transactionID == id,
@@ -356,7 +366,7 @@ public struct RemoteLedger: Sendable {
       }
       receipts.append(receipt)
     }
-    return receipts
+    return (receipts, bundle)
   }
 
   /// Asks for a proof until a node has one that is new enough, each node once.

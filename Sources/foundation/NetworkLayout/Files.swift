@@ -99,6 +99,13 @@ public enum Files {
     guard unsafe rename(new.path, file.path) == 0 else {
       throw .unwritable(path: file.path, reason: unsafe String(cString: strerror(errno)))
     }
+    // The new name is durable once its folder is.
+    let folder = unsafe open(file.deletingLastPathComponent().path, O_RDONLY | O_CLOEXEC)
+    guard folder >= 0 else { return }
+    defer { close(folder) }
+    guard fsync(folder) == 0 else {
+      throw .unwritable(path: file.path, reason: unsafe String(cString: strerror(errno)))
+    }
   }
 
   /// Reads a value from a file of JSON, which has no other fields than the value.

@@ -24,11 +24,12 @@ struct RocksSettings: ~Copyable {
 
     large = Self.base(options, cache: cache.pointer)
     rocksdb_options_set_write_buffer_size(large.pointer, options.writeBufferBytes / 2)
-    // Large values are ciphertext: compression would cost time and gain nothing.
+    // The keys are digests.
     rocksdb_options_set_compression(large.pointer, Int32(rocksdb_no_compression))
     rocksdb_options_set_enable_blob_files(large.pointer, 1)
     rocksdb_options_set_min_blob_size(large.pointer, Self.blobBytesMin)
-    rocksdb_options_set_blob_compression_type(large.pointer, Int32(rocksdb_no_compression))
+    // The calls of a transaction are much alike; LZ4 passes over ciphertext quickly.
+    rocksdb_options_set_blob_compression_type(large.pointer, Int32(rocksdb_lz4_compression))
     // Nothing is gained by moving large values to newer files, for they are hardly ever replaced;
     // and a damaged one would be met there, which ends all writing.
     rocksdb_options_set_enable_blob_gc(large.pointer, 0)

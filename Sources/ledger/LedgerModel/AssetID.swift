@@ -46,7 +46,7 @@ public struct AssetID: Hashable, Sendable {
   /// chains are followed. These lie in the first half of the index: a proof that one of them is
   /// absent names its neighbours.
   public var isPublic: Bool {
-    Self.publicPrefixes.contains { namespace.hasPrefix($0) }
+    Self.publicPrefixes.contains { namespace.utf8.starts(with: $0.utf8) }
       || Self.publicNamespaces.contains(namespace)
   }
 

@@ -40,6 +40,11 @@ public struct AssetLeaf: Hashable, Sendable {
       throw .invalid(
         field: "leaf", value: "\(bytes.count) bytes", remedy: "it must have \(Self.byteCount)")
     }
+    // The number of its events is one more.
+    guard sequence < .max else {
+      throw .invalid(
+        field: "leaf.sequence", value: "\(sequence)", remedy: "no trail is that long")
+    }
     self.init(sequence: sequence, head: head, valueDigest: valueDigest, position: position)
   }
 

@@ -145,7 +145,7 @@ extension Ledger {
       }
       let stored = entry.asset.octets
       guard let state = try? AssetState(decodingStored: stored, place: key.hex),
-        state.closed.count <= Limits.closedBytes, state.leaf.sequence < .max
+        state.closed.count <= Limits.closedBytes
       else { return nil }
       entries.append((key, nil))
       assets.append((key, state))

@@ -37,8 +37,19 @@ public struct APIServer: Service {
       onServerRunning: { _ in })
   }
 
+  /// Prepares a server with the same bounds for a program that finds its routes itself.
+  /// - Throws: `APIFault.certificate` if the files of HTTPS cannot be used.
+  public init(
+    configuration: APIConfiguration, logger: Logger, handler: @escaping WebRequest.Handler
+  ) throws(APIFault) {
+    try self.init(
+      routes: [], handler: handler, configuration: configuration, logger: logger,
+      onServerRunning: { _ in })
+  }
+
   private init(
-    routes: [Route], configuration: APIConfiguration, logger: Logger,
+    routes: [Route], handler: WebRequest.Handler? = nil, configuration: APIConfiguration,
+    logger: Logger,
     onServerRunning: @escaping @Sendable (_ port: Int) async -> Void
   ) throws(APIFault) {
     let limits = configuration.limits
@@ -46,7 +57,8 @@ public struct APIServer: Service {
       // A certificate names the host: browsers let no page pass for another.
       responder: RouteTable(
         routes: routes, hosts: configuration.tls == nil ? HostNames(configuration) : nil,
-        answers: Quota(limits.answerBytesInFlight)),
+        answers: Quota(limits.answerBytesInFlight),
+        other: handler.map { ($0, Quota(limits.bodyBytesInFlight)) }),
       server: try Self.transport(tls: configuration.tls, limits: limits),
       configuration: ApplicationConfiguration(
         address: .hostname(configuration.host, port: configuration.port),

@@ -10,6 +10,8 @@ struct RouteTable: HTTPResponder {
   let hosts: HostNames?
   /// Memory for answers that are being written.
   let answers: Quota
+  /// Answers what has no route here, with memory for the bodies.
+  var other: (handler: WebRequest.Handler, bodies: Quota)?
 
   func respond(to request: Request, context: ConnectionContext) async throws -> Response {
     let form = Form(accept: request.headers[.accept])
@@ -27,7 +29,13 @@ struct RouteTable: HTTPResponder {
             form: form))
         return try keepingShare(response, for: Caller(context.connection.remoteAddress))
       }
-      return unrouted(request, path, as: form)
+      guard let other else { return unrouted(request, path, as: form) }
+      let caller = Caller(context.connection.remoteAddress)
+      var response = try await other.handler(
+        WebRequest(request: request, memory: other.bodies, caller: caller)
+      ).response
+      if request.method == .head { response.body = ResponseBody() }
+      return try keepingShare(response, for: caller)
     } catch let problem as Problem {
       return Answer.problem(problem, as: form)
     }

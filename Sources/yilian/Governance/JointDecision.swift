@@ -1,4 +1,5 @@
 internal import Foundation
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout

@@ -5,7 +5,7 @@ internal import Wording
 
 /// A program that runs from a home folder.
 enum HomeProgram: String {
-  case node, router
+  case node, router, desk
 
   var executable: String { "yilian-\(rawValue)" }
 }

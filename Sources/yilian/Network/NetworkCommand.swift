@@ -41,15 +41,33 @@ extension NetworkCommand {
     @Option(help: "Organisations and members, as in network/province.json.")
     var participants: String?
 
+    @Option(
+      help:
+        """
+        Members who get a desk, with commas, or none. (default: the first three who issue or \
+        reimburse)
+        """
+    )
+    var desks: String?
+
     @Option(help: "Several chains and their routers, as in network/three-chains.json.")
     var manifest: String?
 
     func validate() throws {
       let isOfOneChain =
         nodes != nil || observers != nil || suite != nil || name != nil || participants != nil
+        || desks != nil
       guard manifest == nil || !isOfOneChain else {
         throw ValidationError("--manifest describes the chains: give only --base-port with it.")
       }
+    }
+
+    private func withDesks(of participants: Participants) -> [String] {
+      if let desks { return desks == "none" ? [] : desks.split(separator: ",").map(String.init) }
+      return participants.members.filter {
+        $0.roles.contains(where: ["issuer", "reimburser"].contains)
+      }
+      .prefix(3).map(\.id)
     }
 
     func run() async throws {
@@ -60,11 +78,12 @@ extension NetworkCommand {
             basePort: basePort
           ).create()
         } else {
+          let participants =
+            try participants.map { try Participants(file: URL(filePath: $0)) } ?? .province
           try NetworkCreation(
             folder: NetworkFolder(dir), name: name ?? "province", suite: suite ?? "sm",
             nodes: nodes ?? 4, observers: observers ?? 0, basePort: basePort,
-            participants: participants.map { try Participants(file: URL(filePath: $0)) }
-              ?? .province
+            participants: participants, desks: withDesks(of: participants)
           ).create()
         }
         Terminal.print("created \(dir)")
@@ -95,6 +114,7 @@ extension NetworkCommand {
           let nodes = try NetworkNodes(NetworkFolder(dir))
           try nodes.launch()
           try await nodes.waitUntilUp()
+          for desk in try DeskProcess.all(in: NetworkFolder(dir)) { try await desk.start() }
         }
       } catch {
         throw Failure(error)
@@ -113,6 +133,7 @@ extension NetworkCommand {
         if let chains = try ChainsNetwork(ifIn: dir) {
           try await chains.stop()
         } else {
+          for desk in try DeskProcess.all(in: NetworkFolder(dir)) { try await desk.stop() }
           try await NetworkNodes(NetworkFolder(dir)).stop()
         }
       } catch {

@@ -1,5 +1,6 @@
 internal import Cryptography
 internal import Foundation
+internal import Importing
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
@@ -15,6 +16,8 @@ struct NetworkCreation {
   let observers: Int
   let basePort: Int
   let participants: Participants
+  /// Members who get a desk.
+  var desks: [String] = []
   /// What messages call a choice of the caller.
   var called: (String) -> Words = { "--\($0)" }
 
@@ -38,6 +41,8 @@ struct NetworkCreation {
     guard 1...lastPort ~= basePort else {
       throw Failure.usage("\(called("base-port")) is \(basePort): use 1 to \(lastPort)")
     }
+    let members = participants.members.map(\.id)
+    for desk in desks { _ = try choice(desk, "--desks", of: members) }
     return suiteID
   }
 
@@ -91,6 +96,11 @@ struct NetworkCreation {
     for member in participants.members {
       genesis.members.append(
         try keys.member(member, indexKey: indexKey, file: folder.key(of: member.id)))
+    }
+    for (index, member) in participants.members.filter({ desks.contains($0.id) }).enumerated() {
+      try DeskProcess(of: member.id, in: folder).create(
+        for: member, nodes: (0..<nodes).map { configuration(of: $0).apiURL },
+        port: basePort + DeskProcess.portOffset + index)
     }
     let document = Genesis.document(genesis)
     _ = try Genesis(document: document)

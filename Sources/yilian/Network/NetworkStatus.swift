@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Importing
 internal import LedgerClient
 internal import NetworkLayout
 internal import Wire

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Documents
 internal import Foundation
+internal import Importing
 internal import Wording
 
 /// Shows what files say, and where several disagree. It needs no network and no ledger.

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
@@ -8,7 +9,7 @@ internal import Wire
 internal import Wording
 
 /// Sends one record to another chain, as routers do with all that a channel's terms release.
-struct ForwardRecord<Kind: RecordCommands>: AsyncParsableCommand {
+struct ForwardRecord<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "forward", abstract: "Sends a record to another chain, as it is now.",
@@ -55,7 +56,7 @@ struct ForwardRecord<Kind: RecordCommands>: AsyncParsableCommand {
 }
 
 /// Adds to a record of another chain what differs from chain to chain.
-struct AdoptRecord<Kind: RecordCommands>: AsyncParsableCommand {
+struct AdoptRecord<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "adopt", abstract: "Takes over the contents of a record from another chain.",

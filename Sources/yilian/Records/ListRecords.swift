@@ -2,13 +2,14 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Wording
 
 /// Lists the records of a person or unit, or of an institution's days, with their sums.
-struct ListRecords<Kind: RecordCommands>: AsyncParsableCommand {
+struct ListRecords<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "list",
@@ -121,7 +122,7 @@ struct ListRecords<Kind: RecordCommands>: AsyncParsableCommand {
   }
 }
 
-extension RecordCommands {
+extension RecordDomain {
   /// The lists of an institution, one for each day of at most a year.
   static func dailyLists(
     of institution: String, insurance: String, from: CalendarDate, to: CalendarDate

@@ -3,6 +3,7 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
@@ -11,7 +12,7 @@ internal import Wire
 internal import Wording
 
 /// Shows a record as proven now; with a member, its sealed contents too.
-struct ShowRecord<Kind: RecordCommands>: AsyncParsableCommand {
+struct ShowRecord<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "show",
@@ -153,7 +154,7 @@ extension Schema {
 }
 
 /// Prints the complete history of a record, verified before it is printed.
-struct ShowRecordTrail<Kind: RecordCommands>: AsyncParsableCommand {
+struct ShowRecordTrail<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "trail",

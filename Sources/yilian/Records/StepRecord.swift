@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
@@ -8,7 +9,7 @@ internal import Wire
 internal import Wording
 
 /// Takes a step that a kind declares, such as `yilian settlement revoke 460100:S1`.
-struct StepRecord<Kind: RecordCommands>: AsyncParsableCommand {
+struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     let steps = Kind.steps.map { method in
       let from = method.transition?.from.joined(separator: ", ") ?? ""
@@ -68,7 +69,7 @@ struct StepRecord<Kind: RecordCommands>: AsyncParsableCommand {
 }
 
 /// Carries out the joint decision that a record is wrong.
-struct AnnulRecord<Kind: RecordCommands>: AsyncParsableCommand {
+struct AnnulRecord<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "annul", abstract: "Annuls a wrong record, as a governor.",
@@ -89,7 +90,7 @@ struct AnnulRecord<Kind: RecordCommands>: AsyncParsableCommand {
 }
 
 /// Lets a member read what is sealed in a record.
-struct AddRecordReader<Kind: RecordCommands>: AsyncParsableCommand {
+struct AddRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "add-reader", abstract: "Lets another member read the sealed content.")
@@ -112,7 +113,7 @@ struct AddRecordReader<Kind: RecordCommands>: AsyncParsableCommand {
 }
 
 /// Ends a member's right to read what is sealed in a record.
-struct RemoveRecordReader<Kind: RecordCommands>: AsyncParsableCommand {
+struct RemoveRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "remove-reader",
@@ -139,7 +140,7 @@ struct RemoveRecordReader<Kind: RecordCommands>: AsyncParsableCommand {
 }
 
 /// Says whom a record concerns, if who recorded it could not (归户).
-struct AttributeRecord<Kind: RecordCommands>: AsyncParsableCommand {
+struct AttributeRecord<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "attribute",

@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Foundation
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout

@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire

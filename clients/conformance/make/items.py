@@ -137,7 +137,7 @@ def trails(book, chain):
     # Here the validators commit to a history that breaks the rules.
     for name, fault, sequence, fields in [
         ("long", PROVEN, 2**64 - 2, {}),
-        ("too-long", "brokenTrail", 2**64 - 1, {}),
+        ("too-long", "malformed", 2**64 - 1, {}),
         ("other-namespace", "brokenTrail", 3, {"namespace": "settlement"}),
         ("other-key", "brokenTrail", 3, {"key": "k"}),
         ("other-sequence", "brokenTrail", 3, {"sequence": 0}),

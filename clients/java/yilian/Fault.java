@@ -4,7 +4,7 @@ package yilian;
 public enum Fault {
   BAD_GENESIS, TOO_LARGE, MALFORMED, OTHER_CHAIN, OTHER_VALIDATORS, UNKNOWN_EPOCH, BROKEN_LINK,
   NOT_LINKED, CONTRADICTION, NOT_FINALISED, NOT_IN_INDEX, ABSENCE_NOT_SHOWN, WRONG_VALUE,
-  BROKEN_TRAIL, NOT_IN_LOG, NOT_CONSISTENT, OTHER_ANSWER;
+  BROKEN_TRAIL, NOT_IN_LOG, NOT_CONSISTENT, OTHER_ANSWER, TOO_OLD;
 
   /** Throws this fault unless the condition holds. */
   void unless(boolean condition, String reason) throws NotProven {

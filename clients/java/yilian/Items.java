@@ -102,6 +102,7 @@ final class Items {
     var leaf = new Fact.Leaf(
         numbers.getLong(), numbers.getLong(),
         Arrays.copyOfRange(encoded, 16, 48), Arrays.copyOfRange(encoded, 48, 80));
+    MALFORMED.unless(leaf.sequence() + 1 != 0, "a leaf has too many events");
     if (closedDigest.length > 0) {
       MALFORMED.unless(closed.length == 0, "a closed part comes with its digest");
       MALFORMED.unless(!Arrays.equals(sized(closedDigest, 32), ZERO), "a closed digest is zero");

@@ -62,6 +62,13 @@ final class Reader {
     return value;
   }
 
+  List<Long> packed(int number) throws NotProven {
+    var elements = new Reader(bytes(number));
+    var numbers = new ArrayList<Long>();
+    while (elements.position < elements.data.length) numbers.add(elements.varint());
+    return numbers;
+  }
+
   byte[] bytes(int number) throws NotProven {
     byte[] content = next(number);
     if (content == null) return new byte[0];
@@ -136,10 +143,10 @@ final class Reader {
     throw new NotProven(MALFORMED, "a number does not end");
   }
 
-  private boolean takeTag(int number, int kind) {
-    // Proofs have no field number above 15, so a tag is one byte.
-    if (position == data.length || data[position] != (number << 3 | kind)) return false;
-    position++;
-    return true;
+  private boolean takeTag(int number, int kind) throws NotProven {
+    int start = position;
+    if (position < data.length && varint() == (number << 3 | kind)) return true;
+    position = start;
+    return false;
   }
 }

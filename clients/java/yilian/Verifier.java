@@ -18,6 +18,7 @@ import java.util.List;
  */
 public final class Verifier {
   private static final int GENESIS_BYTES_MAX = 4 << 20;
+  static final int ITEMS_MAX = 65_536;
   private static final int LINKS_MAX = 10_000;
 
   /** Its parts stay encoded, so that the first bad one ends the work. */
@@ -84,8 +85,8 @@ public final class Verifier {
 
   private Bundle readBundle(Reader r) throws NotProven {
     MALFORMED.unless(r.uint32(1) == 1, "this is not a bundle of format 1");
-    return new Bundle(
-        r.bytes(2), r.list(3, limits.items(), TOO_LARGE), r.list(4, LINKS_MAX, MALFORMED));
+    int most = Math.min(limits.items(), ITEMS_MAX);
+    return new Bundle(r.bytes(2), r.list(3, most, TOO_LARGE), r.list(4, LINKS_MAX, MALFORMED));
   }
 
   private static Epoch.Validator validator(JsonObject record) {

@@ -42,6 +42,7 @@ async function proveValue({ suite, header }, proof) {
     sequence: integer(encoded.subarray(0, 8)), position: integer(encoded.subarray(8, 16)),
     head: encoded.subarray(16, 48), valueDigest: encoded.subarray(48, 80),
   };
+  check(leaf.sequence + 1n < 1n << 64n, 'malformed', 'a leaf has too many events');
   let { closed, closedDigest } = proof;
   if (closedDigest.length > 0) {
     check(closed.length === 0, 'malformed', 'a closed part comes with its digest');
@@ -74,7 +75,6 @@ async function proveTrail(trusted, proof) {
   await takePage(trusted, trail, proof.events);
   const [newest, count] = [trail.events[0], BigInt(proof.events.length) + proof.earlier];
   const [fault, name] = ['brokenTrail', `the trail of '${current.namespace}/${current.key}'`];
-  check(count < 1n << 64n, fault, `${name} has too many events`);
   check(count - 1n === current.leaf.sequence, fault, `${name} does not have ${count} events`);
   check(equal(newest.valueDigest, current.leaf.valueDigest), fault, `${name} has another value`);
   return trail;

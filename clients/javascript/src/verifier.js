@@ -8,15 +8,16 @@ import { Domain, hash } from './suites.js';
 import { decode } from './wire.js';
 
 const GENESIS_BYTES_MAX = 4 << 20;
+const ITEMS_MAX = 65_536;
 const SUITE_NUMBERS = new Map([['sm', 1], ['intl', 2], ['nist', 3]]);
 
 export class Verifier {
   #chain;
   #limits;
 
-  constructor(chain, { bytes = 32 << 20, items = 65_536, signatures = 10_000 } = {}) {
+  constructor(chain, { bytes = 32 << 20, items = ITEMS_MAX, signatures = 10_000 } = {}) {
     this.#chain = chain;
-    this.#limits = { bytes, items, signatures };
+    this.#limits = { bytes, items: Math.min(items, ITEMS_MAX), signatures };
   }
 
   static async trust(genesis, suites, limits) {

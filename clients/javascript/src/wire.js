@@ -48,6 +48,11 @@ class Reader {
     return Number(value);
   }
 
+  *packed(number) {
+    const elements = new Reader(this.bytes(number));
+    while (!elements.atEnd) yield elements.#varint();
+  }
+
   bytes(number) {
     const content = this.#content(number);
     check(content?.length !== 0, 'malformed', 'an empty field is written out');
@@ -113,9 +118,9 @@ class Reader {
   }
 
   #takeTag(number, kind) {
-    // Proofs have no field number above 15, so a tag is one byte.
-    if (this.#data[this.#position] !== ((number << 3) | kind)) return false;
-    this.#position += 1;
-    return true;
+    const start = this.#position;
+    if (!this.atEnd && Number(this.#varint()) === ((number << 3) | kind)) return true;
+    this.#position = start;
+    return false;
   }
 }

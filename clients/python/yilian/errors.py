@@ -23,6 +23,7 @@ class Fault(Enum):
     NOT_IN_LOG = "notInLog"
     NOT_CONSISTENT = "notConsistent"
     OTHER_ANSWER = "otherAnswer"
+    TOO_OLD = "tooOld"
 
     def unless(self, condition, reason):
         """Raises this fault unless the condition holds."""

@@ -58,6 +58,7 @@ class Items:
         is_there = trees.index_root(suite, place, node, path) == self._state.index_root
         Fault.NOT_IN_INDEX.unless(is_there, f"'{namespace}/{key}' is not in the index as claimed")
         leaf = Leaf(*unpack(">QQ32s32s", sized(encoded, 80)))
+        Fault.MALFORMED.unless(leaf.sequence + 1 < 1 << 64, "a leaf has too many events")
         if closed_digest:
             Fault.MALFORMED.unless(not closed, "a closed part comes with its digest")
             Fault.MALFORMED.unless(sized(closed_digest, 32) != ZERO, "a closed digest is zero")
@@ -89,7 +90,6 @@ class Items:
         trail.take(events)
         (newest, _), count = events[-1], len(events) + earlier
         broken, name = Fault.BROKEN_TRAIL, f"the trail of '{current.namespace}/{current.key}'"
-        broken.unless(count < 1 << 64, f"{name} has too many events")
         broken.unless(count - 1 == current.leaf.sequence, f"{name} does not have {count} events")
         broken.unless(newest.value_digest == current.leaf.value_digest, f"{name} has another value")
         return trail

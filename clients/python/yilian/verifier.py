@@ -12,6 +12,7 @@ from .suites import SUITES, Domain
 from .wire import decode
 
 GENESIS_BYTES_MAX = 4 << 20
+ITEMS_MAX = 65_536
 LINKS_MAX = 10_000
 
 
@@ -20,7 +21,7 @@ class Limits:
     """The most that one bundle may have, which bounds the work that a stranger can cause."""
 
     bytes: int = 32 << 20
-    items: int = 65_536
+    items: int = ITEMS_MAX
     signatures: int = 10_000
 
 
@@ -53,7 +54,8 @@ class Verifier:
 
         def read(r):
             Fault.MALFORMED.unless(r.integer(1) == 1, "this is not a bundle of format 1")
-            return r.bytes(2), r.list(3, limits.items, Fault.TOO_LARGE), r.list(4, LINKS_MAX)
+            most = min(limits.items, ITEMS_MAX)
+            return r.bytes(2), r.list(3, most, Fault.TOO_LARGE), r.list(4, LINKS_MAX)
 
         signed, items, links = decode(bytes(bundle), read)
         Fault.MALFORMED.unless(items, "the bundle proves nothing")

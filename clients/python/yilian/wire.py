@@ -40,6 +40,11 @@ class Reader:
         Fault.MALFORMED.unless(value >> bits == 0, "a number is too large for its field")
         return value
 
+    def packed(self, number):
+        elements = Reader(self.bytes(number))
+        while not elements.at_end:
+            yield elements._varint()
+
     def bytes(self, number):
         content = self._content(number)
         Fault.MALFORMED.unless(content != b"", "an empty field is written out")
@@ -93,8 +98,8 @@ class Reader:
         return content
 
     def _take_tag(self, number, kind):
-        # Proofs have no field number above 15, so a tag is one byte.
-        if self.at_end or self.data[self._position] != number << 3 | kind:
-            return False
-        self._position += 1
-        return True
+        start = self._position
+        if not self.at_end and self._varint() == number << 3 | kind:
+            return True
+        self._position = start
+        return False

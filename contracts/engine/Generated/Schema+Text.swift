@@ -3,921 +3,921 @@
 extension Schema {
   static let text = """
     message yilian.accounts.v1.Facts
-      type yilian.accounts.v1.Facts.Type 用户标识类型
-      insurance string 参保险种, national code
-      place string 参保地; of a unit, its own; follows the enrolment
+      1 type yilian.accounts.v1.Facts.Type 用户标识类型
+      2 insurance string 参保险种, national code
+      3 place string 参保地; of a unit, its own; follows the enrolment
     enum yilian.accounts.v1.Facts.Type
-      ID_CARD - 居民身份证
-      PASSPORT - 护照
-      OTHER - 其他证件
-      UNIT_CODE - 统一社会信用代码
+      0 ID_CARD - 居民身份证
+      1 PASSPORT - 护照
+      2 OTHER - 其他证件
+      3 UNIT_CODE - 统一社会信用代码
     message yilian.accounts.v1.Open
-      draft yilian.records.v1.Draft its name is the person's or unit's tag in hexadecimal
-      facts yilian.accounts.v1.Facts
+      1 draft yilian.records.v1.Draft its name is the person's or unit's tag in hexadecimal
+      2 facts yilian.accounts.v1.Facts
     message yilian.accounts.v1.State
-      head yilian.records.v1.Head
-      facts yilian.accounts.v1.Facts
-      status yilian.accounts.v1.State.Status
-      tags *yilian.accounts.v1.Tag 关联标识
-      standings *yilian.accounts.v1.Standing 身份与待遇
-      check yilian.accounts.v1.IdentityCheck 最近一次身份核验
+      1 head yilian.records.v1.Head
+      2 facts yilian.accounts.v1.Facts
+      3 status yilian.accounts.v1.State.Status
+      4 tags *yilian.accounts.v1.Tag 关联标识
+      5 standings *yilian.accounts.v1.Standing 身份与待遇
+      6 check yilian.accounts.v1.IdentityCheck 最近一次身份核验
     enum yilian.accounts.v1.State.Status
-      OPEN - 正常
-      CLOSED - 已注销
-      ANNULLED - a joint decision ended it: its name is free
+      0 OPEN - 正常
+      1 CLOSED - 已注销
+      2 ANNULLED - a joint decision ended it: its name is free
     message yilian.accounts.v1.Tag
-      tag string 标识, in hexadecimal
-      kind yilian.accounts.v1.Tag.Kind 类别
+      1 tag string 标识, in hexadecimal
+      2 kind yilian.accounts.v1.Tag.Kind 类别
     enum yilian.accounts.v1.Tag.Kind
-      PHONE - 手机号码
-      INSURED_CODE - 参保人编码
-      FORMER - 原标识: another document, or an older index key
+      0 PHONE - 手机号码
+      1 INSURED_CODE - 参保人编码
+      2 FORMER - 原标识: another document, or an older index key
     message yilian.accounts.v1.Tagged
-      account string
+      1 account string
     message yilian.accounts.v1.ChangeTag
-      record string
-      tag yilian.accounts.v1.Tag
+      1 record string
+      2 tag yilian.accounts.v1.Tag
     message yilian.accounts.v1.IdentityCheck
-      means yilian.accounts.v1.IdentityCheck.Means 核验方式
-      outcome yilian.accounts.v1.IdentityCheck.Outcome 核验结果
-      provider string 核验机构
-      purpose string 用途: the authorisation that it is for, if any
-      reference bytes of the provider's own record, 32 bytes at most
-      timeMs uint64 核验时间; given by the contract
+      1 means yilian.accounts.v1.IdentityCheck.Means 核验方式
+      2 outcome yilian.accounts.v1.IdentityCheck.Outcome 核验结果
+      3 provider string 核验机构
+      4 purpose string 用途: the authorisation that it is for, if any
+      5 reference bytes of the provider's own record, 32 bytes at most
+      6 timeMs uint64 核验时间; given by the contract
     enum yilian.accounts.v1.IdentityCheck.Means
-      FACE - 人脸识别
-      CARRIER - 运营商三要素
-      SMS - 短信验证码
-      ID_CARD - 身份证拍照
-      INSURANCE_CODE - 医保电子凭证
+      0 FACE - 人脸识别
+      1 CARRIER - 运营商三要素
+      2 SMS - 短信验证码
+      3 ID_CARD - 身份证拍照
+      4 INSURANCE_CODE - 医保电子凭证
     enum yilian.accounts.v1.IdentityCheck.Outcome
-      FAILED - 核对失败
-      RECOGNISED - 已识别
-      VERIFIED - 已校验
+      0 FAILED - 核对失败
+      1 RECOGNISED - 已识别
+      2 VERIFIED - 已校验
     message yilian.accounts.v1.CheckIdentity
-      record string
-      check yilian.accounts.v1.IdentityCheck
+      1 record string
+      2 check yilian.accounts.v1.IdentityCheck
     message yilian.accounts.v1.Standing
-      kind yilian.accounts.v1.Standing.Kind 类别
-      number string 编号, unique within the kind
-      place string 统筹区
-      institution string 机构, if it is about one
-      scope string 范围: insurance, right or list
-      fromDate uint32 开始日期
-      untilDate uint32 截止日期; 0: no end
-      chosen bool 选定: of several, the one that counts
-      status yilian.accounts.v1.Standing.Status 状态; given by the contract
-      by string 登记人; given by the contract
+      1 kind yilian.accounts.v1.Standing.Kind 类别
+      2 number string 编号, unique within the kind
+      3 place string 统筹区
+      4 institution string 机构, if it is about one
+      5 scope string 范围: insurance, right or list
+      6 fromDate uint32 开始日期
+      7 untilDate uint32 截止日期; 0: no end
+      8 chosen bool 选定: of several, the one that counts
+      9 status yilian.accounts.v1.Standing.Status 状态; given by the contract
+      10 by string 登记人; given by the contract
     enum yilian.accounts.v1.Standing.Kind
-      ENROLMENT - 参保
-      FILING - 异地就医备案
-      BENEFIT - 专项待遇
-      MEDICATION - 存余药量
-      INSTITUTION - 定点选择
-      AID - 救助身份
-      PRESCRIPTION - 电子处方
-      BLACK - 黑名单
-      WHITE - 白名单
-      SUSPENSION - 待遇暂停
-      AGREEMENT - 定点协议
-      STATION - 基层站点
-      LICENCE - 资质
-      RIGHT - 事项权限
+      0 ENROLMENT - 参保
+      1 FILING - 异地就医备案
+      2 BENEFIT - 专项待遇
+      3 MEDICATION - 存余药量
+      4 INSTITUTION - 定点选择
+      5 AID - 救助身份
+      6 PRESCRIPTION - 电子处方
+      7 BLACK - 黑名单
+      8 WHITE - 白名单
+      9 SUSPENSION - 待遇暂停
+      10 AGREEMENT - 定点协议
+      11 STATION - 基层站点
+      12 LICENCE - 资质
+      13 RIGHT - 事项权限
     enum yilian.accounts.v1.Standing.Status
-      PROPOSED - 待复核
-      IN_FORCE - 有效
-      ENDED - 已终止
+      0 PROPOSED - 待复核
+      1 IN_FORCE - 有效
+      2 ENDED - 已终止
     message yilian.accounts.v1.SetStanding
-      record string
-      standing yilian.accounts.v1.Standing
+      1 record string
+      2 standing yilian.accounts.v1.Standing
     message yilian.accounts.v1.StandingStep
-      record string
-      kind yilian.accounts.v1.Standing.Kind
-      number string of `moveEnrolment`: the new place's proposed enrolment
-      reason string
+      1 record string
+      2 kind yilian.accounts.v1.Standing.Kind
+      3 number string of `moveEnrolment`: the new place's proposed enrolment
+      4 reason string
     message yilian.archives.v1.Facts
-      category yilian.archives.v1.Facts.Category 类别
-      date uint32 日期, yyyymmdd
-      institution string 立档单位
-      years uint32 保管期限; 0: for ever
-      matter yilian.archives.v1.Matter 办理情况, of MATTER only
+      1 category yilian.archives.v1.Facts.Category 类别
+      2 date uint32 日期, yyyymmdd
+      3 institution string 立档单位
+      4 years uint32 保管期限; 0: for ever
+      5 matter yilian.archives.v1.Matter 办理情况, of MATTER only
     enum yilian.archives.v1.Facts.Category
-      INSURED - 参保人基础信息
-      CONTRIBUTION - 缴费记录
-      TRANSFER - 社保转移记录
-      CHANGE - 参保信息变更
-      MATTER - 业务档案
+      0 INSURED - 参保人基础信息
+      1 CONTRIBUTION - 缴费记录
+      2 TRANSFER - 社保转移记录
+      3 CHANGE - 参保信息变更
+      4 MATTER - 业务档案
     message yilian.archives.v1.Matter
-      channel string 办理渠道
-      station string 站点编码
-      outcome string 办理结果
-      rating uint32 评价: 1 满意, 2 一般, 3 不满意; 0: none
+      1 channel string 办理渠道
+      2 station string 站点编码
+      3 outcome string 办理结果
+      4 rating uint32 评价: 1 满意, 2 一般, 3 不满意; 0: none
     message yilian.archives.v1.Put
-      draft yilian.records.v1.Draft
-      facts yilian.archives.v1.Facts
+      1 draft yilian.records.v1.Draft
+      2 facts yilian.archives.v1.Facts
     message yilian.archives.v1.Check
-      stage yilian.archives.v1.Check.Stage 环节
-      authentic bool 真实性
-      complete bool 完整性
-      usable bool 可用性
-      secure bool 安全性
-      problems *string 问题代码
-      version uint32 版本; given by the contract
-      timeMs uint64 检测时间; given by the contract
+      1 stage yilian.archives.v1.Check.Stage 环节
+      2 authentic bool 真实性
+      3 complete bool 完整性
+      4 usable bool 可用性
+      5 secure bool 安全性
+      6 problems *string 问题代码
+      7 version uint32 版本; given by the contract
+      8 timeMs uint64 检测时间; given by the contract
     enum yilian.archives.v1.Check.Stage
-      FILING - 归档
-      TRANSFER - 移交与接收
-      PRESERVATION - 长期保存
+      0 FILING - 归档
+      1 TRANSFER - 移交与接收
+      2 PRESERVATION - 长期保存
     message yilian.archives.v1.CheckCall
-      record string
-      check yilian.archives.v1.Check
+      1 record string
+      2 check yilian.archives.v1.Check
     message yilian.archives.v1.State
-      head yilian.records.v1.Head
-      facts yilian.archives.v1.Facts
-      status yilian.archives.v1.State.Status
-      checks *yilian.archives.v1.Check 四性检测: the latest of each stage
+      1 head yilian.records.v1.Head
+      2 facts yilian.archives.v1.Facts
+      3 status yilian.archives.v1.State.Status
+      4 checks *yilian.archives.v1.Check 四性检测: the latest of each stage
     enum yilian.archives.v1.State.Status
-      FILED - 已归档
-      REVOKED - 已撤销
-      ANNULLED - a joint decision ended it: its name is free
+      0 FILED - 已归档
+      1 REVOKED - 已撤销
+      2 ANNULLED - a joint decision ended it: its name is free
     message yilian.authorisations.v1.Facts
-      grantee string 授权单位: an organisation
-      kinds *string 授权内容: kinds of records, e.g. invoice
-      records *string 指定记录: only these, as NAMESPACE/KEY; none: all of the kinds and days
-      fromDate uint32 记录起始日期
-      untilDate uint32 记录截止日期
-      purpose string 用途
-      expiresMs uint64 授权期限
-      uses uint32 调阅次数上限; 0: no limit
-      outlet yilian.authorisations.v1.Facts.Outlet 渠道
-      custodian string 保管单位: an organisation that consents for its members' records
-      levels uint32 审批级数: approvals at the custodian before its consent, 0 to 4
-      code bytes 授权码: hash of the secret that the person showed, if any
+      1 grantee string 授权单位: an organisation
+      2 kinds *string 授权内容: kinds of records, e.g. invoice
+      3 records *string 指定记录: only these, as NAMESPACE/KEY; none: all of the kinds and days
+      4 fromDate uint32 记录起始日期
+      5 untilDate uint32 记录截止日期
+      6 purpose string 用途
+      7 expiresMs uint64 授权期限
+      8 uses uint32 调阅次数上限; 0: no limit
+      9 outlet yilian.authorisations.v1.Facts.Outlet 渠道
+      10 custodian string 保管单位: an organisation that consents for its members' records
+      11 levels uint32 审批级数: approvals at the custodian before its consent, 0 to 4
+      12 code bytes 授权码: hash of the secret that the person showed, if any
     enum yilian.authorisations.v1.Facts.Outlet
-      COUNTER - 窗口
-      WIDGET - 挂件
-      QR_CODE - 二维码
-      APP - 手机应用
-      TERMINAL - 自助机
+      0 COUNTER - 窗口
+      1 WIDGET - 挂件
+      2 QR_CODE - 二维码
+      3 APP - 手机应用
+      4 TERMINAL - 自助机
     message yilian.authorisations.v1.Request
-      name string 32 random hexadecimal digits, chosen by the caller
-      facts yilian.authorisations.v1.Facts
+      1 name string 32 random hexadecimal digits, chosen by the caller
+      2 facts yilian.authorisations.v1.Facts
     message yilian.authorisations.v1.Accept
-      name string
-      account string of who consents; empty for a custodian
-      records *string named instead of those that were asked for
+      1 name string
+      2 account string of who consents; empty for a custodian
+      3 records *string named instead of those that were asked for
     message yilian.authorisations.v1.Grant
-      name string
-      facts yilian.authorisations.v1.Facts
-      account string
+      1 name string
+      2 facts yilian.authorisations.v1.Facts
+      3 account string
     message yilian.authorisations.v1.IssueCode
-      name string hash of the hash of its secret, in hexadecimal
-      account string
+      1 name string hash of the hash of its secret, in hexadecimal
+      2 account string
     message yilian.authorisations.v1.CodeState
-      registrar string 登记机构
-      expiresMs uint64 有效期至
-      authorisation string 授权编号: the request that used it up
+      1 registrar string 登记机构
+      2 expiresMs uint64 有效期至
+      3 authorisation string 授权编号: the request that used it up
     message yilian.authorisations.v1.Decision
-      name string
-      reason string
+      1 name string
+      2 reason string
     message yilian.authorisations.v1.State
-      facts yilian.authorisations.v1.Facts
-      status yilian.authorisations.v1.State.Status
-      by string 申请人: the member that asked
-      registrar string 登记机构: the organisation that registered the consent
-      used uint32 已调阅次数
-      grantedMs uint64 授权时间
-      approvers *string 审批人: one member for each level so far
+      1 facts yilian.authorisations.v1.Facts
+      2 status yilian.authorisations.v1.State.Status
+      3 by string 申请人: the member that asked
+      4 registrar string 登记机构: the organisation that registered the consent
+      5 used uint32 已调阅次数
+      6 grantedMs uint64 授权时间
+      7 approvers *string 审批人: one member for each level so far
     enum yilian.authorisations.v1.State.Status
-      REQUESTED - 待授权
-      GRANTED - 已授权
-      REFUSED - 已拒绝
-      REVOKED - 已撤销
+      0 REQUESTED - 待授权
+      1 GRANTED - 已授权
+      2 REFUSED - 已拒绝
+      3 REVOKED - 已撤销
     message yilian.authorisations.v1.Reason
-      purpose string 用途
-      operator string 经办人: a staff number or a desk, not a person's name
+      1 purpose string 用途
+      2 operator string 经办人: a staff number or a desk, not a person's name
     message yilian.authorisations.v1.Use
-      name string 32 random hexadecimal digits, chosen by the caller
-      records *string 1 to 64, each as NAMESPACE/KEY
-      reason yilian.authorisations.v1.Reason
-      authorisation string 授权编号; empty for an owner or permanent reader
+      1 name string 32 random hexadecimal digits, chosen by the caller
+      2 records *string 1 to 64, each as NAMESPACE/KEY
+      3 reason yilian.authorisations.v1.Reason
+      4 authorisation string 授权编号; empty for an owner or permanent reader
     message yilian.authorisations.v1.Answer
-      name string
-      keys *yilian.authorisations.v1.Key
-      denied string 拒绝理由: no key is released
+      1 name string
+      2 keys *yilian.authorisations.v1.Key
+      3 denied string 拒绝理由: no key is released
     message yilian.authorisations.v1.Key
-      record string
-      key yilian.records.v1.WrappedKey of the main content
-      further *yilian.records.v1.WrappedKey of the contents after it, in their order
+      1 record string
+      2 key yilian.records.v1.WrappedKey of the main content
+      3 further *yilian.records.v1.WrappedKey of the contents after it, in their order
     message yilian.authorisations.v1.UseState
-      use yilian.authorisations.v1.Use
-      member string
-      status yilian.authorisations.v1.UseState.Status
-      timeMs uint64 since when it has this status
-      contents *bytes digest of each record's main content at that time
-      keys *yilian.authorisations.v1.Key released by the owners so far
-      owners *string of each record, when it was asked for
-      registrar string the organisation that registered the consent
+      1 use yilian.authorisations.v1.Use
+      2 member string
+      3 status yilian.authorisations.v1.UseState.Status
+      4 timeMs uint64 since when it has this status
+      5 contents *bytes digest of each record's main content at that time
+      6 keys *yilian.authorisations.v1.Key released by the owners so far
+      7 owners *string of each record, when it was asked for
+      8 registrar string the organisation that registered the consent
     enum yilian.authorisations.v1.UseState.Status
-      ASKED - 待答复: the records' owners have not released all keys
-      ANSWERED - 已答复
-      DENIED - 已拒绝
+      0 ASKED - 待答复: the records' owners have not released all keys
+      1 ANSWERED - 已答复
+      2 DENIED - 已拒绝
     message yilian.invoices.v1.Share
-      facts yilian.invoices.v1.Facts
-      blueCode string of a red invoice: what it reverses
-      blueNumber string
-      cursor uint64 position in the source's operation log of the event that recorded it
-      again uint32 how often it was shared with the destination before
+      1 facts yilian.invoices.v1.Facts
+      2 blueCode string of a red invoice: what it reverses
+      3 blueNumber string
+      4 cursor uint64 position in the source's operation log of the event that recorded it
+      5 again uint32 how often it was shared with the destination before
     message yilian.invoices.v1.Update
-      code string
-      number string
-      prints uint32
-      paperCode string if it was exchanged for a paper invoice
-      paperNumber string
-      version uint64 events in its trail so far: a later status has another name
+      1 code string
+      2 number string
+      3 prints uint32
+      4 paperCode string if it was exchanged for a paper invoice
+      5 paperNumber string
+      6 version uint64 events in its trail so far: a later status has another name
     message yilian.invoices.v1.RefusedShare
-      code string
-      number string
-      channel string the packet that brought it
-      sequence uint64
-      fault yilian.invoices.v1.RefusedShare.Fault
+      1 code string
+      2 number string
+      3 channel string the packet that brought it
+      4 sequence uint64
+      5 fault yilian.invoices.v1.RefusedShare.Fault
     enum yilian.invoices.v1.RefusedShare.Fault
-      NONE -
-      DOES_NOT_OPEN -
-      OTHER_CONTENT - it opens, and is not what the packet's commitment says
-      OTHER_FACTS - the file is of another invoice than the packet says
+      0 NONE -
+      1 DOES_NOT_OPEN -
+      2 OTHER_CONTENT - it opens, and is not what the packet's commitment says
+      3 OTHER_FACTS - the file is of another invoice than the packet says
     message yilian.invoices.v1.Request
-      number uint64 from 1, chosen by the asker and used once; the newest request counts
-      cursor uint64 position in the destination's operation log to begin at
-      most uint32
+      1 number uint64 from 1, chosen by the asker and used once; the newest request counts
+      2 cursor uint64 position in the destination's operation log to begin at
+      3 most uint32
     message yilian.invoices.v1.Requested
-      origin bytes
-      sequence uint64
-      requester string
-      request yilian.invoices.v1.Request
+      1 origin bytes
+      2 sequence uint64
+      3 requester string
+      4 request yilian.invoices.v1.Request
     message yilian.invoices.v1.Check
-      query string chosen by the asker, used once
-      code string
-      number string
-      amountFen sint64
-      issueDate uint32
+      1 query string chosen by the asker, used once
+      2 code string
+      3 number string
+      4 amountFen sint64
+      5 issueDate uint32
     message yilian.invoices.v1.CheckAnswer
-      verdict yilian.invoices.v1.CheckAnswer.Verdict
-      reversed bool the rest only if authentic
-      locked bool
-      postedFen sint64
+      1 verdict yilian.invoices.v1.CheckAnswer.Verdict
+      2 reversed bool the rest only if authentic
+      3 locked bool
+      4 postedFen sint64
     enum yilian.invoices.v1.CheckAnswer.Verdict
-      UNKNOWN -
-      DIFFERS - it has another amount or date
-      AUTHENTIC -
+      0 UNKNOWN -
+      1 DIFFERS - it has another amount or date
+      2 AUTHENTIC -
     message yilian.invoices.v1.AnsweredCheck
-      origin bytes
-      channel string
-      sequence uint64
-      answer yilian.invoices.v1.CheckAnswer
+      1 origin bytes
+      2 channel string
+      3 sequence uint64
+      4 answer yilian.invoices.v1.CheckAnswer
     message yilian.invoices.v1.RemoteLock
-      code string
-      number string
-      purpose string
-      expiresMs uint64
+      1 code string
+      2 number string
+      3 purpose string
+      4 expiresMs uint64
     message yilian.invoices.v1.RemoteUnlock
-      code string
-      number string
-      expiresMs uint64 of the lock
+      1 code string
+      2 number string
+      3 expiresMs uint64 of the lock
     message yilian.invoices.v1.RemotePost
-      code string
-      number string
-      amountFen sint64
-      unit string the sender's
-      postingId string
+      1 code string
+      2 number string
+      3 amountFen sint64
+      4 unit string the sender's
+      5 postingId string
     message yilian.invoices.v1.RemoteUnpost
-      code string
-      number string
-      unit string the sender's
-      postingId string
+      1 code string
+      2 number string
+      3 unit string the sender's
+      4 postingId string
     message yilian.invoices.v1.Grantee
-      code string
-      number string
-      grantee string member of the source
-      sinceMs uint64 of the grant
+      1 code string
+      2 number string
+      3 grantee string member of the source
+      4 sinceMs uint64 of the grant
     message yilian.invoices.v1.Facts
-      code string 票据代码
-      number string 票据号码
-      amountFen sint64 金额; negative for red
-      issueDate uint32 开票日期, yyyymmdd
-      institution string code of the issuing party
-      region string supervisor area code
-      signed yilian.invoices.v1.Facts.Signed what the recorder found of the file's signatures
-      institutionName string name of the issuing party
-      settled yilian.invoices.v1.Settled 医保结算; absent if the invoice says nothing of it
+      1 code string 票据代码
+      2 number string 票据号码
+      3 amountFen sint64 金额; negative for red
+      4 issueDate uint32 开票日期, yyyymmdd
+      5 institution string code of the issuing party
+      6 region string supervisor area code
+      7 signed yilian.invoices.v1.Facts.Signed what the recorder found of the file's signatures
+      8 institutionName string name of the issuing party
+      9 settled yilian.invoices.v1.Settled 医保结算; absent if the invoice says nothing of it
     enum yilian.invoices.v1.Facts.Signed
-      NOT_CHECKED -
-      NOT_SIGNED -
-      NOT_CHECKABLE - signed, but nobody can tell by whom or what
-      VERIFIED - by certificates that the chain trusts
+      0 NOT_CHECKED -
+      1 NOT_SIGNED -
+      2 NOT_CHECKABLE - signed, but nobody can tell by whom or what
+      3 VERIFIED - by certificates that the chain trusts
     message yilian.invoices.v1.Settled
-      id string 结算ID, if the invoice has it
-      date uint32 结算日期; 0 if it has none
-      pooledFen sint64 统筹基金支付金额
-      selfPaidFen sint64 个人自付金额
+      1 id string 结算ID, if the invoice has it
+      2 date uint32 结算日期; 0 if it has none
+      3 pooledFen sint64 统筹基金支付金额
+      4 selfPaidFen sint64 个人自付金额
     message yilian.invoices.v1.PutBlue
-      facts yilian.invoices.v1.Facts
-      owner string
-      content yilian.records.v1.Content
-      subjects yilian.records.v1.Subjects
+      1 facts yilian.invoices.v1.Facts
+      2 owner string
+      3 content yilian.records.v1.Content
+      4 subjects yilian.records.v1.Subjects
     message yilian.invoices.v1.PutRed
-      facts yilian.invoices.v1.Facts
-      owner string
-      content yilian.records.v1.Content
-      subjects yilian.records.v1.Subjects
-      blueCode string
-      blueNumber string
+      1 facts yilian.invoices.v1.Facts
+      2 owner string
+      3 content yilian.records.v1.Content
+      4 subjects yilian.records.v1.Subjects
+      5 blueCode string
+      6 blueNumber string
     message yilian.invoices.v1.PutDetail
-      code string
-      number string
-      content yilian.records.v1.Content
+      1 code string
+      2 number string
+      3 content yilian.records.v1.Content
     message yilian.invoices.v1.Print
-      code string
-      number string
+      1 code string
+      2 number string
     message yilian.invoices.v1.ExchangePaper
-      code string
-      number string
-      paperCode string
-      paperNumber string
+      1 code string
+      2 number string
+      3 paperCode string
+      4 paperNumber string
     message yilian.invoices.v1.Lock
-      code string
-      number string
-      purpose string
-      expiresMs uint64
+      1 code string
+      2 number string
+      3 purpose string
+      4 expiresMs uint64
     message yilian.invoices.v1.Unlock
-      code string
-      number string
+      1 code string
+      2 number string
     message yilian.invoices.v1.Post
-      code string
-      number string
-      amountFen sint64
-      postingId string the unit's own voucher number, unique per invoice and unit
+      1 code string
+      2 number string
+      3 amountFen sint64
+      4 postingId string the unit's own voucher number, unique per invoice and unit
     message yilian.invoices.v1.Unpost
-      code string
-      number string
-      postingId string
+      1 code string
+      2 number string
+      3 postingId string
     message yilian.invoices.v1.State
-      head yilian.records.v1.Head
-      facts yilian.invoices.v1.Facts
-      status yilian.invoices.v1.State.Status
-      relatedCode string of a red: its blue; of a reversed blue: its red
-      relatedNumber string
-      prints uint32
-      paper yilian.invoices.v1.Paper
-      hold yilian.invoices.v1.Hold the lock, if any
-      postings *yilian.invoices.v1.Posting
-      turns *yilian.invoices.v1.Turn of units that did what can be done again and again
-      use yilian.invoices.v1.Use of an invoice of another chain: as that told last
-      link yilian.invoices.v1.Link 票据关联: to the settlement that paid a part of it
+      1 head yilian.records.v1.Head
+      2 facts yilian.invoices.v1.Facts
+      3 status yilian.invoices.v1.State.Status
+      4 relatedCode string of a red: its blue; of a reversed blue: its red
+      5 relatedNumber string
+      6 prints uint32
+      7 paper yilian.invoices.v1.Paper
+      8 hold yilian.invoices.v1.Hold the lock, if any
+      9 postings *yilian.invoices.v1.Posting
+      10 turns *yilian.invoices.v1.Turn of units that did what can be done again and again
+      11 use yilian.invoices.v1.Use of an invoice of another chain: as that told last
+      12 link yilian.invoices.v1.Link 票据关联: to the settlement that paid a part of it
     enum yilian.invoices.v1.State.Status
-      RECORDED -
-      REVERSED - 红冲: a red invoice ended it
-      ANNULLED - a joint decision ended it: its name is free
+      0 RECORDED -
+      1 REVERSED - 红冲: a red invoice ended it
+      2 ANNULLED - a joint decision ended it: its name is free
     message yilian.invoices.v1.Link
-      settlement string
-      differing *string fields that do not agree, as JSON names them
-      pooledFen sint64 what the pooled fund paid, as the settlement has it
-      ended bool the settlement was revoked, refunded or voided since
+      1 settlement string
+      2 differing *string fields that do not agree, as JSON names them
+      3 pooledFen sint64 what the pooled fund paid, as the settlement has it
+      4 ended bool the settlement was revoked, refunded or voided since
     message yilian.invoices.v1.Turn
-      unit string organisation
-      count uint32
-      chain bytes the unit's; empty for this one
-      lockedMs uint64 in all, with what is left of a lock in force
+      1 unit string organisation
+      2 count uint32
+      3 chain bytes the unit's; empty for this one
+      4 lockedMs uint64 in all, with what is left of a lock in force
     message yilian.invoices.v1.Use
-      postedFen sint64 by all units together
-      lockedUntilMs uint64 0 without a lock
-      redCode string of the red invoice that reverses it, if any
-      redNumber string
-      annulled bool
-      after uint32 earlier invoices of this name, which were annulled
-      events uint64 in its trail so far: a copy takes no older word
+      1 postedFen sint64 by all units together
+      2 lockedUntilMs uint64 0 without a lock
+      3 redCode string of the red invoice that reverses it, if any
+      4 redNumber string
+      5 annulled bool
+      6 after uint32 earlier invoices of this name, which were annulled
+      7 events uint64 in its trail so far: a copy takes no older word
     message yilian.invoices.v1.Passage
-      channel string
-      sequence uint64
-      ending bool it tells of its end
+      1 channel string
+      2 sequence uint64
+      3 ending bool it tells of its end
     message yilian.invoices.v1.Paper
-      code string
-      number string
-      timeMs uint64
+      1 code string
+      2 number string
+      3 timeMs uint64
     message yilian.invoices.v1.Hold
-      holder string
-      purpose string
-      expiresMs uint64
-      sinceMs uint64
-      chain bytes the holder's, if it is another
-      passage yilian.invoices.v1.Passage
-      unit string the holder's organisation
+      1 holder string
+      2 purpose string
+      3 expiresMs uint64
+      4 sinceMs uint64
+      5 chain bytes the holder's, if it is another
+      6 passage yilian.invoices.v1.Passage
+      7 unit string the holder's organisation
     message yilian.invoices.v1.Posting
-      postingId string
-      unit string organisation
-      member string
-      amountFen sint64
-      timeMs uint64
-      chain bytes the unit's, if it is another
-      passage yilian.invoices.v1.Passage
+      1 postingId string
+      2 unit string organisation
+      3 member string
+      4 amountFen sint64
+      5 timeMs uint64
+      6 chain bytes the unit's, if it is another
+      7 passage yilian.invoices.v1.Passage
     message yilian.invoices.v1.Ask
-      name string 32 random hexadecimal digits, chosen by the caller
-      record string CODE:NUMBER
-      keeper string
-      checkCode bytes filled with zeros to 32 bytes, and wrapped to the keeper's sealing key
+      1 name string 32 random hexadecimal digits, chosen by the caller
+      2 record string CODE:NUMBER
+      3 keeper string
+      4 checkCode bytes filled with zeros to 32 bytes, and wrapped to the keeper's sealing key
     message yilian.invoices.v1.Reply
-      name string
-      verdict yilian.invoices.v1.Question.Verdict
+      1 name string
+      2 verdict yilian.invoices.v1.Question.Verdict
     message yilian.invoices.v1.Question
-      ask yilian.invoices.v1.Ask
-      member string
-      verdict yilian.invoices.v1.Question.Verdict
+      1 ask yilian.invoices.v1.Ask
+      2 member string
+      3 verdict yilian.invoices.v1.Question.Verdict
     enum yilian.invoices.v1.Question.Verdict
-      OPEN - 待答复
-      AGREES - 一致
-      DIFFERS - 不一致
-      UNKNOWN - 无法核对: the invoice has no tag of its elements
+      0 OPEN - 待答复
+      1 AGREES - 一致
+      2 DIFFERS - 不一致
+      3 UNKNOWN - 无法核对: the invoice has no tag of its elements
     message yilian.publications.v1.Facts
-      sort yilian.publications.v1.Facts.Sort 类别
-      title string 标题
-      document string 文号
-      published uint32 发布时间, yyyymmdd
-      fromDate uint32 生效日期
-      untilDate uint32 失效日期; 0: no end
+      1 sort yilian.publications.v1.Facts.Sort 类别
+      2 title string 标题
+      3 document string 文号
+      4 published uint32 发布时间, yyyymmdd
+      5 fromDate uint32 生效日期
+      6 untilDate uint32 失效日期; 0: no end
     enum yilian.publications.v1.Facts.Sort
-      POLICY - 待遇政策
-      CATALOGUE - 医保目录
-      STYLE - 版式样式
-      RULE - 监管规则
-      CODES - 代码表: what an institution's codes mean in a catalogue
-      PLAN - 分组与指标方案
+      0 POLICY - 待遇政策
+      1 CATALOGUE - 医保目录
+      2 STYLE - 版式样式
+      3 RULE - 监管规则
+      4 CODES - 代码表: what an institution's codes mean in a catalogue
+      5 PLAN - 分组与指标方案
     message yilian.publications.v1.Put
-      draft yilian.records.v1.Draft
-      facts yilian.publications.v1.Facts
+      1 draft yilian.records.v1.Draft
+      2 facts yilian.publications.v1.Facts
     message yilian.publications.v1.State
-      head yilian.records.v1.Head
-      facts yilian.publications.v1.Facts
-      status yilian.publications.v1.State.Status
+      1 head yilian.records.v1.Head
+      2 facts yilian.publications.v1.Facts
+      3 status yilian.publications.v1.State.Status
     enum yilian.publications.v1.State.Status
-      PROPOSED - 待审核
-      IN_FORCE - 已发布
-      WITHDRAWN - 已废止
-      ANNULLED - a joint decision ended it: its name is free
+      0 PROPOSED - 待审核
+      1 IN_FORCE - 已发布
+      2 WITHDRAWN - 已废止
+      3 ANNULLED - a joint decision ended it: its name is free
     message yilian.publications.v1.Term
-      fromDate uint32 生效日期
-      untilDate uint32 失效日期; 0: no end
-      charge yilian.publications.v1.Charge 药品, 诊疗项目, 耗材
-      benefit yilian.publications.v1.Benefit 待遇
-      mapping yilian.publications.v1.Mapping 对照
-      threshold yilian.publications.v1.Threshold 阈值
+      1 fromDate uint32 生效日期
+      2 untilDate uint32 失效日期; 0: no end
+      3 charge yilian.publications.v1.Charge 药品, 诊疗项目, 耗材
+      4 benefit yilian.publications.v1.Benefit 待遇
+      5 mapping yilian.publications.v1.Mapping 对照
+      6 threshold yilian.publications.v1.Threshold 阈值
     message yilian.publications.v1.Charge
-      name string 名称
-      grade yilian.publications.v1.Charge.Grade 报销类别
-      firstSelfPaidBp uint32 先自付比例, in 0.01 %
-      limit sint64 限价 of a unit, in 0.0001 yuan; 0: none
+      1 name string 名称
+      2 grade yilian.publications.v1.Charge.Grade 报销类别
+      3 firstSelfPaidBp uint32 先自付比例, in 0.01 %
+      4 limit sint64 限价 of a unit, in 0.0001 yuan; 0: none
     enum yilian.publications.v1.Charge.Grade
-      NONE - 全自费
-      A - 甲类
-      B - 乙类
+      0 NONE - 全自费
+      1 A - 甲类
+      2 B - 乙类
     message yilian.publications.v1.Benefit
-      deductibleFen sint64 起付线
-      tiers *yilian.publications.v1.Tier 分段
-      capFen sint64 封顶线; 0: none
+      1 deductibleFen sint64 起付线
+      2 tiers *yilian.publications.v1.Tier 分段
+      3 capFen sint64 封顶线; 0: none
     message yilian.publications.v1.Tier
-      aboveFen sint64 起点
-      ratioBp uint32 支付比例 of what is above it, in 0.01 %
+      1 aboveFen sint64 起点
+      2 ratioBp uint32 支付比例 of what is above it, in 0.01 %
     message yilian.publications.v1.Mapping
-      code string 目录编码
+      1 code string 目录编码
     message yilian.publications.v1.Threshold
-      least sint64 下限
-      most sint64 上限
+      1 least sint64 下限
+      2 most sint64 上限
     message yilian.publications.v1.SetItems
-      record string
-      items *yilian.publications.v1.Item 1 to 64, each code once
+      1 record string
+      2 items *yilian.publications.v1.Item 1 to 64, each code once
     message yilian.publications.v1.Item
-      code string 编码
-      term yilian.publications.v1.Term replaces one that begins on the same day, and ends the one before it
-      endedDate uint32 without a term: the last day of the one in force
+      1 code string 编码
+      2 term yilian.publications.v1.Term replaces one that begins on the same day, and ends the one before it
+      3 endedDate uint32 without a term: the last day of the one in force
     message yilian.publications.v1.ItemState
-      publication string
-      code string 编码
-      terms *yilian.publications.v1.Term in the order of their days, which do not overlap
-      version uint64 1 at first, one more with each change
+      1 publication string
+      2 code string 编码
+      3 terms *yilian.publications.v1.Term in the order of their days, which do not overlap
+      4 version uint64 1 at first, one more with each change
     message yilian.publications.v1.ForwardedItems
-      record string
-      codes *string 1 to 64
-      position uint64 in the source's log, of the change of the first code
+      1 record string
+      2 codes *string 1 to 64
+      3 position uint64 in the source's log, of the change of the first code
     message yilian.publications.v1.ToldItems
-      items *yilian.publications.v1.ItemState
+      1 items *yilian.publications.v1.ItemState
     message yilian.records.v1.Head
-      owner string 保管方: opens the contents and lets others read
-      contents *yilian.records.v1.Content the main one first
-      readers *yilian.records.v1.Reader 长期读者
-      origin yilian.records.v1.Origin of a record that another chain keeps
-      copies *yilian.records.v1.Copy for further members here with whom its origin shared it
-      openings *yilian.records.v1.Openings 调阅
-      version uint32 1 at first, one more with each update and step; 0 of an invoice
-      hands *string 经办: who put or updated it last, and who took a step since
-      after uint32 last version of an earlier record of this name; 0: there was none
-      destinations *yilian.records.v1.Destination chains to which a record of this name was forwarded
+      1 owner string 保管方: opens the contents and lets others read
+      2 contents *yilian.records.v1.Content the main one first
+      3 readers *yilian.records.v1.Reader 长期读者
+      4 origin yilian.records.v1.Origin of a record that another chain keeps
+      5 copies *yilian.records.v1.Copy for further members here with whom its origin shared it
+      6 openings *yilian.records.v1.Openings 调阅
+      7 version uint32 1 at first, one more with each update and step; 0 of an invoice
+      8 hands *string 经办: who put or updated it last, and who took a step since
+      9 after uint32 last version of an earlier record of this name; 0: there was none
+      10 destinations *yilian.records.v1.Destination chains to which a record of this name was forwarded
     message yilian.records.v1.Destination
-      chain bytes
-      recipient string
-      after uint32 of the record that was sent
+      1 chain bytes
+      2 recipient string
+      3 after uint32 of the record that was sent
     message yilian.records.v1.Common
-      head yilian.records.v1.Head
+      1 head yilian.records.v1.Head
     message yilian.records.v1.Content
-      attachment bytes digest of nonce ‖ ciphertext
-      commitment bytes HMAC(r, domain ‖ schema ‖ plaintext)
-      schema uint32
-      ownerKey yilian.records.v1.WrappedKey
-      sealer string member who wrapped the key; given by the contract
+      1 attachment bytes digest of nonce ‖ ciphertext
+      2 commitment bytes HMAC(r, domain ‖ schema ‖ plaintext)
+      3 schema uint32
+      4 ownerKey yilian.records.v1.WrappedKey
+      5 sealer string member who wrapped the key; given by the contract
     message yilian.records.v1.WrappedKey
-      recipient string
-      keyId bytes first 8 bytes of the hash of the recipient's sealing key
-      wrapped bytes
+      1 recipient string
+      2 keyId bytes first 8 bytes of the hash of the recipient's sealing key
+      3 wrapped bytes
     message yilian.records.v1.Reader
-      member string
-      by string the owner who let it read
-      sinceMs uint64
-      keys *yilian.records.v1.WrappedKey of the contents, in their order; none if they are on another chain
-      chain bytes both members', if it is another
+      1 member string
+      2 by string the owner who let it read
+      3 sinceMs uint64
+      4 keys *yilian.records.v1.WrappedKey of the contents, in their order; none if they are on another chain
+      5 chain bytes both members', if it is another
     message yilian.records.v1.Openings
-      organisation string
-      count uint32
+      1 organisation string
+      2 count uint32
     message yilian.records.v1.Origin
-      chain bytes
-      channel string
-      sequence uint64
-      contents *bytes of a forwarded record: digests of the contents at its origin
-      adopted bool the contents are this chain's own now, and no longer the packet's
+      1 chain bytes
+      2 channel string
+      3 sequence uint64
+      4 contents *bytes of a forwarded record: digests of the contents at its origin
+      5 adopted bool the contents are this chain's own now, and no longer the packet's
     message yilian.records.v1.Copy
-      content yilian.records.v1.Content its owner key is the member's
-      channel string the packet that brought it
-      sequence uint64
+      1 content yilian.records.v1.Content its owner key is the member's
+      2 channel string the packet that brought it
+      3 sequence uint64
     message yilian.records.v1.Subjects
-      subjects *yilian.records.v1.Subject at most one of each part
-      elements bytes tag of what is printed on the document, to check that against
-      by string member who named them; given by the contract
+      1 subjects *yilian.records.v1.Subject at most one of each part
+      2 elements bytes tag of what is printed on the document, to check that against
+      3 by string member who named them; given by the contract
     message yilian.records.v1.Subject
-      part yilian.records.v1.Subject.Part
-      tag bytes blind index of the person or unit, 32 bytes; the first is the key's generation
+      1 part yilian.records.v1.Subject.Part
+      2 tag bytes blind index of the person or unit, 32 bytes; the first is the key's generation
     enum yilian.records.v1.Subject.Part
-      PERSON -
-      UNIT -
-      APPLICANT -
-      PAYER -
-      PAYEE -
+      0 PERSON -
+      1 UNIT -
+      2 APPLICANT -
+      3 PAYER -
+      4 PAYEE -
     message yilian.records.v1.Totals
-      records uint64
-      fen *sint64 the kind's sums
+      1 records uint64
+      2 fen *sint64 the kind's sums
     message yilian.records.v1.Listed
-      record string
+      1 record string
     message yilian.records.v1.AddReader
-      record string
-      member string
-      keys *yilian.records.v1.WrappedKey of each content, in their order
+      1 record string
+      2 member string
+      3 keys *yilian.records.v1.WrappedKey of each content, in their order
     message yilian.records.v1.RemoveReader
-      record string
-      member string
+      1 record string
+      2 member string
     message yilian.records.v1.Attribute
-      record string
-      subjects yilian.records.v1.Subjects
+      1 record string
+      2 subjects yilian.records.v1.Subjects
     message yilian.records.v1.Annul
-      record string
+      1 record string
     message yilian.records.v1.Draft
-      name string PLACE:NUMBER
-      version uint32 of the record that is updated; 0 for a new one
-      owner string empty: the caller
-      contents *yilian.records.v1.Content the main one first
-      subjects yilian.records.v1.Subjects of a new record
-      operator string 经办人: a staff number or a desk, not a person's name
+      1 name string PLACE:NUMBER
+      2 version uint32 of the record that is updated; 0 for a new one
+      3 owner string empty: the caller
+      4 contents *yilian.records.v1.Content the main one first
+      5 subjects yilian.records.v1.Subjects of a new record
+      6 operator string 经办人: a staff number or a desk, not a person's name
     message yilian.records.v1.Step
-      record string
-      version uint32 on which the decision is based
-      reason string 审批意见
-      operator string
+      1 record string
+      2 version uint32 on which the decision is based
+      3 reason string 审批意见
+      4 operator string
     message yilian.records.v1.Forwarded
-      record string
-      version uint32
-      copy uint32 0: no contents; 1: with them; above: again, in the place of what did not open
+      1 record string
+      2 version uint32
+      3 copy uint32 0: no contents; 1: with them; above: again, in the place of what did not open
     message yilian.records.v1.Parcel
-      parts *yilian.records.v1.Parcel.Part
+      1 parts *yilian.records.v1.Parcel.Part
     message yilian.records.v1.Parcel.Part
-      schema uint32
-      content bytes
+      1 schema uint32
+      2 content bytes
     message yilian.records.v1.Adopt
-      draft yilian.records.v1.Draft name, owner, contents and subjects
-      channel string the packet that brought the contents
-      sequence uint64
+      1 draft yilian.records.v1.Draft name, owner, contents and subjects
+      2 channel string the packet that brought the contents
+      3 sequence uint64
     enum yilian.relay.v1.Fault
-      FAULT_NONE -
-      FAULT_DOES_NOT_OPEN - with the key that came with it, as this packet's
-      FAULT_OTHER_COMMITMENT - it opens, and is not what the source committed to
-      FAULT_OTHER_RECORD - the record is not of the packet or of the ciphertext
+      0 FAULT_NONE -
+      1 FAULT_DOES_NOT_OPEN - with the key that came with it, as this packet's
+      2 FAULT_OTHER_COMMITMENT - it opens, and is not what the source committed to
+      3 FAULT_OTHER_RECORD - the record is not of the packet or of the ciphertext
     message yilian.relay.v1.Blame
-      channel string
-      header yilian.relay.v1.HeaderName
-      proof bytes yilian.v1.ValueProof of the packet at its source
-      record yilian.relay.v1.Reencryption of the router that brought it, as it signed it
-      fault yilian.relay.v1.Fault
-      brought bytes digest of the ciphertext that came, in the channel's mechanism
+      1 channel string
+      2 header yilian.relay.v1.HeaderName
+      3 proof bytes yilian.v1.ValueProof of the packet at its source
+      4 record yilian.relay.v1.Reencryption of the router that brought it, as it signed it
+      5 fault yilian.relay.v1.Fault
+      6 brought bytes digest of the ciphertext that came, in the channel's mechanism
     message yilian.relay.v1.BlamedRouter
-      router string as the terms name it
-      carrier string member who says so
-      fault yilian.relay.v1.Fault
-      brought bytes
-      record yilian.relay.v1.Reencryption
-      height uint64
+      1 router string as the terms name it
+      2 carrier string member who says so
+      3 fault yilian.relay.v1.Fault
+      4 brought bytes
+      5 record yilian.relay.v1.Reencryption
+      6 height uint64
     message yilian.relay.v1.Deposit
-      origin string of the document's id
-      key string
-      document bytes hash of channel and id: keys of assets are shorter than ids
-      packet yilian.relay.v1.Packet with sequence 0
-      sealed yilian.relay.v1.Sealed to the packet's recipient; absent if the packet has no content
+      1 origin string of the document's id
+      2 key string
+      3 document bytes hash of channel and id: keys of assets are shorter than ids
+      4 packet yilian.relay.v1.Packet with sequence 0
+      5 sealed yilian.relay.v1.Sealed to the packet's recipient; absent if the packet has no content
     message yilian.relay.v1.Settle
-      channel string
-      sequence uint64
-      failure yilian.relay.v1.Failure NONE, CONTENT or EFFECT
-      result bytes what the place answers, or why it refuses: its code
+      1 channel string
+      2 sequence uint64
+      3 failure yilian.relay.v1.Failure NONE, CONTENT or EFFECT
+      4 result bytes what the place answers, or why it refuses: its code
     message yilian.relay.v1.DepositedDocument
-      origin string
-      key string
-      channel string
-      sequence uint64 of the packet that it became
-      digest bytes of that packet with sequence 0
+      1 origin string
+      2 key string
+      3 channel string
+      4 sequence uint64 of the packet that it became
+      5 digest bytes of that packet with sequence 0
     message yilian.relay.v1.IdentityStatement
-      version uint32 from 1: a newer statement about the remote member replaces an older
-      remoteChain bytes
-      remoteMember string
-      remoteKey bytes its signing key there
-      localChain bytes where the statement is submitted
-      localMember string as which the remote member is recognised here
-      localKey bytes its signing key here
-      scope *string methods that may be called: contract.method
-      validFromMs uint64
-      validUntilMs uint64
+      1 version uint32 from 1: a newer statement about the remote member replaces an older
+      2 remoteChain bytes
+      3 remoteMember string
+      4 remoteKey bytes its signing key there
+      5 localChain bytes where the statement is submitted
+      6 localMember string as which the remote member is recognised here
+      7 localKey bytes its signing key here
+      8 scope *string methods that may be called: contract.method
+      9 validFromMs uint64
+      10 validUntilMs uint64
     message yilian.relay.v1.Recognise
-      statement bytes IdentityStatement
-      localSignature bytes
-      remoteSignature bytes
-      header yilian.relay.v1.HeaderName
-      proof bytes yilian.v1.ValueProof of the remote member's record
+      1 statement bytes IdentityStatement
+      2 localSignature bytes
+      3 remoteSignature bytes
+      4 header yilian.relay.v1.HeaderName
+      5 proof bytes yilian.v1.ValueProof of the remote member's record
     message yilian.relay.v1.Revoke
-      remoteChain bytes
-      remoteMember string
+      1 remoteChain bytes
+      2 remoteMember string
     message yilian.relay.v1.Identity
-      version uint32 newest that was recognised or revoked
-      recognitions *yilian.relay.v1.Recognition the newest last
+      1 version uint32 newest that was recognised or revoked
+      2 recognitions *yilian.relay.v1.Recognition the newest last
     message yilian.relay.v1.Recognition
-      statement yilian.relay.v1.IdentityStatement
-      localSignature bytes
-      remoteSignature bytes
-      recognisedMs uint64 block time
-      revokedMs uint64 0: it is not; block time here, or that of the packet that revokes
+      1 statement yilian.relay.v1.IdentityStatement
+      2 localSignature bytes
+      3 remoteSignature bytes
+      4 recognisedMs uint64 block time
+      5 revokedMs uint64 0: it is not; block time here, or that of the packet that revokes
     message yilian.relay.v1.RevokeIdentity
-      version uint32 of the newest statement that is revoked, with all before it
+      1 version uint32 of the newest statement that is revoked, with all before it
     message yilian.relay.v1.MemberCall
-      id string chosen by the sender, used once
-      contract string
-      method string
-      arguments bytes
-      key bytes the sender's signing key at the source, which checks it
+      1 id string chosen by the sender, used once
+      2 contract string
+      3 method string
+      4 arguments bytes
+      5 key bytes the sender's signing key at the source, which checks it
     message yilian.relay.v1.Step
-      channel string
-      sequence uint64
-      messageType string
-      body bytes of `send` and `receive`
-      failure yilian.relay.v1.Failure of `compensate`
-      result bytes of `acknowledge` and `compensate`: what the destination answered
+      1 channel string
+      2 sequence uint64
+      3 messageType string
+      4 body bytes of `send` and `receive`
+      5 failure yilian.relay.v1.Failure of `compensate`
+      6 result bytes of `acknowledge` and `compensate`: what the destination answered
     message yilian.relay.v1.SentMessage
-      channel string
-      sequence uint64
-      status yilian.relay.v1.SentMessage.Status
-      failure yilian.relay.v1.Failure why it is undelivered
-      result bytes what the destination answered
-      recipient string
-      sentMs uint64
+      1 channel string
+      2 sequence uint64
+      3 status yilian.relay.v1.SentMessage.Status
+      4 failure yilian.relay.v1.Failure why it is undelivered
+      5 result bytes what the destination answered
+      6 recipient string
+      7 sentMs uint64
     enum yilian.relay.v1.SentMessage.Status
-      UNDER_WAY -
-      DELIVERED -
-      UNDELIVERED -
+      0 UNDER_WAY -
+      1 DELIVERED -
+      2 UNDELIVERED -
     message yilian.relay.v1.Document
-      key string what both chains call it
-      version uint64 from 1: a newer one replaces an older
-      answers string business key of the query that it answers, if any
+      1 key string what both chains call it
+      2 version uint64 from 1: a newer one replaces an older
+      3 answers string business key of the query that it answers, if any
     message yilian.relay.v1.ReceivedDocument
-      origin bytes
-      channel string
-      sequence uint64
-      recipient string
-      version uint64
-      commitment bytes of the content
-      answers string
-      revoked bool
-      organisation string of the first sender: the document is its own
+      1 origin bytes
+      2 channel string
+      3 sequence uint64
+      4 recipient string
+      5 version uint64
+      6 commitment bytes of the content
+      7 answers string
+      8 revoked bool
+      9 organisation string of the first sender: the document is its own
     message yilian.relay.v1.HeaderName
-      chainId bytes
-      revision uint64 of the chain's record
-      height uint64
+      1 chainId bytes
+      2 revision uint64 of the chain's record
+      3 height uint64
     message yilian.relay.v1.Packet
-      version uint32 1
-      sourceChain bytes
-      destinationChain bytes
-      channel string
-      sequence uint64 from 1, given by the contract; 0 in what members sign
-      messageType string
-      schema uint32 of the sealed content
-      schemaVersion uint32
-      commitment bytes HMAC over the content, the same through every encryption
-      sender string member of the source chain
-      recipient string member of the destination chain
-      timeoutMs uint64 in block time of the destination chain
-      policy string under which the source releases the content
-      purpose string
-      businessKey string of one message type, used once on all channels
-      body bytes the public part: the message type's own message
-      sentMs uint64 the source's block time; 0 in what members sign
-      organisation string the sender's, given by the contract; empty in what members sign
-      told bytes what the contract says of the matter as it is sent; the same
+      1 version uint32 1
+      2 sourceChain bytes
+      3 destinationChain bytes
+      4 channel string
+      5 sequence uint64 from 1, given by the contract; 0 in what members sign
+      6 messageType string
+      7 schema uint32 of the sealed content
+      8 schemaVersion uint32
+      9 commitment bytes HMAC over the content, the same through every encryption
+      10 sender string member of the source chain
+      11 recipient string member of the destination chain
+      12 timeoutMs uint64 in block time of the destination chain
+      13 policy string under which the source releases the content
+      14 purpose string
+      15 businessKey string of one message type, used once on all channels
+      16 body bytes the public part: the message type's own message
+      20 sentMs uint64 the source's block time; 0 in what members sign
+      21 organisation string the sender's, given by the contract; empty in what members sign
+      22 told bytes what the contract says of the matter as it is sent; the same
     message yilian.relay.v1.Sealed
-      attachment bytes digest of nonce ‖ ciphertext
-      keys *yilian.records.v1.WrappedKey
+      1 attachment bytes digest of nonce ‖ ciphertext
+      2 keys *yilian.records.v1.WrappedKey
     message yilian.relay.v1.Reencryption
-      body bytes ReencryptionBody
-      signature bytes by the router's signing key of the channel's mechanism
+      1 body bytes ReencryptionBody
+      2 signature bytes by the router's signing key of the channel's mechanism
     message yilian.relay.v1.ReencryptionBody
-      channel string
-      sequence uint64
-      sourceChain bytes
-      commitment bytes
-      router string
-      suiteIn string
-      digestIn bytes of the ciphertext that was opened
-      suiteOut string
-      digestOut bytes of the ciphertext that was made
-      keyIdOut bytes of the key that it was wrapped to
-      timeMs uint64 by the router's clock: a record, not a proof
+      1 channel string
+      2 sequence uint64
+      3 sourceChain bytes
+      4 commitment bytes
+      5 router string
+      6 suiteIn string
+      7 digestIn bytes of the ciphertext that was opened
+      8 suiteOut string
+      9 digestOut bytes of the ciphertext that was made
+      10 keyIdOut bytes of the key that it was wrapped to
+      11 timeMs uint64 by the router's clock: a record, not a proof
     enum yilian.relay.v1.Failure
-      FAILURE_NONE -
-      FAILURE_TIMED_OUT -
-      FAILURE_MESSAGE_TYPE - the channel does not take this type there
-      FAILURE_BODY - not of the form, or the type refuses the public part
-      FAILURE_UNKNOWN_RECIPIENT - no member of that chain
-      FAILURE_BUSINESS_KEY - used by an earlier packet, on any channel
-      FAILURE_OTHER_PACKET - another chain's packet came under the same name
-      FAILURE_CONTENT - it does not open, or is not what was committed to
-      FAILURE_REFUSED - by its recipient
-      FAILURE_UNDECIDED - its recipient said nothing before the timeout
-      FAILURE_EFFECT - the message type refuses it there; the result is its code
+      0 FAILURE_NONE -
+      1 FAILURE_TIMED_OUT -
+      2 FAILURE_MESSAGE_TYPE - the channel does not take this type there
+      3 FAILURE_BODY - not of the form, or the type refuses the public part
+      4 FAILURE_UNKNOWN_RECIPIENT - no member of that chain
+      5 FAILURE_BUSINESS_KEY - used by an earlier packet, on any channel
+      6 FAILURE_OTHER_PACKET - another chain's packet came under the same name
+      7 FAILURE_CONTENT - it does not open, or is not what was committed to
+      8 FAILURE_REFUSED - by its recipient
+      9 FAILURE_UNDECIDED - its recipient said nothing before the timeout
+      10 FAILURE_EFFECT - the message type refuses it there; the result is its code
     message yilian.relay.v1.Acknowledgement
-      failure yilian.relay.v1.Failure
-      result bytes what the type answers, empty if it has no answer
-      height uint64 of the destination's block
-      open bool the recipient has not decided yet
+      1 failure yilian.relay.v1.Failure
+      2 result bytes what the type answers, empty if it has no answer
+      3 height uint64 of the destination's block
+      4 open bool the recipient has not decided yet
     message yilian.relay.v1.Update
-      header yilian.relay.v1.HeaderName
-      epoch uint64 the header's
-      link bytes yilian.v1.EpochLink; with validators if the header ends its epoch
+      1 header yilian.relay.v1.HeaderName
+      2 epoch uint64 the header's
+      3 link bytes yilian.v1.EpochLink; with validators if the header ends its epoch
     message yilian.relay.v1.Send
-      packet yilian.relay.v1.Packet
-      sealed yilian.relay.v1.Sealed to the channel's carriers; absent if the packet has no content
+      1 packet yilian.relay.v1.Packet
+      2 sealed yilian.relay.v1.Sealed to the channel's carriers; absent if the packet has no content
     message yilian.relay.v1.Receive
-      channel string
-      header yilian.relay.v1.HeaderName
-      proof bytes yilian.v1.ValueProof of the packet at its source
-      sealed yilian.relay.v1.Sealed to the packet's recipient; absent if the packet has no content
-      records *yilian.relay.v1.Reencryption by the router of the source, then by this one
+      1 channel string
+      2 header yilian.relay.v1.HeaderName
+      3 proof bytes yilian.v1.ValueProof of the packet at its source
+      4 sealed yilian.relay.v1.Sealed to the packet's recipient; absent if the packet has no content
+      5 records *yilian.relay.v1.Reencryption by the router of the source, then by this one
     message yilian.relay.v1.Decide
-      channel string
-      sequence uint64
-      failure yilian.relay.v1.Failure NONE, CONTENT or REFUSED
+      1 channel string
+      2 sequence uint64
+      3 failure yilian.relay.v1.Failure NONE, CONTENT or REFUSED
     message yilian.relay.v1.Lapse
-      channel string
-      sequence uint64
+      1 channel string
+      2 sequence uint64
     message yilian.relay.v1.GiveUp
-      channel string
-      sequence uint64
+      1 channel string
+      2 sequence uint64
     message yilian.relay.v1.Skip
-      channel string
-      header yilian.relay.v1.HeaderName
-      proof bytes as in Receive
+      1 channel string
+      2 header yilian.relay.v1.HeaderName
+      3 proof bytes as in Receive
     message yilian.relay.v1.Acknowledge
-      channel string
-      header yilian.relay.v1.HeaderName
-      proof bytes yilian.v1.ValueProof of what became of the packet at its destination
+      1 channel string
+      2 header yilian.relay.v1.HeaderName
+      3 proof bytes yilian.v1.ValueProof of what became of the packet at its destination
     message yilian.relay.v1.TimeOut
-      packet yilian.relay.v1.Packet
-      header yilian.relay.v1.HeaderName
-      passedHeight uint64 a known header at or after the timeout; `header` has executed it
-      proof bytes yilian.v1.AbsenceProof of the packet at its destination
+      1 packet yilian.relay.v1.Packet
+      2 header yilian.relay.v1.HeaderName
+      3 passedHeight uint64 a known header at or after the timeout; `header` has executed it
+      4 proof bytes yilian.v1.AbsenceProof of the packet at its destination
     message yilian.relay.v1.Client
-      epoch uint64
-      height uint64 of the newest header
-      timeMs uint64 of the newest header
-      conflict bytes yilian.v1.ProvenHeader that contradicts the known one: frozen
+      1 epoch uint64
+      2 height uint64 of the newest header
+      3 timeMs uint64 of the newest header
+      4 conflict bytes yilian.v1.ProvenHeader that contradicts the known one: frozen
     message yilian.relay.v1.ChannelState
-      sent uint64 sequence of the newest packet sent from here
-      unsettled uint32 packets sent from here that are still SENT
-      received uint64 sequence up to which packets were received or skipped here
-      open uint32 packets received here whose recipient has not decided
-      blamed uint32 records in namespace `relay.blame`
-      shares *yilian.relay.v1.SenderShare of the unsettled packets, by organisation
+      1 sent uint64 sequence of the newest packet sent from here
+      2 unsettled uint32 packets sent from here that are still SENT
+      3 received uint64 sequence up to which packets were received or skipped here
+      30 open uint32 packets received here whose recipient has not decided
+      31 blamed uint32 records in namespace `relay.blame`
+      32 shares *yilian.relay.v1.SenderShare of the unsettled packets, by organisation
     message yilian.relay.v1.SenderShare
-      organisation string
-      unsettled uint32
+      1 organisation string
+      2 unsettled uint32
     message yilian.relay.v1.SentPacket
-      packet yilian.relay.v1.Packet
-      sealed yilian.relay.v1.Sealed
-      state yilian.relay.v1.SentPacket.State
-      outcome yilian.relay.v1.Acknowledgement once it is not SENT
-      givenUp *string carriers that cannot carry its content
+      1 packet yilian.relay.v1.Packet
+      2 sealed yilian.relay.v1.Sealed
+      3 state yilian.relay.v1.SentPacket.State
+      4 outcome yilian.relay.v1.Acknowledgement once it is not SENT
+      5 givenUp *string carriers that cannot carry its content
     enum yilian.relay.v1.SentPacket.State
-      SENT -
-      ACKNOWLEDGED -
-      FAILED - then COMPENSATED, in the same call
-      TIMED_OUT - the same
-      COMPENSATED -
+      0 SENT -
+      1 ACKNOWLEDGED -
+      2 FAILED - then COMPENSATED, in the same call
+      3 TIMED_OUT - the same
+      4 COMPENSATED -
     message yilian.relay.v1.ReceivedPacket
-      packet yilian.relay.v1.Packet
-      sealed yilian.relay.v1.Sealed absent if it failed
-      outcome yilian.relay.v1.Acknowledgement
-      records *yilian.relay.v1.Reencryption
+      1 packet yilian.relay.v1.Packet
+      2 sealed yilian.relay.v1.Sealed absent if it failed
+      3 outcome yilian.relay.v1.Acknowledgement
+      4 records *yilian.relay.v1.Reencryption
     message yilian.relay.v1.BusinessKeyUse
-      channel string
-      sequence uint64
-      released bool that packet was compensated
+      1 channel string
+      2 sequence uint64
+      3 released bool that packet was compensated
     message yilian.relay.v1.Notice
-      matter string code of what it is about
+      1 matter string code of what it is about
     message yilian.relay.v1.SentNotice
-      channel string
-      sequence uint64
-      matter string
-      status yilian.relay.v1.SentNotice.Status
-      failure yilian.relay.v1.Failure why it is undelivered
+      1 channel string
+      2 sequence uint64
+      3 matter string
+      4 status yilian.relay.v1.SentNotice.Status
+      5 failure yilian.relay.v1.Failure why it is undelivered
     enum yilian.relay.v1.SentNotice.Status
-      UNDER_WAY -
-      DELIVERED -
-      UNDELIVERED -
+      0 UNDER_WAY -
+      1 DELIVERED -
+      2 UNDELIVERED -
     message yilian.relay.v1.ReceivedNotice
-      origin bytes chain id
-      channel string
-      sequence uint64
-      matter string
-      recipient string
-      failure yilian.relay.v1.Failure why its recipient does not have it after all
+      1 origin bytes chain id
+      2 channel string
+      3 sequence uint64
+      4 matter string
+      5 recipient string
+      6 failure yilian.relay.v1.Failure why its recipient does not have it after all
     message yilian.settlements.v1.Upload
-      id string
-      unit string the sender's
-      code string of the invoice
-      number string
-      amountFen sint64
+      1 id string
+      2 unit string the sender's
+      3 code string of the invoice
+      4 number string
+      5 amountFen sint64
     message yilian.settlements.v1.UploadState
-      facts yilian.settlements.v1.Upload
-      origin bytes chain id; absent at the source
-      channel string of the newest packet about it
-      sequence uint64
-      commitment bytes of the content that it was uploaded with
-      status yilian.settlements.v1.UploadState.Status
-      failure yilian.relay.v1.Failure why it is undelivered
+      1 facts yilian.settlements.v1.Upload
+      2 origin bytes chain id; absent at the source
+      3 channel string of the newest packet about it
+      4 sequence uint64
+      5 commitment bytes of the content that it was uploaded with
+      6 status yilian.settlements.v1.UploadState.Status
+      7 failure yilian.relay.v1.Failure why it is undelivered
     enum yilian.settlements.v1.UploadState.Status
-      UNDER_WAY -
-      UPLOADED -
-      REVOKING -
-      REVOKED -
-      UNDELIVERED -
+      0 UNDER_WAY -
+      1 UPLOADED -
+      2 REVOKING -
+      3 REVOKED -
+      4 UNDELIVERED -
     message yilian.settlements.v1.Facts
-      carePlace string 就医地
-      enrolmentPlace string 参保地
-      date uint32 结算日期, yyyymmdd
-      institution string 医疗机构代码
-      institutionName string 医疗机构名称
-      insurance string 险种, national code, e.g. 310
-      totalFen sint64 总金额: the sum of the next four
-      pooledFen sint64 统筹基金支付
-      accountFen sint64 个人账户支付
-      cashFen sint64 个人现金支付
-      otherFen sint64 其他支付
-      selfPaidFen sint64 个人自付; overlaps the shares
-      voucher string 电子结算凭证号, if it has one
-      invoice string 票据代码:票据号码, if the settlement names its invoice
+      1 carePlace string 就医地
+      2 enrolmentPlace string 参保地
+      3 date uint32 结算日期, yyyymmdd
+      4 institution string 医疗机构代码
+      5 institutionName string 医疗机构名称
+      6 insurance string 险种, national code, e.g. 310
+      7 totalFen sint64 总金额: the sum of the next four
+      8 pooledFen sint64 统筹基金支付
+      9 accountFen sint64 个人账户支付
+      10 cashFen sint64 个人现金支付
+      11 otherFen sint64 其他支付
+      12 selfPaidFen sint64 个人自付; overlaps the shares
+      13 voucher string 电子结算凭证号, if it has one
+      14 invoice string 票据代码:票据号码, if the settlement names its invoice
     message yilian.settlements.v1.Put
-      draft yilian.records.v1.Draft
-      facts yilian.settlements.v1.Facts
+      1 draft yilian.records.v1.Draft
+      2 facts yilian.settlements.v1.Facts
     message yilian.settlements.v1.Link
-      record string the settlement
-      invoice string CODE:NUMBER
+      1 record string the settlement
+      2 invoice string CODE:NUMBER
     message yilian.settlements.v1.State
-      head yilian.records.v1.Head
-      facts yilian.settlements.v1.Facts
-      status yilian.settlements.v1.State.Status
-      invoice string that agrees with it
+      1 head yilian.records.v1.Head
+      2 facts yilian.settlements.v1.Facts
+      3 status yilian.settlements.v1.State.Status
+      4 invoice string that agrees with it
     enum yilian.settlements.v1.State.Status
-      SETTLED - 已结算
-      CONFIRMED - 确认交易
-      VOID - 交易作废
-      REVOKED - 结算撤销
-      REFUNDED - 退费
-      ANNULLED - a joint decision ended it: its name is free
+      0 SETTLED - 已结算
+      1 CONFIRMED - 确认交易
+      2 VOID - 交易作废
+      3 REVOKED - 结算撤销
+      4 REFUNDED - 退费
+      5 ANNULLED - a joint decision ended it: its name is free
     """
 }

@@ -1,5 +1,5 @@
 public import BuiltinContracts
-internal import Cryptography
+public import Cryptography
 public import LedgerModel
 internal import LightVerifier
 internal import Wire
@@ -27,7 +27,7 @@ extension RemoteLedger {
         let event = try await trail(of: AuthorisationContract.asset(authorisation), most: 1).fact?
           .events.last, event.actor == identity.member,
         let last = try? AuthorisationUse(strict: event.details, limit: Limits.valueBytes),
-        last.records == records
+        last.records == records, last.reason == reason
       else { throw error }
       return last.name
     }
@@ -79,5 +79,47 @@ extension RemoteLedger {
     guard !answer.keys.isEmpty else { return false }
     try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
     return true
+  }
+}
+
+// Consenting: the codes that persons show, and what a consent covers.
+extension RemoteLedger {
+  /// How one-time codes of this chain begin: `yilian:1:CHAIN:MEMBER:SECRET`.
+  public var codePrefix: String { "yilian:1:\(genesis.chainID.hex.prefix(8)):" }
+
+  /// Registers a one-time code, as the registrar of an account.
+  /// - Returns: What the person shows.
+  public func issueCode(
+    for account: String, by identity: Identity
+  ) async throws(LedgerClientFault) -> String {
+    let secret = randomBytes(16)
+    var call = AuthorisationIssueCode()
+    call.name = AuthorisationContract.name(
+      ofCode: AuthorisationContract.code(ofSecret: secret).bytes)
+    call.account = account
+    try await submitOne(prepare(AuthorisationContract.name, "issueCode", call), by: identity)
+    return "\(codePrefix)\(identity.member):\(secret.hex)"
+  }
+
+  /// What a request names of a code; `nil` if that is not of this chain.
+  public func digest(ofCode code: String) -> Digest? {
+    guard code.hasPrefix(codePrefix) else { return nil }
+    return [UInt8](hex: String(code.suffix(32))).map { AuthorisationContract.code(ofSecret: $0) }
+  }
+
+  /// What a person or unit has of the kinds and days of a consent, each as `KIND/NAME`.
+  public func records(
+    coveredBy facts: AuthorisationFacts, concerning tags: [Digest], untilYear last: UInt32
+  ) async throws(LedgerClientFault) -> [String] {
+    try await records(
+      of: facts.kinds, in: min(facts.fromDate / 10_000, last)...last, concerning: tags
+    ).filter { value in
+      let kind = value.asset.namespace
+      guard let record = BuiltinContracts.record(value.value, in: kind), !record.isAnnulled,
+        !record.head.contents.isEmpty,
+        let date = BuiltinContracts.assets(in: kind)?.date(of: value.value)
+      else { return false }
+      return date >= facts.fromDate && (facts.untilDate == 0 || date <= facts.untilDate)
+    }.map { "\($0.asset)" }
   }
 }

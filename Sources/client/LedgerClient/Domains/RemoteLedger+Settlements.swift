@@ -1,4 +1,4 @@
-internal import BuiltinContracts
+public import BuiltinContracts
 public import Documents
 public import LedgerModel
 internal import SwiftProtobuf
@@ -9,10 +9,7 @@ extension RemoteLedger {
   public func links(of invoices: [Invoice]) async -> [Transaction.Call] {
     let links = invoices.filter { !$0.isRed }.map { facts(of: $0) }
       .filter { !$0.settled.id.isEmpty }.flatMap { facts in
-        // The area of care is the invoice's county, city or province.
-        let region = facts.region
-        return Set([region, "\(region.prefix(4))00", "\(region.prefix(2))0000"]).sorted().map {
-          place in
+        facts.placesOfCare.map { place in
           SettlementLink.with {
             $0.record = "\(place):\(facts.settled.id)"
             $0.invoice = "\(facts.code):\(facts.number)"
@@ -24,5 +21,12 @@ extension RemoteLedger {
     return zip(links, known ?? []).filter { $1 != nil }.map {
       prepare(SettlementContract.name, "link", $0.0).call
     }
+  }
+}
+
+extension InvoiceFacts {
+  /// Where its settlement may be from: its county, city or province.
+  public var placesOfCare: [String] {
+    Set([region, "\(region.prefix(4))00", "\(region.prefix(2))0000"]).sorted()
   }
 }

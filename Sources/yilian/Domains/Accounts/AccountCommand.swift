@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
@@ -18,51 +19,6 @@ struct AccountCommand: ParsableCommand {
       EndStanding.self, MoveEnrolment.self, ShareStanding.self, CloseAccount.self,
       ListStandings.self, AnnulRecord<Accounts>.self,
     ])
-}
-
-enum Accounts: RecordCommands {
-  static let contract = AccountContract.contract
-  static let recorder = "insurance"
-  /// Schema 20: the profile.
-  static let contentSchema: UInt32? = 20
-  static let isNamedByTag = true
-}
-
-/// Whose account it is. Only a member with the chain's index key can tell which one that is.
-struct AccountOwner: ParsableArguments {
-  @Option(help: "The person's identity number, or a phone number or code that their account has.")
-  var person: String?
-  @Option(help: "The unit's code.")
-  var unit: String?
-
-  func validate() throws {
-    guard (person == nil) != (unit == nil) else {
-      throw ValidationError("Name either the person with --person or the unit with --unit.")
-    }
-  }
-
-  /// The main tags under each index key; only the account's, if a further tag leads there.
-  func tags(for identity: Identity, on ledger: RemoteLedger) async throws -> [Digest] {
-    let indexes = try await ledger.blindIndexes(for: identity)
-    guard let person else { return indexes.map { $0.unit(unit ?? "") } }
-    let own = indexes.map { $0.person(person) }
-    // An identity number is nobody's further tag, whatever a registrar says.
-    guard !(15...18 ~= person.count) else { return own }
-    let further = indexes.flatMap { [$0.phone(person), $0.insuredPerson(person)] }
-    let led = try await ledger.messages(
-      AccountTagged.self, of: further.map { AccountContract.tagged($0.hex) }
-    ).compactMap { $0.flatMap { [UInt8](hex: $0.account) }.flatMap { Digest($0) } }
-    return led.isEmpty ? own : [led[0]]
-  }
-
-  /// The account's name: under the newest index key, or under a former one if it is there.
-  func name(for identity: Identity, on ledger: RemoteLedger) async throws -> String {
-    let tags = try await tags(for: identity, on: ledger)
-    for tag in tags where try await ledger.record(AccountContract.asset(of: tag)).record != nil {
-      return tag.hex
-    }
-    return tags.first?.hex ?? ""
-  }
 }
 
 /// Options of every command about an account.

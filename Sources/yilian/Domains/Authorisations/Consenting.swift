@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -54,14 +55,8 @@ struct IssueCode: AsyncParsableCommand {
   func run() async throws {
     try await withLedger(connection) { ledger in
       let identity = try connection.identity(default: Accounts.recorder)
-      let secret = randomBytes(16)
-      var call = AuthorisationIssueCode()
-      call.name = AuthorisationContract.name(
-        ofCode: AuthorisationContract.code(ofSecret: secret).bytes)
-      call.account = try await owner.name(for: identity, on: ledger)
-      _ = try await submit(
-        ledger.prepare(AuthorisationContract.name, "issueCode", call), by: identity, on: ledger)
-      Terminal.print("\(ledger.codePrefix)\(identity.member):\(secret.hex)")
+      let account = try await owner.name(for: identity, on: ledger)
+      Terminal.print("\(try await ledger.issueCode(for: account, by: identity))")
     }
   }
 }
@@ -93,11 +88,10 @@ struct RequestAuthorisation: AsyncParsableCommand {
       request.facts = try await scope.facts(for: ledger.member(identity.member).organisation)
       (request.facts.custodian, request.facts.levels) = (custodian, levels)
       if let code {
-        guard code.hasPrefix(ledger.codePrefix), let secret = [UInt8](hex: String(code.suffix(32)))
-        else {
+        guard let digest = ledger.digest(ofCode: code) else {
           throw Failure.usage("--code is not of this chain: its codes begin \(ledger.codePrefix)")
         }
-        request.facts.code = AuthorisationContract.code(ofSecret: secret).bytes.data
+        request.facts.code = digest.bytes.data
         if scope.outlet == nil { request.facts.outlet = .qrCode }
       }
       try await begin(
@@ -201,24 +195,15 @@ struct NamingOption: ParsableArguments {
     on ledger: RemoteLedger
   ) async throws -> [String] {
     guard !unnamed, facts.records.isEmpty else { return [] }
-    let (first, now) = (facts.fromDate / 10_000, today().number / 10_000)
     let records = try await ledger.records(
-      of: facts.kinds, in: min(first, now)...now,
-      concerning: owner.tags(for: identity, on: ledger)
-    ).filter { value in
-      let kind = value.asset.namespace
-      guard let record = BuiltinContracts.record(value.value, in: kind), !record.isAnnulled,
-        !record.head.contents.isEmpty,
-        let date = BuiltinContracts.assets(in: kind)?.date(of: value.value)
-      else { return false }
-      return date >= facts.fromDate && (facts.untilDate == 0 || date <= facts.untilDate)
-    }
+      coveredBy: facts, concerning: owner.tags(for: identity, on: ledger),
+      untilYear: today().number / 10_000)
     guard 1...AuthorisationContract.Limit.records ~= records.count else {
       throw Failure.refused(
         "the person has \(records.count) such records, and a consent names 1 to 64: ask for other "
           + "days, or use --unnamed")
     }
-    return records.map { "\($0.asset)" }
+    return records
   }
 }
 
@@ -236,9 +221,4 @@ private func begin(
   }
   let receipt = try await submit(call, by: identity, on: ledger)
   try Terminal.json(Begun(authorisation: number, receipt: ReceiptOutcome(receipt)))
-}
-
-extension RemoteLedger {
-  /// How one-time codes of this chain begin: `yilian:1:CHAIN:MEMBER:SECRET`.
-  fileprivate var codePrefix: String { "yilian:1:\(genesis.chainID.hex.prefix(8)):" }
 }

@@ -3,6 +3,7 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier

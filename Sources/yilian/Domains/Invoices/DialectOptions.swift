@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Documents
 internal import Foundation
+internal import Importing
 internal import NetworkLayout
 internal import Wording
 

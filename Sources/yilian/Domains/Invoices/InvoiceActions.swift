@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf

@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
+internal import Importing
 internal import LedgerModel
 internal import Wire
 internal import Wording

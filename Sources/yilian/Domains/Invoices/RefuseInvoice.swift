@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire

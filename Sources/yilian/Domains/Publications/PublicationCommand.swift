@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
 internal import Foundation
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
@@ -14,11 +15,6 @@ struct PublicationCommand: ParsableCommand {
     abstract: "Publishes and looks up policies, catalogues, codes and rules (公布件).",
     subcommands: [Publish.self, SetPublicationItems.self, LookUpCode.self, DivideInvoice.self]
       + Publications.commands, defaultSubcommand: StepRecord<Publications>.self)
-}
-
-enum Publications: RecordCommands {
-  static let contract = PublicationContract.contract
-  static let recorder = "insurance"
 }
 
 /// Publishes something, or its next version.

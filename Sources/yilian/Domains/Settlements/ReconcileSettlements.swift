@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier

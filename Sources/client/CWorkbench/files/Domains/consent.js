@@ -1,0 +1,75 @@
+// The page that the registrar turns to the person: who wants to see what of mine?
+
+import { call, desk, hasRole } from '../api.js';
+import { h } from '../dom.js';
+import { control, form } from '../forms.js';
+import { addressOf, kindNamed, organisation } from '../kinds.js';
+import { button, dialog, heading, note, pairs, recorded } from '../parts.js';
+import { read } from '../Proofs/ledger.js';
+import { fieldOf } from '../Proofs/schemas.js';
+import { go } from '../router.js';
+import { take } from '../steps.js';
+import { day, listed, t, time, word } from '../words.js';
+import { identityControl } from './account.js';
+
+export const isOver = ({ value, proof }) => value.facts.expiresMs <= proof.timeMs;
+
+export function isOursToRegister(record) {
+  const { status, facts, registrar } = record.value;
+  return status === 'REQUESTED' && !isOver(record) && !facts.custodian && hasRole('registrar')
+    && hasRole('keeper') && ['', desk.organisation].includes(registrar);
+}
+
+const wanted = ({ kinds }) => listed(kinds.map((name) => t(word(name), `${name}s`)));
+
+export const terms = ({ value: { facts, used } }) => pairs([
+  [t('谁要看', 'Who'), organisation(facts.grantee)],
+  [t('为什么', 'Why'), recorded(facts.purpose)],
+  [t('看什么', 'What'), wanted(facts)],
+  [t('保管单位', 'Custodian'), organisation(facts.custodian)],
+  [t('哪段时间', 'Of which days'),
+    [facts.fromDate, facts.untilDate].map((end) => day(end || t('不限', 'any'))).join(' – ')],
+  [t('到什么时候', 'Until'), time(facts.expiresMs)],
+  [t('最多几次', 'Readings at most'), facts.uses || t('不限', 'no limit')],
+  used > 0 && [t('已调阅', 'Readings so far'), used],
+  [t('看不到', 'Not shown'), t('其他日期、其他记录', 'Other days and other records')],
+]);
+
+export async function consentPage(kind, { key, forward }) {
+  const record = await read(kind, key);
+  if (!record.value || !isOursToRegister(record)) return forward(addressOf(record));
+  const { facts } = record.value;
+  return h('div.consent',
+    heading({
+      title: [organisation(facts.grantee), t('想看您的', ' wants to see your '), wanted(facts)],
+    }),
+    h('section', terms(record)),
+    button(t('同意，去核验身份', 'Agree, and show who I am'), () => agree(record), { look: 'main' }),
+    button(t('不同意', 'Decline'), () => decline(record)),
+    note(t('不同意没有别的影响，只是要您自己带材料来。您随时可以撤回，已看过的收不回来。谁看过都会记下来。',
+      'If you decline, you only have to bring the papers yourself. You can revoke at any time, '
+      + 'but what was read cannot be recalled. Every reading is logged.')));
+}
+
+// The workbench checks nobody's face. It records the operator's word, so nothing is filled in.
+function agree(record) {
+  const asked = (name) =>
+    control({ ...fieldOf('yilian.accounts.v1.IdentityCheck', name), required: true });
+  const title = t('我已核验，确是本人', 'I checked that this is the person');
+  const controls = [identityControl(), asked('means'), asked('provider'),
+    control({ name: 'checked', type: 'bool', required: true, title })];
+  dialog(t('由经办人核验身份', 'The operator checks the identity'),
+    form(controls, t('登记同意', 'Register consent'), async ({ person, means, provider }, say) => {
+      const { account: key } = await call('POST', '/persons', { person });
+      const check = { purpose: record.key, means, provider, outcome: 'VERIFIED' };
+      await take({ kind: kindNamed('account'), key }, 'checkIdentity', { check }, say);
+      await take(record, 'accept', { person }, say);
+      await go(addressOf(record));
+    }));
+}
+
+const decline = (record) => dialog(t('不同意', 'Decline'),
+  form([], t('登记不同意', 'Register the refusal'), async (_, say) => {
+    await take(record, 'refuse', { reason: t('本人不同意', 'The person declined') }, say);
+    await go(addressOf(record));
+  }));

@@ -1,0 +1,37 @@
+// What is drawn by hand for a kind. Every part is optional: a kind without any has its pages too.
+//
+//   words                    more of the glossary
+//   isPersonal               it stands under "People", and is not searched for words
+//   title(key), handle(key)  a record's name on the screen, and in an address
+//   verdict(record)          { answer, brief, tone }: the sentence of its page, the word in lists
+//   figure, sections         more for a record's page
+//   columns, further         the facts in lists; the fields beside the facts on a record's page
+//   details                  the message in the events of each operation
+//   keys                     the letter of each daily step
+//   offers(step, record)     whether a step makes sense now; undefined leaves it to the declaration
+//   proposes(step, record)   first values of a step's form; null hides a field
+//   isDue(step, record)      whether it belongs in the to-do list
+//   recognise(text), hint    what to do with a text from the search field, if it is this kind's
+//   query(text)              filters for other texts
+//   importControls           asks for what files leave out
+//   listActions              more buttons above the list
+//   recordPage, listPage     in place of the general pages
+//   pages, entries           further pages, and those of them that the navigation shows
+
+import { textControl } from '../forms.js';
+import { t } from '../words.js';
+import { account, identityControl } from './account.js';
+import { authorisation } from './authorisation.js';
+import { invoice } from './invoice.js';
+import { settlement } from './settlement.js';
+
+/** In the order of the navigation; other kinds follow. */
+export const domains = {
+  invoice, settlement, account, authorisation,
+  archive: {
+    words: { archive: ['档案'], check: ['检测'], file: ['归档', 'Filed'] },
+    importControls: () => [textControl('place', t('区划代码', 'Place')), identityControl()],
+    proposes: () => ({ check: { version: null, timeMs: null } }),
+  },
+  publication: { words: { publication: ['公布件'], setItems: ['设置条目'] } },
+};

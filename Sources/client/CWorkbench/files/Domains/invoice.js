@@ -1,0 +1,151 @@
+// May I pay on this invoice, and how much?
+
+import { desk } from '../api.js';
+import { h, svg } from '../dom.js';
+import { addressOf, kindNamed, linkTo, organisation } from '../kinds.js';
+import { message, note, recorded, section, table } from '../parts.js';
+import { go } from '../router.js';
+import { amount, DAY_MS, listed, t, time, word, yuan } from '../words.js';
+import { isIdentityNumber } from './account.js';
+
+const named = (code, number) => ({ kind: kindNamed('invoice'), key: `${code}:${number}` });
+const isOurs = ({ unit, chain }) => unit === desk.organisation && !chain;
+const unitOf = ({ unit, chain }) =>
+  (chain ? unit + t('（他链）', ' (another chain)') : organisation(unit));
+const holdOf = ({ value: { hold }, proof }) => (hold?.expiresMs > proof.timeMs ? hold : null);
+
+// As in contracts/invoices/State.swift. A copy also knows what was posted on its own chain.
+function shares({ facts, link, postings, use }) {
+  const fund = Math.min(Math.max(0, facts.settled?.pooledFen || link?.pooledFen || 0),
+    Math.max(0, facts.amountFen));
+  const here = postings.reduce((sum, posting) => sum + posting.amountFen, 0);
+  const posted = Math.max(here, use?.postedFen ?? 0);
+  return { fund, posted, left: Math.max(0, facts.amountFen - fund - posted) };
+}
+
+/** Why nothing at all can be paid on it, if that is so. */
+function ending({ facts, status, relatedCode, relatedNumber, link, use }) {
+  const related = relatedNumber && linkTo(named(relatedCode, relatedNumber));
+  const ended = (brief, tone, ...more) =>
+    ({ brief, tone, answer: [brief, t('，不能使用。', '; it cannot be used. '), more] });
+  if (status === 'ANNULLED' || use?.annulled) return ended(word('ANNULLED'), 'bad');
+  if (status === 'REVERSED' || use?.redNumber) {
+    return ended(word('REVERSED'), 'bad', related && [t('红票：', 'Red invoice: '), related]);
+  }
+  if (facts.amountFen < 0 || (facts.amountFen === 0 && related)) {
+    return ended(t('红票', 'Red invoice'), '', related && [t('冲销：', 'It reverses '), related]);
+  }
+  return link?.ended ? ended(t('结算已撤销', 'Settlement ended'), 'bad') : null;
+}
+
+function verdict(record) {
+  const { value, proof } = record;
+  const [ended, hold, { left }] = [ending(value), holdOf(record), shares(value)];
+  if (ended) return ended;
+  if (left === 0) {
+    const brief = t('已全部报销', 'Reimbursed in full');
+    return { tone: 'wait', brief, answer: brief + t('，不能再报。', '; nothing is left.') };
+  }
+  if (hold ? !isOurs(hold) : value.use?.lockedUntilMs > proof.timeMs) {
+    const who = hold ? unitOf(hold) : t('他链单位', 'a unit of another chain');
+    const until = time(hold?.expiresMs ?? value.use.lockedUntilMs);
+    return {
+      tone: 'wait', brief: t('已锁定', 'Locked'),
+      answer: t([who, `锁定到 ${until}。请等解锁或与其联系。`],
+        ['Locked by ', who, ` until ${until}. Wait or ask them.`]),
+    };
+  }
+  const differs = value.link?.differing.length > 0;
+  return {
+    tone: differs ? 'wait' : '', brief: differs ? t('与结算不符', 'Differs') : t('有效', 'Valid'),
+    answer: [
+      t('票据有效，', 'Valid; '),
+      h('strong', t(`还可报销 ${yuan(left)}`, `${yuan(left)} can still be reimbursed`)), t('。', '. '),
+      differs && t('与结算不符，请先核对。', 'It differs from its settlement; check first. '),
+      hold && t(`本单位锁定到 ${time(hold.expiresMs)}。`, `You hold it until ${time(hold.expiresMs)}.`),
+    ],
+  };
+}
+
+const figure = ({ value }) =>
+  [bar(value), value.link?.settlement && h('div.linked', comparison(value.link))];
+
+function bar(value) {
+  const total = value.facts.amountFen;
+  if (ending(value) || total === 0) return null;
+  const { fund, posted, left } = shares(value);
+  const parts = [
+    ['fund', 0, fund, t('统筹基金已付', 'paid by the fund')],
+    ['posted', fund, posted, t('已入账', 'posted')],
+    ['left', fund + posted, left, t('还可报销', 'still open')],
+  ];
+  const percent = (fen) => `${100 * fen / total}%`;
+  return h('div.shares',
+    svg('svg', { 'aria-hidden': 'true' }, parts.map(([look, from, fen]) =>
+      svg(`rect.${look}`, { x: percent(from), width: percent(fen), y: 1, height: 12 }))),
+    h('ul', h('li', h('b', amount(total)), h('small', t('票面金额（元）', 'Amount (¥)'))),
+      parts.map(([look, , fen, label]) =>
+        h('li', h('b', amount(fen)), h('small', h(`i.${look}`), label)))),
+    value.head.origin && note(t('这是他链票据的副本，以开票链为准。',
+      'This is a copy; the chain that recorded the invoice has the last word.')));
+}
+
+const sections = ({ value: { postings } }) =>
+  postings.length > 0 && section(t('谁报销过', 'Who reimbursed it'), null, table(
+    [t('单位', 'Unit'), word('postingId'), t('时间', 'Time'), { right: t('金额（元）', 'Amount (¥)') }],
+    postings.map((one) =>
+      [unitOf(one), recorded(one.postingId), time(one.timeMs), amount(one.amountFen)])));
+
+function comparison({ settlement, differing }) {
+  const other = linkTo({ kind: kindNamed('settlement'), key: settlement });
+  const fields = listed(differing.map((name) => word(name)));
+  return fields
+    ? message('wait',
+      h('p', t('与结算 ', 'Differs from settlement '), other, t(' 不符：', ': '), fields))
+    : note(t('已与结算核对一致：', 'Agrees with settlement '), other);
+}
+
+function recognise(text) {
+  const typed = /^(\d{8})[\s:·-]*(\d{10})$/.exec(text);
+  if (typed && !isIdentityNumber(text)) return () => go(addressOf(named(typed[1], typed[2])));
+  if (!/^CZ-EI-[^,]*(,[^,]*){6}/i.test(text)) return null;
+  const [, , code, number, , date, sum] = text.split(',');
+  const file = { code, number, issueDate: Number(date), amountFen: Math.round(100 * sum) };
+  return () => go(addressOf(named(code, number)), { file });
+}
+
+export const invoice = {
+  words: {
+    invoice: ['票据'], putBlue: ['开具并上链', 'Issued and recorded'], RECORDED: ['已上链'],
+    putRed: ['红票上链', 'Red invoice recorded'], putDetail: ['附加文件', 'File added'],
+    reverse: ['冲红', 'Reversed'], restore: ['恢复', 'Restored'], REVERSED: ['已冲红'],
+    lock: ['锁定', 'Lock', 'Locked'], unlock: ['解锁', 'Unlock', 'Unlocked'],
+    post: ['入账', 'Post', 'Posted'], unpost: ['撤销入账', 'Undo posting', 'Posting undone'],
+    print: ['登记打印', 'Log a print'], exchangePaper: ['换开纸票', 'Exchange for paper'],
+    ask: ['查验'], reply: ['答复'], unsettle: ['结算已撤销', 'Settlement ended'],
+    amountFen: ['金额'], postingId: ['凭证号', 'Voucher'], region: ['区划'], prints: ['打印次数'],
+    institutionName: ['开票单位', 'Institution name'], paperCode: ['纸票代码'], paperNumber: ['纸票号码'],
+    signed: ['签章', 'Seal'], NOT_CHECKED: ['未核验'], NOT_SIGNED: ['未签章'], VERIFIED: ['已核验'],
+    NOT_CHECKABLE: ['无法核验'], id: ['结算ID', 'Settlement id'],
+  },
+  title: (key) => key.replace(':', ' · '),
+  columns: ['institutionName', 'issueDate', 'amountFen'],
+  further: ['prints'],
+  details: {
+    lock: 'yilian.invoices.v1.Lock', post: 'yilian.invoices.v1.Post',
+    unpost: 'yilian.invoices.v1.Unpost', exchangePaper: 'yilian.invoices.v1.ExchangePaper',
+  },
+  keys: { lock: 'L', unlock: 'U', post: 'B' },
+  offers: (step, record) => ({
+    lock: !ending(record.value) && !holdOf(record), unlock: isOurs(holdOf(record) ?? {}),
+    post: !ending(record.value), unpost: record.value.postings.some(isOurs),
+  })[step],
+  proposes: (step, { value }) => ({
+    lock: { expiresMs: Date.now() + DAY_MS },
+    post: { amountFen: shares(value).left || undefined },
+    unpost: value.postings.find(isOurs),
+  })[step],
+  query: (text) => (/^\d{10}$/.test(text) ? { number: text } : null),
+  hint: () => t('8 位代码加 10 位号码、号码，或二维码', 'Code and number, the number, or the QR code'),
+  verdict, figure, sections, recognise,
+};

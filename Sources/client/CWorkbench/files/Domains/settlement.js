@@ -1,0 +1,80 @@
+// Settlements, and the daily reconciliation of an institution's books with its proven list.
+
+import { control, form } from '../forms.js';
+import { factsOf, kindNamed, labelOf, linkTo, recordTable, statusOf } from '../kinds.js';
+import {
+  ageWarning, columns, heading, link, listBadge, note, pairs, printButton, section,
+} from '../parts.js';
+import { list } from '../Proofs/ledger.js';
+import { go } from '../router.js';
+import { counted, day, t, word, yuan } from '../words.js';
+
+const address = (query) => `/reconciliation?${new URLSearchParams(query)}`;
+
+function verdict(record) {
+  const { status, facts } = record.value;
+  if (!['SETTLED', 'CONFIRMED'].includes(status)) {
+    return { tone: 'wait', answer: statusOf(record) + t('，不再计入。', '; it no longer counts.') };
+  }
+  const [total, pooled] = [facts.totalFen, facts.pooledFen].map(yuan);
+  const shares = t(`。共 ${total}，统筹基金支付 ${pooled}。`, `. The fund paid ${pooled} of ${total}.`);
+  return { answer: statusOf(record) + shares };
+}
+
+function comparison({ inForce, fen: [proven = 0] }, typed) {
+  const sum = t(`${inForce} 件，共 ${yuan(proven)}。`,
+    `${counted(inForce, 'settlement')}, ${yuan(proven)}.`);
+  if (!/^-?\d+$/.test(typed)) return { title: sum };
+  if (Number(typed) === proven) return { title: t('账目一致：', 'The totals agree: ') + sum };
+  const gap = yuan(Math.abs(typed - proven));
+  const side = typed > proven ? t('多', 'above') : t('少', 'below');
+  const title = t(`您的总额比链上${side} ${gap}。`, `Your total is ${gap} ${side} the ledger's.`);
+  return { tone: 'bad', title };
+}
+
+async function reconciliation(kind, { query }) {
+  const fact = (name) => factsOf(kind).find((field) => field.name === name);
+  const names = ['institution', 'insurance', 'date'];
+  const own = { ...fact('totalFen'), title: t('您账上的总额', 'Total in your books') };
+  const fields = [...names.map((name) => ({ ...fact(name), required: true })), own];
+  const question = section(t('您的账', 'Your books'), null, form(
+    fields.map((field) => control(field, query[field.name])), t('对账', 'Compare'),
+    (values) => go(address(values))));
+  if (!names.every((name) => query[name])) {
+    return [heading({ title: t('核对哪家机构、哪一天？', 'Which institution, and which day?') }), question];
+  }
+  const key = names.map((name) => query[name]).join(':');
+  const found = await list(kind, 'settlement.institution', key);
+  return [
+    found.records.length === 0 && ageWarning([found.proof]),
+    heading({
+      above: `${query.institution} · ${query.insurance} · ${day(query.date)}`,
+      ...comparison(found, query.totalFen), actions: printButton(),
+    }),
+    section(t('当日结算', 'Settlements of the day'), listBadge(found),
+      found.records.length ? recordTable(kind, found.records) : note(t('没有结算。', 'None.'))),
+    columns(question, section(t('有效结算合计', 'Sums of those in force'), null,
+      pairs(kind.sums.map((name, index) => [labelOf(fact(name)), yuan(found.fen[index] ?? 0)])))),
+  ];
+}
+
+export const settlement = {
+  words: {
+    settlement: ['结算'], reconciliation: ['日对账'], totalFen: ['总金额'],
+    void: ['作废', 'Void', 'Voided'], refund: ['退费', 'Refund', 'Refunded'],
+    link: ['票据与结算核对', 'Compare with an invoice', 'Invoice and settlement compared'],
+    linkLate: ['关联后到的结算', 'Link late settlements'],
+    pooledFen: ['统筹基金支付', 'Pooled fund'], selfPaidFen: ['个人自付', 'Self-paid'],
+  },
+  columns: ['institutionName', 'date', 'totalFen'],
+  further: [],
+  sections: ({ value: { invoice, facts: { institution, insurance, date } } }) =>
+    section(t('相关', 'Related'), null, pairs([
+      [t('核对一致的票据', 'Invoice that agrees'),
+        invoice && linkTo({ kind: kindNamed('invoice'), key: invoice })],
+      [word('reconciliation'), link(address({ institution, insurance, date }), day(date))],
+    ])),
+  verdict,
+  pages: { reconciliation },
+  entries: ['reconciliation'],
+};

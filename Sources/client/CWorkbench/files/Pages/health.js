@@ -1,0 +1,126 @@
+// Does the chain advance, and who is missing? All of it is what nodes report, and none is proven.
+
+import { call, desk } from '../api.js';
+import { h, svg } from '../dom.js';
+import { badge, heading, note, section, table } from '../parts.js';
+import { redraw } from '../router.js';
+import { duration, listed, t, time } from '../words.js';
+
+/** A vote may come late for a few views without anything being wrong. */
+const VIEWS_BEHIND_MAX = 8;
+const MINUTES = 60;
+
+// Nodes leave out zeros, and write large numbers as text.
+const number = (text) => Number(text ?? 0);
+// An idle chain makes one block for each heartbeat, and a missing leader costs another.
+const silenceMsMax = () => 3 * desk.heartbeatMs;
+
+export async function readHealth() {
+  const network = await call('GET', '/network').catch(() => ({ nodes: [], history: [] }));
+  const [best] = network.nodes.map(({ status }) => status).filter(Boolean)
+    .sort((a, b) => number(b.height) - number(a.height));
+  if (!best) {
+    return {
+      tone: 'bad', brief: t('连不上节点', 'No node answers'),
+      sentence: t('连不上节点，现在不能办理。', 'No node answers; nothing can be recorded now.'),
+    };
+  }
+  const missing = (best.peers ?? []).filter((peer) => peer.name && (!peer.is_linked
+    || number(best.view) - number(peer.voted_view) > VIEWS_BEHIND_MAX)).map(({ name }) => name);
+  const voting = best.validators - missing.length;
+  const state = { network, best, missing, voting, ageMs: network.nowMs - number(best.time_ms) };
+  const detail = t(`据节点报告，${best.validators} 家验证方中 ${voting} 家在投票，至少需要 ${best.quorum} 家。`,
+    `Nodes report that ${voting} of ${best.validators} validators vote; it takes ${best.quorum}.`)
+    + (missing.length ? t(`缺 ${listed(missing)}。`, ` Missing: ${listed(missing)}.`) : '');
+  return { ...state, detail, ...verdict(state) };
+}
+
+function verdict({ best, voting, ageMs }) {
+  const age = duration(ageMs);
+  if (ageMs > silenceMsMax() || voting < best.quorum) {
+    const brief = t(`链停了 ${age}`, `Stopped for ${age}`);
+    return { tone: 'bad', brief, sentence: brief + t('。不要重复提交。', '. Do not send again.') };
+  }
+  const [tone, sentence] = voting > best.quorum ? ['ok', t('可以照常办理。', 'Work as usual.')]
+    : ['wait', t('可以办理，但再缺一家就会停。', 'Work as usual; one more failure would stop it.')];
+  const since = t(` · ${age}前`, ` · ${age} ago`);
+  return { tone, sentence, since, brief: t('链在前进', 'Chain advances') };
+}
+
+const gigabytes = (bytes) => `${(number(bytes) / 1e9).toFixed(1)} GB`;
+
+export async function healthPage({ every }) {
+  every(10_000, redraw);
+  const health = await readHealth();
+  const { network, best, voting, ageMs, tone } = health;
+  const top = heading({
+    title: health.sentence, below: health.detail, tone: tone === 'bad' ? tone : '',
+  });
+  if (!best) return top;
+  const up = network.nodes.filter(({ status }) => status);
+  const figure = (value, label, isLow) =>
+    h(isLow ? 'li.wait' : 'li', h('b', value), h('small', label));
+  const limit = duration(silenceMsMax());
+  return [
+    top,
+    h('ul.strip',
+      figure(duration(ageMs), t(`距最新区块 · 上限 ${limit}`, `since the last block · limit ${limit}`),
+        ageMs > silenceMsMax()),
+      figure(`${voting} / ${best.validators}`,
+        t(`在投票 · 至少 ${best.quorum}`, `vote · at least ${best.quorum}`), voting <= best.quorum),
+      figure(`${up.length} / ${network.nodes.length}`, t('节点有应答', 'nodes answer'),
+        up.length < network.nodes.length),
+      figure(number(best.height).toLocaleString('en'), t('区块', 'blocks')),
+      figure(gigabytes(Math.min(...up.map(({ status }) => number(status.disk_free_bytes)))),
+        t('最少的磁盘余量', 'least free disk'))),
+    section(t('节点', 'Nodes'), badge('reported'), nodeTable(health)),
+    h('div.halves', plot(t('每分钟区块数', 'Blocks a minute'), network.history, 'height'),
+      plot(t('每分钟日志条数', 'Log entries a minute'), network.history, 'logSize')),
+  ];
+}
+
+function nodeTable({ network, best, missing }) {
+  const isWell = ({ status }) => Boolean(status) && !missing.includes(status.node);
+  const rows = [...network.nodes].sort((a, b) => isWell(a) - isWell(b)).map((node) => {
+    const { url, status } = node;
+    const trouble = status ? t('没有投票', 'does not vote') : t('没有应答', 'does not answer');
+    const peer = best.peers?.find(({ name }) => name === status?.node);
+    return [
+      [status?.node ?? url, !isWell(node) && h('small.wait', trouble)],
+      minutes(network.history, url), status && number(status.height),
+      peer ? `${number(peer.clock_ahead_ms)} ms` : '–', status?.version,
+      status && gigabytes(status.disk_free_bytes),
+    ];
+  });
+  const figures = [t('区块', 'Block'), t('时钟差', 'Clock'), t('版本', 'Version'), t('磁盘余量', 'Free')];
+  return table([t('节点', 'Node'), t('最近 60 分钟的应答', 'Answers in the last 60 min'),
+    ...figures.map((right) => ({ right }))], rows);
+}
+
+function minutes(history, url) {
+  const ups = history.slice(-MINUTES).map(({ nodes }) => nodes.find((one) => one.url === url)?.up);
+  const label = `${ups.filter(Boolean).length} / ${ups.length}`;
+  const looks = Array(MINUTES - ups.length).fill('none')
+    .concat(ups.map((up) => (up ? 'up' : 'down')));
+  return svg('svg.minutes', { viewBox: '0 0 420 18', role: 'img', 'aria-label': label },
+    looks.map((look, index) => svg(`rect.${look}`, { x: 7 * index, y: 1, width: 5, height: 16 })));
+}
+
+function plot(title, history, counter) {
+  const samples = history.filter((sample) => sample[counter] > 0);
+  const rates = samples.slice(1).map((sample, index) => Math.max(0,
+    60_000 * (sample[counter] - samples[index][counter]) / (sample.timeMs - samples[index].timeMs),
+  ));
+  if (rates.length < 2) {
+    return section(title, null, note(t('工作台运行几分钟后才有曲线。', 'The plot needs a few minutes.')));
+  }
+  const [from, until, peak] = [samples[1].timeMs, samples.at(-1).timeMs, Math.max(...rates)];
+  const points = rates.map((rate, index) =>
+    [500 * (samples[index + 1].timeMs - from) / (until - from), 110 - 100 * rate / (peak || 1)])
+    .join(' ');
+  const summary = t('最高 ', 'peak ') + Math.round(peak).toLocaleString('en');
+  return section(title, h('small', summary),
+    svg('svg.plot', { viewBox: '0 0 500 112', role: 'img', 'aria-label': `${title}, ${summary}` },
+      svg('polygon', { points: `0,110 ${points} 500,110` }), svg('polyline', { points })),
+    h('div.foot.apart', h('span', time(from)), h('span', time(until))));
+}

@@ -1,0 +1,33 @@
+import { desk } from '../api.js';
+import { h } from '../dom.js';
+import { badge, heading, pairs, section } from '../parts.js';
+import { chain } from '../Proofs/ledger.js';
+import { t } from '../words.js';
+
+export const helpPage = () => h('div.prose',
+  heading({ title: t('先证明，再显示。', 'Proven before it is drawn.') }),
+  section(t('标记', 'Badges'), null, pairs([
+    [badge('proven'), t('足够多的验证方签了区块，这条记录确在其中。本浏览器核对过，只显示证明里的内容。',
+      'A quorum of validators signed a block, and a path leads from it to this record. '
+      + 'This browser checked both, and shows only what is in the proof.')],
+    [badge('reported'), t('工作台或节点这样说，本浏览器没有核对：健康、表决和打开的原件。',
+      'The desk or a node says so; this browser did not check it: health, votes and contents.')],
+    [badge('sent'), t('还没有结果。不要重复提交。', 'There is no outcome yet. Do not send again.')],
+    [badge('mismatch'), t('证明不对，或证明的是另一条记录。内容不予显示，请告知管理员。',
+      'The proof is wrong, or of another record. It is withheld; tell your administrator.')],
+  ])),
+  section(t('证明不说明什么', 'What a proof does not say'), null, pairs([
+    [t('是否属实', 'Truth'), t('它说明谁在何时登记了什么，不说明登记的事属实。',
+      'It says who recorded what and when, not that they were right.')],
+    [t('是否齐全', 'Completeness'), t('搜索可能漏掉记录。只有个人和机构的清单能证明一条不缺。',
+      'A search may miss records. Only lists of persons and institutions are proven complete.')],
+    [t('工作台本身', 'The desk itself'), t(
+      '本页的程序、创世文件、单位名称以及证件号对应哪个账户，都来自工作台。不想依赖它，请下载证明文件自行核对。',
+      'This page, the genesis file, the names of organisations and the account of an identity '
+      + 'number come from the desk. To do without it, save the proof file and check it yourself.')],
+  ])),
+  section(t('自行核对', 'Check it yourself'), null, pairs([
+    [t('命令', 'Command'), h('code', 'yilian verify FILE --genesis genesis.json')],
+    [t('链', 'Chain'), [chain.genesis.name, ' ', h('code', chain.id)]],
+    [t('成员', 'Member'), desk.member],
+  ])));

@@ -1,0 +1,86 @@
+// The page of any record. Its kind may add a verdict, a figure and further sections.
+
+import { openButton } from '../contents.js';
+import { h } from '../dom.js';
+import { factsOf, labelOf, member, rowsOf, shown, statusOf, titleOf } from '../kinds.js';
+import {
+  ageWarning, columns, heading, link, message, note, pairs, printButton, proofBadge, proofButton,
+  section, signedBy,
+} from '../parts.js';
+import { read } from '../Proofs/ledger.js';
+import { fieldsOf, isEnum, isMessage } from '../Proofs/schemas.js';
+import { stepButtons } from '../steps.js';
+import { timeline } from '../timeline.js';
+import { t, time, word } from '../words.js';
+
+export async function recordPage(kind, { key, state }) {
+  const record = await read(kind, key);
+  if (!record.value) return absence(record);
+  const canOpen = record.value.head?.contents.length > 0;
+  return [
+    state.file && comparison(record, state.file),
+    recordHeading(record, canOpen && openButton(record, state.ground, 'O')),
+    kind.figure?.(record),
+    columns([kind.sections?.(record), timeline(record)],
+      [proofSection(record), factsSection(record)]),
+  ];
+}
+
+export function recordHeading(record, ...actions) {
+  const { tone, answer = [statusOf(record), t('。', '.')] } = record.kind.verdict?.(record) ?? {};
+  return [ageWarning([record.proof]), heading({
+    above: word(record.kind.name), title: titleOf(record), answer, tone,
+    actions: [actions, stepButtons(record), printButton()],
+  })];
+}
+
+export const absence = (record) => [
+  ageWarning([record.proof]),
+  heading({
+    above: word(record.kind.name), title: titleOf(record), tone: 'wait',
+    answer: t('账本里没有这条记录。请核对号码。', 'No such record on the ledger. Check the number.'),
+  }),
+  proofBadge(record.proof, t('证明不存在', 'Proven absent')),
+];
+
+export const proofSection = ({ proof }) => section(
+  t('本页验证了什么', 'What this page checked'), proofBadge(proof),
+  pairs([
+    [t('本浏览器核对', 'Checked by this browser'), signedBy(proof)],
+    [t(`区块 ${proof.height}`, `Block ${proof.height}`), time(proof.timeMs)],
+  ]),
+  h('p.printed', h('code', proof.digest)),
+  h('div.actions.apart', proofButton(proof, 'plain'),
+    link('/help/proof', t('证明说明什么', 'What a proof says'))));
+
+export function factsSection({ kind, value }) {
+  const isFurther = ({ name }) =>
+    kind.further?.includes(name) ?? !['head', 'facts', 'status'].includes(name);
+  return section(t('登记内容', 'Facts'), null, pairs([
+    ...rowsOf(factsOf(kind), value.facts), ...rowsOf(fieldsOf(kind.value).filter(isFurther), value),
+    value.head && [word('owner'), member(value.head.owner)],
+    ...(value.head?.readers ?? []).map((one) => [t('长期读者', 'Reader'), member(one.member)]),
+  ]));
+}
+
+// A print states only some facts. Enums are the recorder's findings, and not the file's.
+const statements = (fields, file, ledger) => fields.flatMap((field) => {
+  const [said, proven] = [file?.[field.name], ledger?.[field.name] ?? null];
+  if (!said || field.repeated || isEnum(field.type)) return [];
+  if (isMessage(field.type)) return statements(fieldsOf(field.type), said, proven);
+  return [{ field, said, proven }];
+});
+
+function comparison({ kind, value }, file) {
+  const all = statements(factsOf(kind), file, value.facts);
+  const differing = all.filter(({ said, proven }) => said !== proven);
+  if (differing.length === 0) {
+    return message('', t(`文件中的 ${all.length} 项与链上一致。签章和其余内容没有核对。`,
+      `${all.length} facts in the file agree with the ledger. Its seal and the rest are unchecked.`,
+    ));
+  }
+  return message('bad', h('strong', t('文件与链上不符。不要据此付款。',
+    'The file differs from the ledger. Pay nothing on it.')),
+  differing.map(({ field, said, proven }) => note(labelOf(field), t('：文件 ', ': file '),
+    shown(field, said), t('，链上 ', ', ledger '), shown(field, proven) || '–')));
+}

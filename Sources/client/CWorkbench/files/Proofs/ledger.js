@@ -1,0 +1,117 @@
+// The only door through which records reach a page. Of the desk's answer it takes the proofs, and
+// ignores the decoded values beside them.
+
+import { call, desk, fromBase64, pathOf, Problem } from '../api.js';
+import { NotProven, Verifier } from '../verifier/index.js';
+import { hex } from '../verifier/src/bytes.js';
+import { readBundle, readLink } from '../verifier/src/messages.js';
+import { decode as decodeWire } from '../verifier/src/wire.js';
+import { t } from '../words.js';
+import { decode } from './schemas.js';
+import { suites } from './suites.js';
+
+/** As on the command line: three of the slowest heartbeats. */
+const AGE_MS_MAX = 300_000;
+
+export const chain = { id: '', genesis: null, verifier: null };
+
+export async function trust(genesis) {
+  const bytes = fromBase64(genesis);
+  chain.genesis = JSON.parse(new TextDecoder().decode(bytes));
+  if (chain.genesis.suite !== 'sm' && !crypto.subtle) {
+    throw new Problem({ remedy: t('请用 HTTPS 打开，浏览器才能核对这条链的证明。',
+      'Open the desk by HTTPS; only then can the browser check the proofs of this chain.') });
+  }
+  chain.verifier = await Verifier.trust(bytes, suites);
+  chain.id = hex(chain.verifier.chainId);
+}
+
+function demand(condition, reason) {
+  if (!condition) throw new NotProven('otherAnswer', reason);
+}
+
+async function prove(encoded) {
+  demand(typeof encoded === 'string', 'the answer has no proof');
+  const bytes = fromBase64(encoded);
+  const { header, facts } = await chain.verifier.verify(bytes);
+  const { signed, links } = decodeWire(bytes, (reader) => readBundle(reader, Infinity));
+  const { validators } = links.length ? decodeWire(links.at(-1), readLink) : chain.genesis;
+  const timeMs = Number(header.timeMs);
+  const proof = {
+    bytes, timeMs, height: Number(header.height), digest: hex(header.hash),
+    isOld: Date.now() - timeMs > AGE_MS_MAX, validators: validators.length,
+    signers: signed.certificate.votes.map(({ signer }) => validators[signer].name),
+  };
+  return facts.map((fact) => ({ ...fact.current, ...fact, proof }));
+}
+
+const proveAll = async (proofs) => (await Promise.all(proofs.map(prove))).flat();
+
+// A true proof of another record is the easiest lie.
+function about(facts, namespace, key) {
+  const fact = facts.find((fact) => fact.namespace === namespace && fact.key === key);
+  demand(fact, 'the proof is about another record');
+  return fact;
+}
+
+function recordIn(facts, kind, key) {
+  const { value, events = [], complete, proof } = about(facts, kind.namespace, key);
+  return {
+    kind, key, proof, complete, value: value ? decode(kind.value, value) : null,
+    events: events.map((event) => ({ ...event, timeMs: Number(event.timeMs) })),
+  };
+}
+
+function orAbsence(error) {
+  if (error.status === 404 && error.proof) return error;
+  throw error;
+}
+
+/** A record with its events. Its value is `null` if it is proven absent. */
+export async function read(kind, key) {
+  const answer = await call('GET', `${pathOf(kind, key)}/trail`).catch(orAbsence);
+  const record = recordIn(await prove(answer.proof), kind, key);
+  demand(!record.value || record.events.length > 0, 'the proof has no trail');
+  return record;
+}
+
+/** Each hit is proven. That it matches, and that none is missing, is the desk's word. */
+export async function search(kind, { text, ...query }) {
+  const path = `/${kind.name}?${new URLSearchParams(query)}`;
+  const headers = text ? { 'Yilian-Text': encodeURIComponent(text) } : {};
+  const answer = await call('GET', path, undefined, headers);
+  const facts = await proveAll(answer.proofs);
+  const records = answer.records.map(({ key }) => recordIn(facts, kind, key));
+  return { records: records.filter(({ value }) => value), cursor: answer.cursor };
+}
+
+/** A list of the ledger. Its own trail names its records, so `unseen` counts what is left out. */
+export async function list(kind, namespace, key) {
+  const path = `/lists/${namespace}/${encodeURIComponent(key)}`;
+  const facts = await proveAll((await call('GET', path)).proofs);
+  const { value, events = [], complete, proof } = about(facts, namespace, key);
+  demand(!value || complete, 'the list is not complete');
+  const totals = decode('yilian.records.v1.Totals', value ?? []);
+  const keys = events.map(({ details }) => decode('yilian.records.v1.Listed', details).record);
+  const values = new Map(facts.filter((fact) => fact.namespace === kind.namespace && fact.value)
+    .map((fact) => [fact.key, fact]));
+  const listed = [...new Set(keys)].map((name) => values.get(name));
+  const records = listed
+    .filter((fact) => fact && (!namespace.endsWith('.person') || concerns(fact, key)))
+    .map((fact) => recordIn([fact], kind, fact.key));
+  const unseen = listed.filter((fact) => !fact).length;
+  return { records, unseen, inForce: totals.records, fen: totals.fen, proof };
+}
+
+// A record that was found to concern somebody else stays in the trail of its first list.
+const concerns = ({ closed }, listKey) => !closed
+  || decode('yilian.records.v1.Subjects', closed).subjects
+    .some(({ tag }) => listKey.startsWith(tag));
+
+/** Throws unless the answer proves that this member's step succeeded. */
+export async function confirm(answer, step) {
+  const fact = (await prove(answer.proof)).find(({ receipt }) => receipt?.success
+    && hex(receipt.transactionId) === answer.transaction
+    && receipt.member === desk.member && receipt.method === step);
+  demand(fact, 'the receipt is not of this step');
+}

@@ -1,0 +1,160 @@
+// What stands around every page: search field, state of the chain, navigation, and the cover.
+
+import { desk, forgetLogin, request } from './api.js';
+import { $, fill, h, joined } from './dom.js';
+import { showKeys } from './keys.js';
+import { organisation, pluralOf } from './kinds.js';
+import { find, findFile } from './Pages/find.js';
+import { readHealth } from './Pages/health.js';
+import { readTasks } from './Pages/todo.js';
+import { attempt, button, chooseFiles, icon, link, note } from './parts.js';
+import { redraw } from './router.js';
+import { t, time, word } from './words.js';
+
+/** Counters stand in public halls. */
+const COVER_AFTER_MS = 120_000;
+const PULSE_MS = 5000;
+const systemIsDark = matchMedia('(prefers-color-scheme: dark)');
+
+export function applyPreferences() {
+  const root = document.documentElement;
+  root.lang = t('zh-CN', 'en');
+  root.dataset.theme = localStorage.theme ?? (systemIsDark.matches ? 'dark' : 'light');
+  document.title = product();
+}
+
+const product = () => t('医链工作台', 'Yilian desk');
+export const brand = () =>
+  h('div.brand', h('img', { src: '/static/icon.svg', alt: '' }), product());
+
+export const languages = (draw) => h('div.languages', [['zh', '中文'], ['en', 'EN']].map(
+  ([lang, name]) => h('button', {
+    lang, 'aria-pressed': String(lang === t('zh', 'en')),
+    onclick() {
+      localStorage.language = lang;
+      applyPreferences();
+      draw();
+    },
+  }, name)));
+
+function switchTheme() {
+  localStorage.theme = document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark';
+  applyPreferences();
+}
+
+const logOut = (hasExpired = false) =>
+  Promise.allSettled([request('DELETE', '/sessions')]).then(() => forgetLogin({ hasExpired }));
+
+function searchField() {
+  const input = h('input', {
+    id: 'search', autocomplete: 'off', 'aria-label': t('查询', 'Find'),
+    placeholder: t('扫码、输入号码或拖入文件', 'Scan, type, or drop a file'),
+  });
+  function onsubmit(event) {
+    event.preventDefault();
+    const text = input.value;
+    // The field is free for the next scan, and no identity number stays on the screen.
+    input.value = '';
+    attempt(() => find(text));
+  }
+  return h('form.search', { role: 'search', onsubmit }, icon('find'), input, h('kbd', '/'),
+    button([icon('scan'), t('文件', 'File')], () => chooseFiles(findFile), { look: 'plain' }));
+}
+
+function navigation() {
+  const entries = (isPersonal) => desk.kinds
+    .filter((kind) => Boolean(kind.isPersonal) === isPersonal)
+    .map((kind) => [link(`/${kind.name}`, pluralOf(kind)),
+      kind.entries?.map((name) => link(`/${name}`, word(name)))]);
+  const plain = { look: 'plain' };
+  return h('nav.side', { 'aria-label': t('全部页面', 'All pages') },
+    link('/', h('span', t('待办', 'To do')), h('small.count')), link('/find', t('查询', 'Find')),
+    note(t('业务', 'Records')), entries(false), note(t('人与授权', 'People')), entries(true),
+    note(t('网络', 'Network')), link('/votes', t('表决', 'Votes')),
+    link('/network', t('健康', 'Health')), link('/help/proof', t('证明说明', 'About proofs')),
+    h('div.operator', h('strong', desk.operator), h('small', organisation(desk.organisation)),
+      h('div.apart', button(t('深浅色', 'Theme'), switchTheme, plain),
+        button(t('快捷键', 'Keys'), showKeys, plain), button(t('退出', 'Log out'), logOut, plain))));
+}
+
+function showMenu(isOpen) {
+  document.body.classList.toggle('menu', isOpen);
+  $('#more').setAttribute('aria-expanded', isOpen);
+}
+
+export function drawFrame() {
+  const photograph = () => chooseFiles(findFile, { accept: 'image/*', capture: 'environment' });
+  const onclick = () => showMenu(!document.body.classList.contains('menu'));
+  function translate() {
+    drawFrame();
+    redraw();
+  }
+  fill($('#frame'),
+    h('header', button(t('跳到正文', 'Skip to the content'), () => $('main').focus(), { look: 'skip' }),
+      brand(), searchField(), h('div.pulse'), languages(translate), h('p.printed')),
+    navigation(), h('main', { tabindex: -1 }),
+    h('nav.bottom', { 'aria-label': t('常用', 'Daily') },
+      link('/', icon('todo'), t('待办', 'To do')), link('/find', icon('find'), t('查询', 'Find')),
+      button([icon('scan'), t('扫码', 'Scan')], photograph),
+      h('button', { id: 'more', onclick }, icon('more'), t('更多', 'More'))));
+  markPlace();
+  drawPulse();
+  countTasks();
+}
+
+const countTasks = () => readTasks().catch(() => fill($('.count'), '?'));
+
+function markPlace() {
+  showMenu(false);
+  for (const entry of document.querySelectorAll('nav a')) {
+    const isHere = entry.pathname.split('/')[1] === location.pathname.split('/')[1];
+    entry.setAttribute('aria-current', isHere && 'page');
+  }
+  // The browser's history keeps titles, so they name no record.
+  const place = $('[aria-current=page]')?.firstChild.textContent;
+  document.title = [place, product()].filter(Boolean).join(' · ');
+}
+
+async function drawPulse() {
+  const { tone, brief, since } = await readHealth();
+  fill($('.pulse'), h(`span.sign.${tone}`), h('span', brief, since && h('span.since', since)));
+}
+
+function cover(endMs) {
+  function onclose() {
+    box.remove();
+    attempt(() => request('GET', '/desk')); // Tells the desk that the operator is back.
+  }
+  const title = t('屏幕已遮盖。', 'The screen is covered.');
+  const box = h('dialog.cover', { 'aria-label': title, onclose }, h('h2', title),
+    note(t(`最迟 ${time(endMs)} 自动退出。`, `You will be logged out by ${time(endMs)}.`)),
+    button(t('继续', 'Go on'), () => box.close(), { look: 'main' }));
+  document.body.append(box);
+  box.showModal();
+}
+
+export function watchFrame() {
+  let inputMs = Date.now();
+  for (const name of ['keydown', 'pointerdown', 'pointermove', 'wheel']) {
+    addEventListener(name, () => { inputMs = Date.now(); }, { passive: true });
+  }
+  setInterval(() => {
+    const endMs = inputMs + 1000 * sessionStorage.idleSeconds;
+    if (Date.now() > endMs) logOut(true);
+    else if (Date.now() - inputMs > COVER_AFTER_MS && !$('.cover')) cover(endMs);
+    else if (!document.hidden) drawPulse();
+  }, PULSE_MS);
+  systemIsDark.addEventListener('change', applyPreferences);
+  addEventListener('arrival', markPlace);
+  addEventListener('step', countTasks);
+  addEventListener('tasks', ({ detail }) => fill($('.count'), detail > 0 && detail));
+  addEventListener('beforeprint', () => fill($('header .printed'),
+    joined([organisation(desk.organisation), desk.operator, time(Date.now())])));
+  addEventListener('dragover', (event) => event.preventDefault());
+  addEventListener('drop', (event) => {
+    const files = [...event.dataTransfer.files];
+    if (event.defaultPrevented || files.length === 0) return;
+    event.preventDefault();
+    attempt(() => findFile(files));
+  });
+}

@@ -1,0 +1,44 @@
+// Logs in, reads the desk's declaration, and gives each declared kind its pages.
+
+import { call, desk } from './api.js';
+import { $, fill, h } from './dom.js';
+import { domains } from './Domains/index.js';
+import { applyPreferences, drawFrame, watchFrame } from './frame.js';
+import { listenToKeys } from './keys.js';
+import { findPage } from './Pages/find.js';
+import { healthPage } from './Pages/health.js';
+import { helpPage } from './Pages/help.js';
+import { listPage } from './Pages/list.js';
+import { showLogin } from './Pages/login.js';
+import { recordPage } from './Pages/record.js';
+import { todoPage } from './Pages/todo.js';
+import { votesPage } from './Pages/votes.js';
+import { failure } from './parts.js';
+import { trust } from './Proofs/ledger.js';
+import { arrive, followLinks, pages } from './router.js';
+import { glossary } from './words.js';
+
+async function enter() {
+  Object.assign(desk, await call('GET', '/desk'));
+  await trust(desk.genesis);
+  pages.set('', todoPage).set('find', findPage).set('votes', votesPage)
+    .set('network', healthPage).set('help', helpPage);
+  const place = ({ name }) => [...Object.keys(domains), name].indexOf(name);
+  for (const kind of desk.kinds.sort((a, b) => place(a) - place(b))) {
+    Object.assign(kind, { recordPage, listPage }, domains[kind.name]);
+    pages.set(kind.name, (visit) => (visit.key ? kind.recordPage : kind.listPage)(kind, visit));
+    for (const [name, page] of Object.entries(kind.pages ?? {})) {
+      pages.set(name, (visit) => page(kind, visit));
+    }
+  }
+  drawFrame();
+  watchFrame();
+  followLinks();
+  listenToKeys();
+  await arrive();
+}
+
+Object.assign(glossary, ...Object.values(domains).map(({ words }) => words));
+applyPreferences();
+if (!sessionStorage.token) showLogin(enter);
+else enter().catch((error) => fill($('#frame'), h('main.login', failure(error))));

@@ -1,0 +1,141 @@
+// What pages are made of.
+
+import { Problem } from './api.js';
+import { $, download, fill, h, joined, svg } from './dom.js';
+import { NotProven } from './verifier/index.js';
+import { listed, t, time } from './words.js';
+
+export const icon = (name) =>
+  svg(`svg.icon.${name}`, { 'aria-hidden': 'true' }, svg('use', { href: `#icon-${name}` }));
+
+export const link = (href, ...text) => h('a', { href }, text);
+export const note = (...text) => h('p.note', text);
+export const columns = (wide, narrow) => h('div.columns', h('div', wide), h('div', narrow));
+
+/** Recorded text is never translated; a screen reader must know its language. */
+export const recorded = (text) =>
+  (/\p{sc=Han}/u.test(text) ? h('span', { lang: 'zh-CN' }, text) : text);
+
+export function button(text, act, { key, look = '' } = {}) {
+  const onclick = () => attempt(act);
+  return h(`button.${look}`, { type: 'button', onclick, 'aria-keyshortcuts': key },
+    text, key && h('kbd', { 'aria-hidden': 'true' }, key));
+}
+
+export const printButton = () => button(t('打印', 'Print'), () => print(), { key: 'P' });
+
+export function heading({ above, title, answer, below, tone = '', actions }) {
+  return h('div.heading',
+    h('div', above && note(above), h(answer ? 'h1.number' : `h1.${tone}`, title)),
+    actions && h('div.actions', actions),
+    answer && h(`p.answer.${tone}`, answer), below && h('p.below', below));
+}
+
+export const section = (title, beside, ...content) =>
+  h('section', h('div.head', h('h2', title), beside), content);
+
+/** Rows of a label and a value. Those without a value are left out. */
+export const pairs = (rows) => h('dl', rows.filter((row) => row && (row[1] || row[1] === 0))
+  .map(([label, value]) => h('div', h('dt', label), h('dd', value))));
+
+/** A head is a text, or `{ right: text }` for figures. A row opens its first link. */
+export function table(heads, rows) {
+  const look = (index) => (heads[index].right ? 'right' : '');
+  const name = (index) => heads[index].right ?? heads[index];
+  function onclick({ target, currentTarget }) {
+    if (target.closest('a, button') || String(getSelection())) return;
+    currentTarget.querySelector('td:first-child a')?.click();
+  }
+  return h('table',
+    h('thead', h('tr', heads.map((_, index) => h(`th.${look(index)}`, name(index))))),
+    h('tbody', rows.map((cells) => h('tr', { onclick }, cells.map((cell, index) =>
+      h(`td.${look(index)}`, { 'data-head': name(index) }, cell))))));
+}
+
+export function badge(grade, text) {
+  const words = {
+    proven: t('已证明', 'Proven'), reported: t('仅工作台称', 'Reported'),
+    sent: t('已发送，等上链', 'Sent, not final yet'), mismatch: t('不符', 'Mismatch'),
+  };
+  return h(`span.badge.${grade}`, icon(grade), text ?? words[grade]);
+}
+
+export const signedBy = ({ signers, validators }) =>
+  t(`${validators} 家中 ${signers.length} 家签名`, `${signers.length} of ${validators} signed`);
+
+export const proofButton = (proof, look) => button(t('证明文件', 'Proof file'),
+  () => download(`proof-${proof.height}.bundle`, proof.bytes), { key: 'D', look });
+
+export const proofBadge = (proof, text) => button(badge('proven', text), () =>
+  dialog(t('本浏览器核对了这份证明', 'This browser checked the proof'), pairs([
+    [t('区块', 'Block'), `${proof.height} · ${time(proof.timeMs)}`],
+    [signedBy(proof), listed(proof.signers)],
+    [t('区块摘要', 'Digest of the block'), h('code', proof.digest)],
+  ]), h('div.actions', proofButton(proof))), { look: 'plain' });
+
+export const listBadge = ({ proof, unseen }) => (unseen === 0
+  ? proofBadge(proof, t('已证明，一条不缺', 'Proven complete'))
+  : h('small.wait', t(`另有 ${unseen} 条，工作台没有给出`, `The desk left out ${unseen} more`)));
+
+export const message = (tone, ...content) => h(`div.message.${tone}`, content);
+
+/** An old proof is true of its time, but somebody may have been paid since. */
+export function ageWarning(proofs) {
+  const old = proofs.find(({ isOld }) => isOld);
+  return old && message('wait', t(
+    `这是 ${time(old.timeMs)} 的情况，之后可能有变。不要据此付款；请查看链的健康和本机时间。`,
+    `This was true at ${time(old.timeMs)} and may have changed. Pay nothing on it; `
+      + 'check the health of the chain and the clock of this computer.'));
+}
+
+export function failure(error) {
+  const box = (...content) => h('div.message.bad', { role: 'alert', tabindex: -1 }, content);
+  if (error instanceof NotProven) {
+    // The reason may name a person's tag, so only the fault is shown.
+    return box(badge('mismatch'), h('p', t('证明没有通过核对，内容不予显示。请告知管理员。',
+      'The proof did not verify, so the answer is withheld. Tell your administrator.')),
+    note(h('code', error.fault)));
+  }
+  if (!(error instanceof Problem)) console.error(error);
+  const remedy = error.remedy || t('请把下面的代码告知管理员。', 'Give your administrator this code.');
+  const code = error.remedy ? error.code : error.code ?? error.status ?? error.name;
+  return box(h('p.remedy', remedy), code && note(h('code', joined([code, error.field]))));
+}
+
+/** Runs what a person began, and tells them if it cannot be done. */
+export async function attempt(act) {
+  try {
+    await act();
+  } catch (error) {
+    dialog(t('这一步没有完成', 'This was not completed'), failure(error));
+  }
+}
+
+export function closeDialogs() {
+  for (const box of document.querySelectorAll('dialog:not(.cover)')) {
+    box.close();
+    box.remove();
+  }
+}
+
+export function dialog(title, ...content) {
+  closeDialogs();
+  const close = button(t('关闭', 'Close'), () => box.close(), { look: 'plain' });
+  const box = h('dialog', { 'aria-label': title, onclose: () => box.remove() },
+    h('div.head', h('h2', title), close), content);
+  document.body.append(box);
+  box.showModal();
+  box.querySelector('input, select, .main')?.focus();
+  return box;
+}
+
+export function announce(...content) {
+  const line = h('p', content);
+  fill($('#news'), line);
+  setTimeout(() => line.remove(), 8000);
+}
+
+export function chooseFiles(take, attributes = {}) {
+  const onchange = ({ target }) => attempt(() => take([...target.files]));
+  h('input', { type: 'file', onchange, ...attributes }).click();
+}

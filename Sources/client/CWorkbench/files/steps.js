@@ -1,0 +1,110 @@
+// A step is rehearsed, sent once, and called done only when its receipt is proven.
+
+import { call, desk, pathOf, randomName } from './api.js';
+import { control, form, isTypable } from './forms.js';
+import { h } from './dom.js';
+import { titleOf, unitOf } from './kinds.js';
+import { announce, badge, button, dialog, message, note, pairs } from './parts.js';
+import { confirm } from './Proofs/ledger.js';
+import { fieldOf } from './Proofs/schemas.js';
+import { redraw } from './router.js';
+import { happened, listed, t, word, yuan } from './words.js';
+
+/** Idempotency keys of steps whose outcome is unknown: sending one again cannot do it twice. */
+const unanswered = new Map();
+
+/** What this operator did since the page was loaded, newest first. */
+export const done = [];
+
+const stepPath = ({ kind, key }, step) => `${pathOf(kind, key)}/${step}`;
+const rehearse = (record, step, body) =>
+  call('POST', `${stepPath(record, step)}?rehearse=true`, body).catch(refused);
+
+// Often somebody else was first. The page behind the form then shows who.
+function refused(error) {
+  if (error.status === 409) redraw();
+  throw error;
+}
+
+export async function take(record, step, body, say) {
+  const intent = stepPath(record, step) + JSON.stringify(body);
+  if (!unanswered.has(intent)) {
+    // Nodes tell nobody of a record that is yet to name its readers, so that has no rehearsal.
+    if (!record.isNew) await rehearse(record, step, body);
+    unanswered.set(intent, randomName());
+  }
+  say(badge('sent'), h('p.note.slow', t('比平时慢。可以先办下一件，不要重复提交。',
+    'Slower than usual. Go on with the next; do not send again.')));
+  const headers = { 'Idempotency-Key': unanswered.get(intent) };
+  const answer = await call('POST', stepPath(record, step), body, headers).catch((error) => {
+    if (error.status < 500) unanswered.delete(intent);
+    return refused(error);
+  });
+  if (answer.already) {
+    announce(badge('reported'), t('已经上链，不用再交。', 'Already recorded; nothing to do.'));
+  } else {
+    await confirm(answer, step);
+    announce(badge('proven'), `${happened(step)} · ${titleOf(record)}`);
+    done.unshift({ record, step });
+  }
+  unanswered.delete(intent);
+  dispatchEvent(new Event('step'));
+}
+
+export const isPermitted = (kind, name) =>
+  kind.steps.some((step) => step.name === name && step.permitted);
+
+export const needsOthers = (step, { value }) =>
+  step.needsAnother && Boolean(value.head?.hands.includes(desk.member));
+
+// The desk fills in the operator, and the version is the one on the screen.
+const askedFor = (step) => step.fields.filter((name) => !['version', 'operator'].includes(name))
+  .map((name) => fieldOf(step.arguments, name) ?? { name, type: 'string' });
+
+function isOpen(step, record) {
+  const fits = step.from.length ? step.from.includes(record.value.status) : !step.to;
+  return askedFor(step).every(isTypable) && (record.kind.offers?.(step.name, record) ?? fits);
+}
+
+/** Buttons for the daily steps, and one for the rest, which says who may take them. */
+export function stepButtons(record) {
+  const open = record.kind.steps.filter((step) => isOpen(step, record));
+  const keys = { approve: 'A', ...record.kind.keys };
+  const daily = open.filter((step) =>
+    step.permitted && (record.kind.keys ? keys[step.name] : step.to));
+  const rest = open.filter((step) => !daily.includes(step));
+  const offer = (step) =>
+    button(word(step.name), () => stepDialog(record, step), { key: keys[step.name] });
+  function explain(step) {
+    const posts = listed(step.roles.map((role) => word(role))) || '–';
+    return [word(step.name), posts];
+  }
+  const others = rest.filter((step) => !step.permitted).map(explain);
+  const title = t('其他办理', 'Other steps');
+  const more = () => dialog(title,
+    h('div.actions', rest.filter((step) => step.permitted).map(offer)),
+    others.length > 0 && [note(t('由别的岗位办理：', 'Other posts take these:')), pairs(others)]);
+  return [daily.map(offer), rest.length > 0 && button(title, more)];
+}
+
+export function stepDialog(record, step) {
+  const title = `${word(step.name)} · ${titleOf(record)}`;
+  const proposed = record.kind.proposes?.(step.name, record) ?? {};
+  const fields = askedFor(step).filter(({ name }) => proposed[name] !== null);
+  const money = fields.find((field) => unitOf(field) === 'fen');
+  const controls = fields.map((field) =>
+    control({ ...field, required: field === money }, proposed[field.name]));
+  async function send(body, say) {
+    await take(record, step.name, body, say);
+    box.close();
+    await redraw();
+  }
+  let box = dialog(title, form(controls, word(step.name), async (body, say) => {
+    if (fieldOf(step.arguments, 'version')) body.version = record.value.head.version;
+    if (!money) return send(body, say);
+    await rehearse(record, step.name, body);
+    const question = `${word(step.name)} ${yuan(body[money.name])}${t('？', '?')}`;
+    box = dialog(title, message('wait', h('p.answer', question)),
+      form([], t('确认', 'Confirm'), (_, tell) => send(body, tell)));
+  }));
+}

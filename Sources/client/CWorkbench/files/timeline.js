@@ -1,0 +1,49 @@
+// A record's proven events, newest first.
+
+import { h, joined } from './dom.js';
+import { inLine, member } from './kinds.js';
+import { button, dialog, icon, message, section, table } from './parts.js';
+import { decode, fieldsOf } from './Proofs/schemas.js';
+import { hex } from './verifier/src/bytes.js';
+import { counted, DAY_MS, duration, happened, t, time } from './words.js';
+
+const COMMON_DETAILS = { use: 'yilian.authorisations.v1.Reason' };
+const STEP = 'yilian.records.v1.Step';
+/** These repeat the heading, or hold a person's tag. */
+const UNSAID = ['record', 'records', 'name', 'code', 'number', 'version', 'authorisation'];
+
+// Events do not name the type of their details, so those of an unknown type stay unread.
+function typeOf(kind, { operation, origin }) {
+  if (origin) return null;
+  const isPlain = kind.steps.some((step) => step.name === operation && step.arguments === STEP);
+  return kind.details?.[operation] ?? (isPlain ? STEP : COMMON_DETAILS[operation]);
+}
+
+export function detailsOf(kind, event) {
+  const type = typeOf(kind, event);
+  const fields = fieldsOf(type).filter(({ name }) => !UNSAID.includes(name));
+  return fields.length > 0 && inLine(fields, decode(type, event.details));
+}
+
+export function timeline({ kind, events, complete }) {
+  const entries = events.map((event, index) => {
+    const pause = event.timeMs - (events[index - 1] ?? event).timeMs;
+    return [
+      h('li', h('time', time(event.timeMs)), icon('proven'), h('div',
+        h('strong', happened(event.operation)),
+        h('small', joined([member(event.actor), event.origin && t('来自他链', 'from another chain')])),
+        h('small', detailsOf(kind, event)))),
+      pause >= DAY_MS && h('li.pause', h('div', h('small', duration(pause)))),
+    ];
+  });
+  const title = t(`${events.length} 条原始事件`, counted(events.length, 'raw event'));
+  const raw = () => dialog(title, table(
+    [t('事件', 'Event'), t('区块', 'Block'), t('交易', 'Transaction')],
+    events.map((event) => [
+      `${event.sequence}\u00a0${event.operation}`, String(event.height),
+      h('code', hex(event.transactionId)),
+    ])));
+  return section(t('轨迹', 'History'), button(title, raw, { key: 'E', look: 'plain' }),
+    h('ol.timeline', entries.reverse()),
+    !complete && message('wait', t('更早的事件不在这份证明里。', 'This proof lacks earlier events.')));
+}

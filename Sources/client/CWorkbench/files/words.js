@@ -1,0 +1,56 @@
+// Both languages stand side by side where they are used, so that neither can be forgotten.
+
+const isChinese = () => (localStorage.language ?? navigator.language).startsWith('zh');
+export const t = (chinese, english) => (isChinese() ? chinese : english);
+
+/**
+ * Names from the contracts that their schemas do not put into words: Chinese, English unless the
+ * name says it, and for a step the English past. Domains add theirs.
+ */
+export const glossary = {
+  status: ['状态'], owner: ['保管方'], reason: ['理由'], purpose: ['用途'], member: ['成员'],
+  operator: ['经办人'], kind: ['类别'], number: ['编号'], date: ['日期'], institution: ['机构代码'],
+  person: ['身份证号', 'Identity number'], unit: ['单位代码', 'Unit code'], record: ['记录'],
+  expiresMs: ['有效期至', 'Valid until'], put: ['上链', 'Recorded'], update: ['更新'],
+  approve: ['审批', 'Approve', 'Approved'], withdraw: ['废止', 'Withdraw', 'Withdrawn'],
+  revoke: ['撤销', 'Revoke', 'Revoked'], confirm: ['确认', 'Confirm', 'Confirmed'], adopt: ['收录'],
+  annul: ['共同决定作废'], attribute: ['补归属'], use: ['调阅', 'Reading'], receive: ['收到'],
+  addReader: ['添加长期读者'], removeReader: ['移除长期读者'], ANNULLED: ['已作废'],
+  indexOpened: ['为打开过的原件建索引', 'Index opened contents'],
+  governor: ['治理岗'], clerk: ['经办岗'], opener: ['查阅岗'], keeper: ['保管岗'], issuer: ['开票岗'],
+  reimburser: ['报销岗'], settler: ['结算岗'], publisher: ['发布岗'], registrar: ['登记岗'],
+  handler: ['受理岗'], reviewer: ['复审岗'], archivist: ['档案岗'], auditor: ['审计岗'],
+};
+
+/** A name in words: from the schema's label or the glossary, or else spelled out. */
+export function word(name, label) {
+  const spaced = name.replace(/(Fen|Ms)$/, '').replace(/([a-z])([A-Z])/g, '$1 $2');
+  const plain = spaced.charAt(0).toUpperCase() + spaced.slice(1).toLowerCase().replaceAll('_', ' ');
+  return t(label || glossary[name]?.[0], glossary[name]?.[1]) ?? plain;
+}
+
+export const happened = (operation) => t(null, glossary[operation]?.[2]) ?? word(operation);
+export const listed = (words) => words.join(t('、', ', '));
+export const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+export function amount(fen) {
+  const digits = String(Math.abs(fen)).padStart(3, '0');
+  const whole = Number(digits.slice(0, -2)).toLocaleString('en');
+  return `${fen < 0 ? '-' : ''}${whole}.${digits.slice(-2)}`;
+}
+
+export const yuan = (fen) => t(`${amount(fen)}\u00a0元`, `¥${amount(fen)}`);
+
+export const DAY_MS = 86_400_000;
+
+/** The ledger's days are Beijing's, wherever the browser stands. */
+export const isoTime = (ms) => new Date(ms + DAY_MS / 3).toISOString().slice(0, 16);
+export const dayAt = (ms) => Number(isoTime(ms).slice(0, 10).replaceAll('-', ''));
+export const day = (number) => String(number).replace(/^(\d{4})(\d\d)(\d\d)$/, '$1-$2-$3');
+export const time = (ms) => isoTime(ms).replace('T', ' ');
+
+export function duration(ms) {
+  const units = [[DAY_MS, t('天', 'd')], [3_600_000, t('小时', 'h')], [60_000, t('分', 'min')]];
+  const [size, unit] = units.find(([least]) => ms >= least) ?? [1000, t('秒', 's')];
+  return `${Math.max(0, Math.floor(ms / size))}\u00a0${unit}`;
+}

@@ -1,0 +1,141 @@
+internal import Cryptography
+public import Foundation
+internal import Importing
+internal import Layout
+internal import LedgerClient
+internal import LedgerModel
+public import Logging
+internal import NetworkLayout
+internal import NodeAPI
+internal import Projection
+public import ServiceLifecycle
+internal import Synchronization
+
+/// A member's desk (成员工作台): plain JSON and pages on one side, keys and proofs on the other.
+///
+/// `HTTP/` lets operators in, `Routes/` answers them from the contracts' declarations, `Following/`
+/// is what the desk does by itself, and `Domains/` has what no declaration can say.
+/// - Source: docs/DESK.md.
+public final class Desk: Service {
+  let home: URL
+  let configuration: DeskConfiguration
+  let identity: Identity
+  let ledger: RemoteLedger
+  let projection: Projection
+  let renderer: LayoutRenderer
+  let attempts: Attempts
+  let logger: Logger
+  let started = ContinuousClock.now
+  let sessions = Mutex(Sessions())
+  let health = Mutex(Health())
+  /// Each takes one of the few streams that a node gives an address.
+  let streams = Slots(16)
+  /// Reading a file may take a core and some memory for seconds.
+  let readers = Slots(32)
+
+  /// Opens the key and the projection of a home. No node need be up.
+  /// - Throws: What is wrong with a file, or with the database.
+  public init(home: URL, logger: Logger) throws {
+    let configuration = try DeskConfiguration(home: home)
+    (self.home, self.configuration, self.logger) = (home, configuration, logger)
+    for hook in configuration.webhooks ?? [] { try hook.check(home: home) }
+    let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
+    let identity = try Self.identity(configuration, home: home)
+    self.identity = identity
+    projection = try Projection(
+      configuration.postgresql.map { .postgreSQL(connection: $0) }
+        ?? .sqlite(path: home.resolving("projection.sqlite").path),
+      source: "\(genesis.chainID.hex):\(identity.member)", tables: Kind.all.map(\.table))
+    renderer = LayoutRenderer(styles: configuration.styles.map { home.resolving($0).path })
+    attempts = Attempts(folder: home.resolving("attempts"))
+    let first = try NodeConnection(
+      url: configuration.nodes[0],
+      ownCertificates: (configuration.nodeCertificates ?? []).map { home.resolving($0).path })
+    ledger = RemoteLedger(
+      nodes: [first] + (try configuration.nodes.dropFirst().map { try first.sibling(url: $0) }),
+      genesis: genesis, freshness: Freshness(maxAgeMs: 300_000, nowMs: nowMs)
+    ).asked(by: Asker(nowMs: nowMs) { identity })
+    readOperators()
+    // Left by a desk that was killed.
+    try? FileManager.default.removeItem(at: incoming)
+  }
+
+  /// Serves, and follows the chain, until graceful shutdown.
+  public func run() async throws {
+    let outcome: Result<Void, any Error> = await withTaskGroup(of: Void.self) { tasks in
+      defer { tasks.cancelAll() }
+      tasks.addTask { await self.every(.seconds(1)) { await onThread(self.readOperators) } }
+      tasks.addTask { await self.every(.seconds(3_600)) { await onThread(self.attempts.expire) } }
+      tasks.addTask { await self.every(Health.interval, self.watchNodes) }
+      for follower in followers { tasks.addTask { await follower.run(on: self) } }
+      do { return .success(try await server().run()) } catch { return .failure(error) }
+    }
+    await ledger.connection.close()
+    try outcome.get()
+  }
+
+  /// Where files are while they are read.
+  var incoming: URL { home.resolving("incoming") }
+
+  private func server() throws -> APIServer {
+    var api = APIConfiguration(
+      host: configuration.host, port: configuration.port, hostNames: configuration.hostNames ?? [])
+    if let certificate = configuration.tlsCertificate, let key = configuration.tlsKey {
+      api.tls = .init(
+        certificateChain: home.resolving(certificate).path, privateKey: home.resolving(key).path)
+    }
+    return try APIServer(configuration: api, logger: logger) { await self.answer($0) }
+  }
+
+  private func readOperators() {
+    let all = DeskOperator.all(home: home)
+    sessions.withLock { $0.allow(all) }
+  }
+
+  private func every(_ interval: Duration, _ work: () async -> Void) async {
+    while !Task.isCancelled {
+      await work()
+      try? await Task.sleep(for: interval)
+    }
+  }
+
+  private static func identity(_ configuration: DeskConfiguration, home: URL) throws -> Identity {
+    let passphrase = SecretBytes(
+      copying: try Files.passphrase(in: home.resolving(configuration.passphrase)))
+    let files = try ([configuration.key] + (configuration.formerKeys ?? [])).map {
+      String(decoding: try Files.read(home.resolving($0)), as: UTF8.self)
+    }
+    var identity = try Identity(keyFile: files[0], passphrase: passphrase)
+    for file in files.dropFirst() { try identity.addFormer(keyFile: file, passphrase: passphrase) }
+    return identity
+  }
+}
+
+/// Bounds how many do something at once. One operator gets a quarter.
+final class Slots: Sendable {
+  private let count: Int
+  private let taken = Mutex<[String]>([])
+
+  init(_ count: Int) { self.count = count }
+
+  /// - Throws: `Problem.busy` if none is left for this operator.
+  func use<Value>(by user: DeskOperator, _ work: () async throws -> Value) async throws -> Value {
+    try taken.withLock { taken in
+      guard taken.count < count, taken.count(where: { $0 == user.name }) < count / 4 else {
+        throw Problem.busy
+      }
+      taken.append(user.name)
+    }
+    defer {
+      taken.withLock { taken in _ = taken.firstIndex(of: user.name).map { taken.remove(at: $0) } }
+    }
+    return try await work()
+  }
+}
+
+extension URL {
+  /// A path of the configuration, which is relative to this folder unless it is absolute.
+  func resolving(_ path: String) -> URL {
+    path.hasPrefix("/") ? URL(filePath: path) : appending(path: path)
+  }
+}

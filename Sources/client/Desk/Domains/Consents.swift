@@ -1,0 +1,210 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import Importing
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Logging
+internal import NetworkLayout
+internal import NodeAPI
+internal import Wire
+
+// Persons, their consents, and reading under them. Identity numbers come in bodies only: addresses
+// end up in logs.
+extension Desk {
+  /// Seconds that the desk of a record's owner is waited for.
+  private static let patience = 20
+
+  static let personRoute = Route(
+    method: "POST", path: "/v1/persons", name: "findPerson",
+    summary: "The key of a person's or unit's account, and their lists of the last 30 years.",
+    roles: .only(.keeper), body: .fields(["person": .string, "unit": .string]),
+    answer: .shape([
+      "account": .string,
+      "lists": .array(
+        .shape(["kind": .string, "year": .whole, "namespace": .string, "key": .string])),
+    ])
+  ) { try await $0.find($1) }
+
+  static let codeRoute = Route(
+    method: "POST", path: "/v1/codes", name: "issueCode",
+    summary: "A one-time code that a person shows to who wants to ask for their consent.",
+    roles: [["registrar"]], body: .fields(["person": .string, "unit": .string]),
+    answer: .shape(["code": .string, "expiresMs": .whole])
+  ) { desk, call in
+    let end = nowMs() + AuthorisationContract.Limit.codeMs
+    let account = try await call.owner().name(for: desk.identity, on: desk.ledger)
+    let code = try await desk.ledger.issueCode(for: account, by: desk.identity)
+    desk.logger.info("issued a code", metadata: ["operator": "\(call.user.name)"])
+    return WebResponse(["code": .text(code), "expiresMs": .number(end)])
+  }
+
+  private func find(_ call: Call) async throws -> WebResponse {
+    let owner = try call.owner()
+    let tags = try await owner.tags(for: identity, on: ledger)
+    let now = today().number / 10_000
+    var lists: [(kind: String, year: UInt32, asset: AssetID)] = []
+    for kind in Kind.all where kind.lists.contains(where: \.isOfPersons) {
+      // Consents are listed by the year in which they end.
+      for year in (now - 29)...(now + 2) {
+        lists += tags.map {
+          (kind.name, year, Records.list(of: kind.name, tag: $0.bytes, year: year))
+        }
+      }
+    }
+    let present = zip(lists, try await ledger.allValues(of: lists.map(\.asset))).filter {
+      $1 != nil
+    }
+    let described = present.map { list, _ -> JSON in
+      [
+        "kind": .text(list.kind), "year": .number(list.year),
+        "namespace": .text(list.asset.namespace), "key": .text(list.asset.key),
+      ]
+    }
+    let account = try await owner.name(for: identity, on: ledger)
+    return WebResponse(["account": .text(account), "lists": .list(described)])
+  }
+
+  /// Says on the ledger that the operator opens a record, and why.
+  /// - Returns: The use, once nodes hand out contents for it.
+  func use(of record: AssetID, _ call: Call) async throws -> AssetID {
+    let purpose = try call.text("purpose")
+    guard purpose.utf8.count <= 1_024 else {
+      throw Problem.invalid("purpose", "", remedy: "send at most \(1_024) bytes")
+    }
+    let reason = AuthorisationReason(purpose, by: call.user.name)
+    logger.info(
+      "opens", metadata: ["operator": "\(call.user.name)", "kind": "\(record.namespace)"])
+    guard call.fields["authorisation"] != nil else {
+      return try await ledger.open([record], because: reason, by: identity)
+    }
+    let use = AuthorisationContract.asset(
+      ofUse: try await ledger.ask(
+        for: ["\(record)"], under: String(call.text("authorisation").prefix(64)), because: reason,
+        by: identity))
+    let state = try await ledger.wait(seconds: Self.patience, for: use) {
+      (state: AuthorisationUseState) in state.status != .asked
+    }
+    switch state?.status {
+    case .answered: return use
+    case nil:
+      throw Problem(
+        "desk.not_answered", status: 504, field: "use", value: use.key,
+        remedy: "the desk of the record's owner has not answered: ask them whether it runs")
+    default:
+      throw Problem(
+        "desk.denied", status: 409, field: "use", value: use.key,
+        remedy: "an owner of the records does not release their keys")
+    }
+  }
+
+  /// Releases the keys of the member's records to who may read them, each for one use.
+  var answeringUses: Follower {
+    follower("uses", of: [AuthorisationContract.asset(ofUse: "").namespace]) { [self] events in
+      for use in try await visible(events.assets).values {
+        let state = try AuthorisationUseState(strict: use.value, limit: Limits.valueBytes)
+        guard state.status == .asked, state.owners.contains(identity.member) else { continue }
+        do throws(LedgerClientFault) {
+          let isReleased = try await ledger.answer(
+            use.asset, trusting: configuration.rules.registrars, by: identity)
+          logger.info(
+            "answered a use", metadata: ["use": "\(use.asset.key)", "released": "\(isReleased)"])
+        } catch {
+          // One that was revoked meanwhile, or whose key does not open, holds up no other.
+          switch error {
+          case .refused(let code, _, _, _) where code.hasPrefix("transaction."): throw error
+          case .refused, .sealing, .cryptography: break
+          case _ where error.isNotPermitted: break
+          default: throw error
+          }
+          logger.warning(
+            "a use stays unanswered", metadata: ["use": "\(use.asset.key)", "reason": "\(error)"])
+        }
+      }
+    }
+  }
+}
+
+extension Step {
+  /// The step with a code or a person in the place of digests and tags; `nil` if it has another
+  /// route.
+  var ofConsent: Step? {
+    var step = self
+    switch method.name {
+    case "use", "issueCode": return nil
+    case "request":
+      step.fields.append(("code", .string))
+      step.prepare = { desk, call, _ in try await Self.request(call, desk) }
+    case "accept":
+      step.fields = [("person", .string), ("unit", .string), ("records", .array(.string))]
+      step.prepare = { desk, call, asset in try await Self.accept(asset, call, desk) }
+    case "refuse", "revoke":
+      step.roles = [["clerk", "registrar", "reviewer"]]
+      step.prepare = { desk, call, asset in
+        let facts = try await Self.facts(of: asset, desk)
+        let own = try await desk.ledger.member(desk.identity.member).organisation
+        // A clerk gives up what the member was granted, and nobody else's consent.
+        if facts.grantee != own || method.name == "refuse" { try call.user.need(facts.deciders) }
+        return call.fields
+      }
+    default: break
+    }
+    return step
+  }
+
+  private static func request(_ call: Call, _ desk: Desk) async throws -> JSON {
+    let grantee = try await desk.ledger.member(desk.identity.member).organisation
+    var facts: JSON = ["grantee": .text(grantee), "outlet": "COUNTER"]
+    if call.fields["code"] != nil {
+      guard let digest = desk.ledger.digest(ofCode: try call.text("code")) else {
+        throw Problem.invalid(
+          "code", "", remedy: "codes of this chain begin \(desk.ledger.codePrefix)")
+      }
+      facts = facts + ["code": .text(digest.hex), "outlet": "QR_CODE"]
+    }
+    return ["facts": facts + (call.fields["facts"] ?? [:])]
+  }
+
+  private static func facts(of asset: AssetID, _ desk: Desk) async throws -> AuthorisationFacts {
+    let state = try await desk.ledger.message(AuthorisationState.self, of: asset).message
+    guard let state else { throw Problem.absent(asset.key) }
+    return state.facts
+  }
+
+  /// Unless the caller says otherwise, a consent names the records that it covers.
+  private static func accept(_ asset: AssetID, _ call: Call, _ desk: Desk) async throws -> JSON {
+    let (ledger, identity) = (desk.ledger, desk.identity)
+    let facts = try await facts(of: asset, desk)
+    try call.user.need(facts.deciders)
+    guard facts.custodian.isEmpty else { return ["records": call.fields["records"] ?? []] }
+    let owner = try call.owner()
+    var json: JSON = ["account": .text(try await owner.name(for: identity, on: ledger))]
+    json["records"] = call.fields["records"]
+    guard json["records"] == nil, facts.records.isEmpty else { return json }
+    let records = try await ledger.records(
+      coveredBy: facts, concerning: owner.tags(for: identity, on: ledger),
+      untilYear: today().number / 10_000)
+    guard 1...AuthorisationContract.Limit.records ~= records.count else {
+      throw Problem.invalid(
+        "records", .number(records.count),
+        remedy: "a consent names 1 to 64 records of the person: ask for other days, or give a list")
+    }
+    return json + ["records": .texts(records)]
+  }
+}
+
+extension AuthorisationFacts {
+  /// The role that decides on it. The member may have both, and an operator only one.
+  fileprivate var deciders: [[String]] { [[custodian.isEmpty ? "registrar" : "reviewer"]] }
+}
+
+extension Call {
+  fileprivate func owner() throws(Problem) -> AccountOwner {
+    var owner = AccountOwner()
+    let isUnit = fields["unit"] != nil
+    if isUnit { try fields.allow(["unit", "records"]) }
+    (owner.person, owner.unit) = isUnit ? (nil, try text("unit")) : (try text("person"), nil)
+    return owner
+  }
+}

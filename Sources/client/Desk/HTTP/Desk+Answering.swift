@@ -1,0 +1,103 @@
+internal import Cryptography
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import Logging
+internal import NetworkLayout
+internal import NodeAPI
+internal import Synchronization
+internal import Wording
+
+// The way of a request: who asks, which route, whether they may, and only then the body.
+extension Desk {
+  static let routes = deskRoutes + domainRoutes + Kind.all.flatMap(\.routes)
+
+  private static let bodyBytes = (login: 1 << 10, json: 128 << 10, file: OriginalFiles.bytesMax)
+
+  func answer(_ request: WebRequest) async -> WebResponse {
+    let isChinese = request.header("accept-language")?.hasPrefix("zh") ?? false
+    var response = await Language.$current.withValue(isChinese ? .chinese : .english) {
+      let node = ledger.connection
+      do {
+        return try await route(request)
+      } catch {
+        if let fault = error as? LedgerClientFault, fault.isLie {
+          logger.error("a node's answer is not proven", metadata: ["node": "\(node.url)"])
+          ledger.leave(node)
+        }
+        let problem = Problem(error)
+        // Without the path: it may name a person's account.
+        if problem == nil { logger.error("a request failed", metadata: ["reason": "\(error)"]) }
+        return WebResponse(problem: problem ?? .failed)
+      }
+    }
+    response.headers.merge(Workbench.headers) { $1 }
+    return response
+  }
+
+  private func route(_ request: WebRequest) async throws -> WebResponse {
+    let unknown = Problem(
+      "request.unknown_route", status: 404, field: "path",
+      value: "\(request.method) \(request.path)",
+      remedy: "/v1/openapi.json lists what the desk answers")
+    switch (request.method, request.path) {
+    case ("POST", "/v1/sessions"): return try await logIn(request)
+    case ("GET", "/v1/openapi.json"): return OpenAPI.response
+    case ("GET", "/healthz"): return WebResponse(["member": .text(identity.member)])
+    case (let method, let path) where ["GET", "HEAD"].contains(method) && !path.hasPrefix("/v1/"):
+      guard let file = Workbench.file(at: path) else { throw unknown }
+      return file
+    default: break
+    }
+    let user = try admit(request, isActivity: request.path != "/v1/network")
+    let segments = request.path.split(separator: "/").map {
+      $0.removingPercentEncoding ?? String($0)
+    }
+    for route in Self.routes where route.method == request.method {
+      guard let key = route.key(in: segments) else { continue }
+      try user.need(route.roles)
+      if !key.isEmpty { try Problem.check(name: key, of: "key") }
+      let limit = if case .file = route.body { Self.bodyBytes.file } else { Self.bodyBytes.json }
+      return try await request.withBody(limit: limit) { body in
+        guard request.header("content-type")?.hasPrefix("multipart/") != true else {
+          throw Problem.invalid(
+            "content-type", "", remedy: "send the file itself as the body, not a form")
+        }
+        let call = try Call(request, to: route, by: user, key: key, body: body)
+        guard route.isOnce else { return try await route.handler(self, call) }
+        return try await attempts.once(call) { try await route.handler(self, $0) }
+      }
+    }
+    throw unknown
+  }
+
+  func admit(_ request: WebRequest, isActivity: Bool) throws -> DeskOperator {
+    try sessions.withLock { try $0.admit(request.token, isActivity: isActivity, atMs: steadyMs) }
+  }
+
+  private func logIn(_ request: WebRequest) async throws -> WebResponse {
+    let token = randomBytes(32).hex
+    return try await request.withBody(limit: Self.bodyBytes.login) { body in
+      let fields = JSON.read(body)
+      let name = fields?["operator"]?.text ?? ""
+      try sessions.withLock {
+        try $0.logIn(
+          name, password: fields?["password"]?.text ?? "", token: token,
+          atMs: steadyMs)
+      }
+      logger.info("logged in", metadata: ["operator": "\(name)"])
+      return WebResponse(["token": .text(token), "idleSeconds": .number(Sessions.idleMs / 1_000)])
+    }
+  }
+
+  private var steadyMs: UInt64 { UInt64((ContinuousClock.now - started) / .milliseconds(1)) }
+}
+
+extension WebRequest {
+  /// No cookie stands for an operator: another site could make a browser send that.
+  var token: String {
+    let words = (header("authorization") ?? "").split(separator: " ")
+    return words.count == 2 && words[0].lowercased() == "bearer" ? String(words[1]) : ""
+  }
+}

@@ -1,0 +1,29 @@
+internal import CWorkbench
+internal import NodeAPI
+
+/// The pages for people, which are a part of the program.
+enum Workbench {
+  /// On every answer: nothing foreign runs in a page, and nothing is kept or passed on.
+  static let headers = [
+    "content-security-policy": "default-src 'none'; script-src 'self'; style-src 'self'; "
+      + "img-src 'self' blob:; connect-src 'self'; form-action 'self'; base-uri 'none'; "
+      + "frame-ancestors 'none'; require-trusted-types-for 'script'",
+    "referrer-policy": "no-referrer", "cache-control": "no-store",
+    "x-content-type-options": "nosniff",
+  ]
+
+  private static let types = [
+    "html": "text/html", "css": "text/css", "js": "text/javascript", "svg": "image/svg+xml",
+  ]
+
+  /// A file under `/static/`. Every other address is a page, which the scripts draw.
+  static func file(at path: String) -> WebResponse? {
+    let name = path.hasPrefix("/static/") ? path : "/index.html"
+    var count = 0
+    guard let start = unsafe workbench_file(name, &count) else { return nil }
+    let type = types.first { name.hasSuffix(".\($0.key)") }?.value ?? "text/plain"
+    return WebResponse(
+      contentType: "\(type);charset=utf-8",
+      unsafe Array(UnsafeBufferPointer(start: start, count: count)))
+  }
+}

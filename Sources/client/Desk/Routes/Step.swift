@@ -1,0 +1,144 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Foundation
+internal import Importing
+internal import LedgerClient
+internal import LedgerModel
+internal import Logging
+internal import NetworkLayout
+internal import NodeAPI
+internal import SwiftProtobuf
+internal import Wire
+
+/// A method as operators call it: `POST /v1/KIND/KEY/METHOD`.
+struct Step: Sendable {
+  /// Fields of arguments that name their record; several are the parts of its key.
+  private static let namings = [["record"], ["name"], ["code", "number"]]
+  /// What only the desk can seal or tag.
+  private static let sealed: Set = ["content", "subjects", "keys"]
+
+  let method: Method
+  private let naming: [String]
+  /// What the caller gives, each with its JSON Schema.
+  var fields: [(name: String, schema: JSON)]
+  var roles: [[String]]
+  /// Makes of what the caller gave what the contract takes.
+  var prepare: @Sendable (Desk, Call, AssetID) async throws -> JSON = { _, call, _ in call.fields }
+
+  /// - Returns: `nil` if its arguments name no record, or are no plain values.
+  init?(_ method: Method) {
+    let all = Schema.fields(of: method.arguments.protoMessageName)
+    let names = Set(all.map(\.name))
+    let addsReader = method.arguments == RecordAddReader.self
+    guard let naming = Self.namings.first(where: names.isSuperset),
+      addsReader || names.isDisjoint(with: Self.sealed)
+    else { return nil }
+    (self.method, self.naming) = (method, naming)
+    fields = all.filter { !(naming + ["operator", "keys"]).contains($0.name) }
+      .map { ($0.name, .schema(of: $0)) }
+    roles = method.roles.isEmpty ? .only(.clerk) : [method.roles]
+    if addsReader || method.arguments == RecordRemoveReader.self { roles = .only(.keeper) }
+    guard addsReader else { return }
+    prepare = { desk, call, asset in
+      try Problem.check(name: call.text("member"), of: "member")
+      let wrapped = try await desk.ledger.prepareReader(
+        call.text("member"), of: asset, by: desk.identity)
+      return JSON(wrapped.call.arguments[...], as: RecordAddReader.protoMessageName)
+    }
+  }
+
+  func route(of kind: Kind) -> Route {
+    Route(
+      method: "POST", path: "/v1/\(kind.name)/{key}/\(method.name)",
+      name: kind.name + method.name.capitalised,
+      summary: "Calls `\(kind.name).\(method.name)`, and answers with the proven receipt.",
+      roles: roles, parameters: ["rehearse": .boolean], body: .fields(JSON(fields)),
+      answer: .shape(Desk.receiptFields + ["already": .boolean, "accepted": .boolean]), isOnce: true
+    ) { desk, call in
+      try await call.flag("rehearse") ? rehearse(call, kind, desk) : take(call, kind, desk)
+    }
+  }
+
+  private func rehearse(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
+    let prepared = try await contractCall(call, kind, desk)
+    var rehearsal = try await Rehearsal(on: desk.ledger, as: desk.identity.member, timeMs: nowMs())
+    let refused = try await rehearsal.run(prepared)
+    if let refused, !refused.isDoneAlready { throw LedgerClientFault(refused) }
+    return WebResponse(["accepted": true, "already": .flag(refused != nil)])
+  }
+
+  private func take(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
+    let transaction = try await transaction(call, kind, desk)
+    desk.log(transaction, by: call)
+    let outcome = try await desk.ledger.submit(transaction).first?.outcome
+    let receipt = try await desk.receipt(of: transaction.id)
+    guard case .refused(let refused) = outcome else {
+      return WebResponse(receipt + ["already": false])
+    }
+    return refused.isDoneAlready
+      ? WebResponse(receipt + ["already": true])
+      : WebResponse(problem: Problem(fault: LedgerClientFault(refused)), receipt)
+  }
+
+  /// That of an earlier attempt, or a new one, which is kept for later ones.
+  private func transaction(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> Transaction {
+    let ledger = desk.ledger
+    if let kept = call.attempt?.kept.transaction {
+      return try Transaction(decoding: Array(kept), suite: ledger.suite, attachmentsIncluded: false)
+    }
+    let calls = [try await contractCall(call, kind, desk)]
+    let height = min(try await ledger.status().height, .max / 2)
+    let transaction = try ledger.sign(
+      calls, validUntil: height + RemoteLedger.validBlocks, by: desk.identity)
+    var attempt = call.attempt
+    attempt?.kept.transaction = Data(transaction.encoded())
+    try await attempt?.save()
+    return transaction
+  }
+
+  private func contractCall(_ call: Call, _ kind: Kind, _ desk: Desk) async throws
+    -> Transaction.Call
+  {
+    let (asset, message) = (kind.asset(call.key), method.arguments.protoMessageName)
+    var json = try await prepare(desk, call, asset)
+    let parts = call.key.split(
+      separator: ":", maxSplits: naming.count - 1, omittingEmptySubsequences: false)
+    for (name, part) in zip(naming, parts) { json[name] = .text(String(part)) }
+    let names = Schema.fields(of: message).map(\.name)
+    if names.contains("operator") { json["operator"] = .text(call.user.name) }
+    if names.contains("version"), json["version"] == nil {
+      json["version"] = .number(try await desk.ledger.record(asset).record?.head.version ?? 0)
+    }
+    let bytes = try json.encoded(as: message)
+    guard bytes.count <= Limits.argumentBytes else {
+      throw Problem.invalid(
+        "body", .number(bytes.count), remedy: "send at most \(Limits.argumentBytes) bytes")
+    }
+    let arguments = try method.arguments.init(serializedBytes: bytes)
+    return desk.ledger.prepare(kind.name, method.name, arguments).call
+  }
+}
+
+extension Desk {
+  static let receiptFields: JSON = ["transaction": .string, "height": .whole, "proof": .file]
+
+  /// Proof of what became of a transaction.
+  func receipt(of id: Digest) async throws -> JSON {
+    let (receipts, bundle) = try await ledger.provenReceipts(of: id)
+    return [
+      "transaction": .text(id.hex), "height": .number(receipts.first?.height ?? 0),
+      "proof": .base64(bundle.encoded),
+    ]
+  }
+
+  /// The chain knows the member; who acted for it is in this log.
+  func log(_ transaction: Transaction, by call: Call) {
+    let method = transaction.calls.first.map { "\($0.contract).\($0.method)" } ?? ""
+    logger.info(
+      "submits",
+      metadata: [
+        "operator": "\(call.user.name)", "method": "\(method)",
+        "transaction": "\(transaction.id.hex)",
+      ])
+  }
+}

@@ -1,0 +1,104 @@
+internal import Cryptography
+package import Documents
+internal import Foundation
+internal import Wording
+
+/// The files that a command was given, with what is in folders and ZIP archives.
+package struct FileList {
+  /// What threads can share of a list: each reads with its own.
+  package struct Names: Sendable {
+    fileprivate let files: [OriginalFile]
+    fileprivate let places: [String: Int]
+  }
+
+  package let names: Names
+  private let reader = OriginalFiles()
+
+  package init(_ paths: [String]) throws {
+    var files: [OriginalFile] = []
+    for path in paths {
+      do { files += try OriginalFiles.list(at: path) } catch {
+        throw RecordFault(
+          reason:
+            "\(path) cannot be read: \(Words(finished: error.localizedDescription))")
+      }
+    }
+    let places = Dictionary(zip(files.map(\.name), files.indices)) { first, _ in first }
+    names = Names(files: files, places: places)
+  }
+
+  package init(_ names: Names) {
+    self.names = names
+  }
+
+  package var files: [OriginalFile] { names.files }
+
+  func bytes(of file: OriginalFile) throws(DocumentFault) -> [UInt8] {
+    try reader.read(file)
+  }
+
+  package func source(of file: OriginalFile) throws(DocumentFault) -> ByteSource {
+    try reader.source(of: file)
+  }
+
+  /// What lies beside a file and below.
+  package func folder(of file: OriginalFile) -> FileFolder {
+    let end = file.name.lastIndex(of: "/").map(file.name.index(after:))
+    let folder = file.name[..<(end ?? file.name.startIndex)]
+    return FileFolder(
+      paths: {
+        files.lazy.map(\.name).filter { $0.hasPrefix(folder) }
+          .map { String($0.dropFirst(folder.count)) }
+      },
+      open: { path throws(DocumentFault) in
+        guard let place = names.places[folder + path] else {
+          return file.isArchived ? nil : try neighbour(path, in: String(folder))
+        }
+        return try source(of: files[place])
+      }, digest: Self.digest)
+  }
+
+  /// A file that was not named itself. A package reaches nothing outside of its folder.
+  private func neighbour(_ path: String, in folder: String) throws(DocumentFault) -> ByteSource? {
+    let base = URL(filePath: folder + ".").absoluteURL.resolvingSymlinksInPath()
+    let file = base.appending(path: path).resolvingSymlinksInPath().path
+    guard file.hasPrefix(base.path + "/"), FileManager.default.fileExists(atPath: file),
+      let found = try? OriginalFiles.list(at: file).first(where: { $0.name == file })
+    else { return nil }
+    return try source(of: found)
+  }
+
+  private static func digest(_ algorithm: String, _ bytes: [UInt8]) -> [UInt8]? {
+    switch algorithm {
+    case "SHA256": SuiteID.intl.suite.hash(bytes.span).bytes
+    case "SM3": SuiteID.sm.suite.hash(bytes.span).bytes
+    default: nil
+    }
+  }
+}
+
+extension [OriginalFile] {
+  /// A page of a PDF takes some tenths of a second, and people want to see progress.
+  private static let portionCount = 64
+  /// For data, which is read at once, and for an archive, which each portion opens anew.
+  private static let largePortionCount = 1_024
+  private static let portionBytes = 16 << 20
+
+  /// The files in their order, in portions that fit in memory.
+  var portions: [[OriginalFile]] {
+    var portions: [[OriginalFile]] = []
+    var bytes = 0
+    for file in self {
+      let size = Swift.min(file.bytesCount, OriginalFiles.bytesMax)
+      let isData = [".xml", ".json"].contains(where: file.name.lowercased().hasSuffix)
+      let most = isData || file.isArchived ? Self.largePortionCount : Self.portionCount
+      if bytes + size > Self.portionBytes || portions.last.map({ $0.count >= most }) != false {
+        portions.append([])
+        bytes = 0
+      }
+      portions[portions.count - 1].append(file)
+      bytes += size
+    }
+    return portions
+  }
+}

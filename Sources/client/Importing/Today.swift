@@ -1,0 +1,10 @@
+package import Documents
+internal import Foundation
+
+/// The wall clock, milliseconds since 1970.
+package func nowMs() -> UInt64 { UInt64(Date().timeIntervalSince1970 * 1_000) }
+
+/// The day in the time of the chain's people, UTC+8.
+package func today() -> CalendarDate {
+  CalendarDate(daysSince1970: Int((nowMs() / 1_000 + 8 * 3_600) / 86_400))
+}

@@ -1,0 +1,66 @@
+internal import Documents
+
+/// A kind of record that has a layout, and the values that its style can name.
+/// - Source: docs/spec/33-layout-files.md, rule Y1.
+enum PrintedForm: String {
+  case invoice, settlement, archive
+
+  /// The values in a record's main file; `nil` if it is of another kind.
+  func content(of file: [UInt8]) -> Outline? {
+    switch self {
+    case .invoice: Self.invoice(file)
+    case .settlement: Self.settlement(file)
+    case .archive: ArchiveCover.content(of: file)
+    }
+  }
+
+  private static func invoice(_ file: [UInt8]) -> Outline? {
+    let invoice: Invoice? =
+      switch try? InvoiceParser().read(file) {
+      case .invoice(let invoice, _): invoice
+      case .named(let named): named.bareInvoice
+      case nil: nil
+      }
+    guard let invoice else { return nil }
+    let scanned = [
+      "CZ-EI-\(invoice.code.prefix(2))", "1.0.0", invoice.code, invoice.number, invoice.checkCode,
+      "\(invoice.issueDate.number)", "\(invoice.totalAmount)",
+    ]
+    let further = Outline(texts: [
+      "title": invoice.name.isEmpty ? "医疗收费票据（电子）" : invoice.name,
+      "totalInCapitals": invoice.totalAmount.inCapitals, "qr": scanned.joined(separator: ","),
+      "gender": invoice.gender, "medicalType": invoice.medicalType,
+      "payerMasked": masked(invoice.payer),
+    ])
+    let outline = Outline(further.entries + invoice.outline.entries)
+    guard case .list(let lines) = outline["breakdown"] else { return outline }
+    // Forms write prices like amounts, with at least two decimals.
+    let priced = zip(lines, invoice.auxiliaryItems).map {
+      $0.with("price", .text($1.price?.yuan ?? ""))
+    }
+    return outline.with("breakdown", .list(priced))
+  }
+
+  /// Printed invoices hide the birthday in a person's identity number.
+  private static func masked(_ payer: Invoice.Payer) -> String? {
+    guard payer.type == .person, let number = payer.identifier, number.count >= 15 else {
+      return payer.identifier
+    }
+    let stars = String(repeating: "*", count: number.count - 10)
+    return "\(number.prefix(6))\(stars)\(number.suffix(4))"
+  }
+
+  private static func settlement(_ file: [UInt8]) -> Outline? {
+    guard let content = try? FileReader().read(ByteSource(file)).content,
+      let outline = content.outline
+    else { return nil }
+    if case .settlementList = content {
+      return outline.with("title", .text("医疗保障基金结算清单"))
+    }
+    if case .voucher = content {
+      return outline.with("title", .text("医保电子结算凭证")).with("voucher", .group(outline))
+    }
+    guard case .settlement = content else { return nil }
+    return Outline(texts: ["title": "医疗保险费用结算单"]).with("settlement", .group(outline))
+  }
+}

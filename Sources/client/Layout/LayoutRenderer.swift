@@ -1,0 +1,48 @@
+internal import Documents
+
+/// Creates layout files (版式文件): a record as pages, with its originals and a font embedded.
+/// - Source: docs/spec/33-layout-files.md.
+public struct LayoutRenderer: Sendable {
+  /// A format of layout files; its raw value ends their names.
+  public enum Format: String, CaseIterable, Sendable { case pdf, ofd }
+
+  private let styles: String?
+
+  /// Reads nothing yet: style and font are read for each layout file.
+  /// - Parameter styles: A folder whose files `KIND.json` replace the built-in styles.
+  public init(styles: String? = nil) {
+    self.styles = styles
+  }
+
+  /// Creates a layout file. The same arguments give the same bytes. It blocks its thread.
+  /// - Parameters:
+  ///   - originals: The record's opened files, the main one first.
+  ///   - kind: `invoice`, `settlement` or `archive`.
+  ///   - key: The record's key, printed on each page.
+  ///   - status: Words printed on each page, such as 红冲; may be empty.
+  ///   - format: The format to write.
+  public func render(
+    _ originals: [[UInt8]], kind: String, key: String, status: String, as format: Format
+  ) throws(RenderingFault) -> [UInt8] {
+    guard let form = PrintedForm(rawValue: kind) else { throw .unknownKind(kind) }
+    guard originals.count <= RenderingLimits.originals,
+      originals.reduce(0, { $0 + $1.count }) <= RenderingLimits.originalBytes
+    else { throw .tooLarge }
+    let style = try StyleReader.style(of: kind, in: styles, builtIn: form.style)
+    guard let content = originals.first.flatMap(form.content) else {
+      throw .unreadableOriginal(kind: kind)
+    }
+    let files = zip(originals, 1...).map { NamedFile(original: $0, number: $1) }
+    let listed = files.map { Outline(texts: ["name": $0.name, "size": "\($0.bytes.count)"]) }
+    let data = Outline(Outline(texts: ["key": key, "status": status]).entries + content.entries)
+      .with("originals", .list(listed))
+
+    let font = try Typeface(path: style.font)
+    let drawing = try Typesetter.draw(data, in: style, font: font)
+    let subset = try font.subset(drawing.scalars)
+    return switch format {
+    case .pdf: PDFWriter.file(drawing, font: subset, originals: files)
+    case .ofd: try OFDWriter.file(drawing, font: subset, originals: files)
+    }
+  }
+}

@@ -1,0 +1,30 @@
+/// A connection to a database, used by one thread at a time.
+protocol Connection: AnyObject {
+  var dialect: Dialect { get }
+
+  /// Runs one statement and returns its rows.
+  /// - Throws: `searchTooCostly` if it still runs at the deadline.
+  func run(_ statement: String, until deadline: ContinuousClock.Instant?)
+    throws(ProjectionFault) -> [[Projection.Value]]
+}
+
+extension Connection {
+  @discardableResult
+  func run(_ statement: String) throws(ProjectionFault) -> [[Projection.Value]] {
+    try run(statement, until: nil)
+  }
+}
+
+extension [Projection.Value] {
+  /// Reads a selected column that the schema declares as an integer.
+  func integer(_ column: Int) throws(ProjectionFault) -> Int64 {
+    guard case .integer(let integer) = self[column] else { throw .unfit(name: "\(column)") }
+    return integer
+  }
+
+  /// Reads a selected column that the schema declares as bytes.
+  func text(_ column: Int) throws(ProjectionFault) -> String {
+    guard case .text(let text) = self[column] else { throw .unfit(name: "\(column)") }
+    return text
+  }
+}

@@ -1,0 +1,56 @@
+/// Where the SQL of the two databases differs.
+///
+/// A value enters a statement only as decimal or hexadecimal digits, so it cannot inject.
+enum Dialect {
+  case sqlite, postgreSQL
+
+  var integerType: String { self == .sqlite ? "INTEGER" : "BIGINT" }
+  /// Texts are kept as bytes, which may contain NUL and sort alike in every locale.
+  var bytesType: String { self == .sqlite ? "BLOB" : "BYTEA" }
+
+  /// Starts a transaction; one that only reads sees a single state throughout.
+  func begin(writes: Bool) -> String {
+    switch self {
+    case .sqlite: writes ? "BEGIN IMMEDIATE" : "BEGIN"
+    case .postgreSQL: writes ? "BEGIN" : "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
+    }
+  }
+
+  func literal(_ bytes: some Collection<UInt8>) -> String {
+    self == .sqlite ? "X'\(bytes.hexadecimal)'" : #"E'\\x\#(bytes.hexadecimal)'::BYTEA"#
+  }
+
+  /// Writes a fact; `nil` if it is absent or not of the column's type.
+  func literal(_ value: Projection.Value?, for column: Projection.Column) -> String? {
+    switch value {
+    case .integer(let integer): column.isInteger ? String(integer) : nil
+    case .text(let text): column.isInteger ? nil : literal(text.utf8.prefix(Limits.valueBytes))
+    case nil: nil
+    }
+  }
+
+  /// The expression by which a key is indexed; PostgreSQL cannot index a long one as it is.
+  func indexed(_ key: String) -> String { self == .sqlite ? key : "sha256(\(key))" }
+
+  /// The condition that the column `body` contains all terms of a text.
+  func bodyContains(_ text: FullText) -> String {
+    text.terms.map { literal($0) }
+      .map { self == .sqlite ? "instr(body, \($0)) > 0" : "position(\($0) IN body) > 0" }
+      .joined(separator: " AND ")
+  }
+}
+
+extension Collection<UInt8> {
+  fileprivate var hexadecimal: String {
+    func digit(_ half: UInt8) -> UInt8 {
+      half < 10 ? UInt8(ascii: "0") + half : UInt8(ascii: "a") + half - 10
+    }
+    var digits: [UInt8] = []
+    digits.reserveCapacity(2 * count)
+    for byte in self {
+      digits.append(digit(byte >> 4))
+      digits.append(digit(byte & 15))
+    }
+    return String(decoding: digits, as: UTF8.self)
+  }
+}

@@ -1,0 +1,99 @@
+/// One search, which goes through the segments from the newest until it has enough hits.
+///
+/// It asks the indexes which condition is rare, since a database's statistics know neither the
+/// newest rows nor that values such as days cluster in a few segments.
+/// - Source: docs/spec/32-projections.md, rule PR4.
+struct Search {
+  let table: Projection.Table
+  let filters: [Projection.Filter]
+  let text: FullText
+  let limits: Limits
+  let deadline: ContinuousClock.Instant
+  let connection: any Connection
+
+  func hits(before: Int64, limit: Int) throws(ProjectionFault) -> [Projection.Hit] {
+    guard filters.count + text.terms.count <= Limits.conditions else { throw .searchTooCostly }
+    let facts = try conditionsByColumn()
+    let all = facts + (text.terms.isEmpty ? [] : [table.condition(for: text, connection.dialect)])
+    let withText = try positionsOfRareText()
+    let starts = try integers(
+      "SELECT start FROM \(table.segments) WHERE start < \(before) ORDER BY start DESC")
+    var hits: [Projection.Hit] = []
+    for (start, end) in zip(starts, [before] + starts) where hits.count < limit {
+      guard let scope = try scope(in: start..<end, facts: facts, among: withText) else { continue }
+      let rows = try run(
+        """
+        SELECT key, position FROM \(table.rows) WHERE \(([scope] + all).joined(separator: " AND "))
+        ORDER BY position DESC LIMIT \(limit - hits.count)
+        """)
+      for row in rows {
+        hits.append(try .init(key: row.text(0), position: UInt64(clamping: row.integer(1))))
+      }
+    }
+    return hits
+  }
+
+  /// One condition for each filtered column, so that both ends of a range meet in its index.
+  private func conditionsByColumn() throws(ProjectionFault) -> [String] {
+    var conditions: [String: [String]] = [:]
+    for filter in filters {
+      guard let column = table.columns.first(where: { $0.name == filter.column }),
+        let value = connection.dialect.literal(filter.value, for: column)
+      else { throw .unfit(name: filter.column) }
+      let sign =
+        switch filter.comparison {
+        case .equal: "="
+        case .atLeast: ">="
+        case .atMost: "<="
+        }
+      conditions[column.name, default: []].append("\(column.identifier) \(sign) \(value)")
+    }
+    return conditions.values.map { $0.joined(separator: " AND ") }.sorted()
+  }
+
+  /// The rows that may have the text; `nil` if it is common or left to the filters.
+  private func positionsOfRareText() throws(ProjectionFault) -> [Int64]? {
+    // Without grams all texts must be read, which filters may spare us.
+    if text.terms.isEmpty || (text.grams.isEmpty && !filters.isEmpty) { return nil }
+    let dialect = connection.dialect
+    let found = "(\(table.keys(for: text, dialect)) LIMIT \(limits.commonTextRows)) t"
+    if try integers("SELECT count(*) FROM \(found)") == [Int64(limits.commonTextRows)] {
+      return nil
+    }
+    return try integers(
+      """
+      SELECT position FROM \(found) CROSS JOIN \(table.rows) r
+      WHERE \(dialect.indexed("r.key")) = \(dialect.indexed("t.key"))
+      """)
+  }
+
+  /// The condition for those positions of a segment that are worth reading; `nil` if none is.
+  private func scope(in segment: Range<Int64>, facts: [String], among known: [Int64]?)
+    throws(ProjectionFault) -> String?
+  {
+    var candidates = known?.filter(segment.contains)
+    for fact in facts where candidates != [] {
+      let limit = candidates?.count ?? limits.commonValueRows
+      let found = try integers(
+        """
+        SELECT position FROM \(table.rows)
+        WHERE _segment = \(segment.lowerBound) AND \(fact) LIMIT \(limit)
+        """)
+      if found.count < limit { candidates = found.filter(segment.contains) }
+    }
+    guard let candidates else {
+      return "position >= \(segment.lowerBound) AND position < \(segment.upperBound)"
+    }
+    if candidates.isEmpty { return nil }
+    return "position IN (\(candidates.map(String.init).joined(separator: ",")))"
+  }
+
+  private func integers(_ statement: String) throws(ProjectionFault) -> [Int64] {
+    try run(statement).map { row throws(ProjectionFault) in try row.integer(0) }
+  }
+
+  private func run(_ statement: String) throws(ProjectionFault) -> [[Projection.Value]] {
+    guard .now < deadline else { throw .searchTooCostly }
+    return try connection.run(statement, until: deadline)
+  }
+}

@@ -1,0 +1,93 @@
+public import Foundation
+
+/// What a desk is told at start: `desk.json` in its home. Paths are relative to the home unless
+/// they are absolute.
+///
+/// - Source: docs/DESK.md.
+public struct DeskConfiguration: Codable, Hashable, Sendable {
+  /// What the desk does by itself, in its member's name.
+  public struct Rules: Codable, Hashable, Sendable {
+    /// Releases the keys of the member's records for uses under an authorisation in force.
+    public var answerUses = true
+    /// Organisations whose word of a consent counts for that; all if there is none.
+    public var registrars: [String] = []
+    /// Links the member's records with those that belong to them and arrive later.
+    public var linkLate = true
+    /// Keeps the text of what operators open in the projection, unsealed, to be searched.
+    public var indexOpened = false
+  }
+
+  /// A system of the member that is told of events.
+  public struct Webhook: Codable, Hashable, Sendable {
+    public var url: String
+    /// Sent as `Authorization: Bearer TOKEN`.
+    public var token: String?
+    /// All unless said.
+    public var kinds: [String]?
+    /// All unless said.
+    public var operations: [String]?
+  }
+
+  public static let fileName = "desk.json"
+
+  public var genesis: String
+  /// The member's key file, and those that it had before.
+  public var key: String
+  public var formerKeys: [String]?
+  public var passphrase: String
+  /// Addresses of nodes; the next is asked when one cannot answer.
+  public var nodes: [String]
+  /// PEM files that prove nodes over HTTPS, if no public authority does.
+  public var nodeCertificates: [String]?
+  /// Where the desk listens.
+  public var host = "127.0.0.1"
+  public var port: Int
+  /// PEM files for HTTPS, which any address but loopback needs.
+  public var tlsCertificate: String?
+  public var tlsKey: String?
+  /// Names with a dot under which a proxy on this machine passes requests on.
+  public var hostNames: [String]?
+  /// A connection string of PostgreSQL for the projection; without it SQLite in the home.
+  public var postgresql: String?
+  /// A folder with styles for layout files that replace the built-in ones.
+  public var styles: String?
+  public var rules = Rules()
+  public var webhooks: [Webhook]?
+
+  public init(genesis: String, key: String, passphrase: String, nodes: [String], port: Int) {
+    (self.genesis, self.key, self.passphrase) = (genesis, key, passphrase)
+    (self.nodes, self.port) = (nodes, port)
+  }
+
+  /// Reads the `desk.json` of a home.
+  public init(home: URL) throws(LayoutFault) {
+    let file = home.appending(path: Self.fileName)
+    self = try Files.decode(Self.self, from: file)
+    guard 1...65_535 ~= port, !nodes.isEmpty else {
+      throw .malformed(
+        path: file.path, reason: "name a port from 1 to 65535, and at least one node")
+    }
+    let isLocal = ["127.0.0.1", "::1", "localhost"].contains(host)
+    guard (tlsCertificate == nil) == (tlsKey == nil), isLocal || tlsKey != nil else {
+      throw .malformed(
+        path: file.path,
+        reason: "name both tlsCertificate and tlsKey: only on loopback a desk answers without HTTPS"
+      )
+    }
+  }
+
+  /// Where a browser on the desk's own machine reaches it.
+  public var url: String {
+    "\(tlsKey == nil ? "http" : "https")://\(LocalAddress.host(host)):\(port)"
+  }
+
+  /// Writes the `desk.json` of a home, and closes the home to other users of the machine.
+  public func write(home: URL) throws(LayoutFault) {
+    try Files.encode(self, to: home.appending(path: Self.fileName))
+    do {
+      try FileManager.default.setAttributes([.posixPermissions: 0o700], ofItemAtPath: home.path)
+    } catch {
+      throw .unwritable(path: home.path, reason: error.localizedDescription)
+    }
+  }
+}

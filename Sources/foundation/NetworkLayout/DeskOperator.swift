@@ -1,0 +1,69 @@
+internal import Cryptography
+public import Foundation
+
+/// An employee or a program of a member that may use its desk: `operators/NAME.json` in the home.
+public struct DeskOperator: Codable, Hashable, Sendable {
+  /// Roles that the chain does not know. Every operator may read facts.
+  public enum Role: String, CaseIterable, Sendable {
+    /// Takes steps that need no role on the chain.
+    case clerk
+    /// Opens sealed contents.
+    case opener
+    /// Looks persons up, and says who may read.
+    case keeper
+  }
+
+  /// A staff number or a post: trails keep it for ever.
+  public let name: String
+  /// Those above, and those of the chain.
+  public let roles: [String]
+  /// A program sends its secret with each request; a person logs in with it.
+  public let isProgram: Bool
+  /// Of the secret.
+  public let digest: String
+
+  /// Secrets are drawn, not chosen, so that no slow hash must stand against guessing.
+  public static func digest(of secret: String) -> String {
+    SuiteID.sm.suite.hash(Array(secret.utf8).span).hex
+  }
+
+  /// Adds an operator, or gives one new roles and a new secret.
+  /// - Returns: The secret, which is kept nowhere.
+  public static func add(
+    _ name: String, roles: [String], isProgram: Bool, home: URL
+  ) throws(LayoutFault) -> String {
+    let secret =
+      isProgram
+      ? randomBytes(32).hex : (0..<6).map { _ in randomBytes(2).hex }.joined(separator: "-")
+    try Files.encode(
+      DeskOperator(name: name, roles: roles, isProgram: isProgram, digest: digest(of: secret)),
+      to: file(of: name, home: home))
+    return secret
+  }
+
+  /// Removes an operator. A running desk notices within a second.
+  public static func remove(_ name: String, home: URL) throws(LayoutFault) {
+    let file = try file(of: name, home: home)
+    do { try FileManager.default.removeItem(at: file) } catch {
+      throw .unwritable(path: file.path, reason: error.localizedDescription)
+    }
+  }
+
+  /// The operators of a home by name. A file that cannot be read lets nobody in, nor does a copy.
+  public static func all(home: URL) -> [DeskOperator] {
+    let folder = home.appending(path: "operators")
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
+    return names.sorted().compactMap { name in
+      let found = try? Files.decode(Self.self, from: folder.appending(path: name))
+      return found.flatMap { name == "\($0.name).json" ? $0 : nil }
+    }
+  }
+
+  private static func file(of name: String, home: URL) throws(LayoutFault) -> URL {
+    guard name.wholeMatch(of: #/[A-Za-z0-9_-]{1,32}/#) != nil else {
+      throw .malformed(
+        path: name, reason: "a name has 1 to 32 letters, digits, dashes or underscores")
+    }
+    return home.appending(path: "operators/\(name).json")
+  }
+}

@@ -1,0 +1,71 @@
+internal import Foundation
+internal import LedgerClient
+internal import NetworkLayout
+internal import Wording
+
+/// The desk of a member in a network folder, `desk-MEMBER`, as a process of this machine.
+struct DeskProcess {
+  /// Desks listen this many ports above the first node's client API.
+  static let portOffset = 500
+
+  private let name: String
+  private let process: HomeProcess
+
+  /// Those whose homes are in the folder.
+  static func all(in folder: NetworkFolder) throws -> [DeskProcess] {
+    try folder.readManifest().members.map { DeskProcess(of: $0, in: folder) }.filter {
+      FileManager.default.fileExists(atPath: $0.file(DeskConfiguration.fileName).path)
+    }
+  }
+
+  init(of member: String, in folder: NetworkFolder) {
+    name = "desk-\(member)"
+    process = HomeProcess(home: folder.home(of: name), program: .desk)
+  }
+
+  /// Makes its home, with a person and a program who may do all that the member may.
+  func create(for member: Participants.Member, nodes: [String], port: Int) throws {
+    try DeskConfiguration(
+      genesis: "../genesis.json", key: "../keys/\(member.id).key", passphrase: "../passphrase",
+      nodes: nodes, port: port
+    ).write(home: process.home)
+    let roles = member.roles + DeskOperator.Role.allCases.map(\.rawValue)
+    for (user, isProgram) in [("admin", false), ("system", true)] {
+      let secret = try DeskOperator.add(
+        user, roles: roles, isProgram: isProgram, home: process.home)
+      try Files.create(
+        key: Array("\(secret)\n".utf8), at: file(isProgram ? "first-token" : "first-password"))
+    }
+  }
+
+  /// Starts the desk unless it runs, and returns when it answers.
+  func start() async throws {
+    let configuration = try DeskConfiguration(home: process.home)
+    try process.launchUnlessRunning(name)
+    let connection = try NodeConnection(
+      url: configuration.url,
+      ownCertificates: configuration.tlsCertificate.map { [file($0).path] } ?? [],
+      timeout: .seconds(2))
+    var isUp = false
+    await process.wait {
+      isUp = await connection.isHealthy() && process.recorded != nil
+      return isUp
+    }
+    await connection.close()
+    guard isUp else { throw process.notStarted(name) }
+    let hasFirst = FileManager.default.fileExists(atPath: file("first-password").path)
+    Terminal.print(
+      hasFirst
+        ? "\(name) is up at \(configuration.url): log in as admin with \(name)/first-password"
+        : "\(name) is up at \(configuration.url)")
+  }
+
+  func stop() async throws {
+    let wasRunning = try await process.stop(name)
+    Terminal.print(wasRunning ? "\(name) stopped" : "\(name) was not running")
+  }
+
+  private func file(_ path: String) -> URL {
+    path.hasPrefix("/") ? URL(filePath: path) : process.home.appending(path: path)
+  }
+}

@@ -1,0 +1,74 @@
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Scanner;
+import yilian.Desk;
+import yilian.NotProven;
+import yilian.Refused;
+import yilian.Unanswered;
+import yilian.Verifier;
+
+/** Calls the client as each line of the input says, and prints a line of JSON. Argument: GENESIS */
+final class Driver {
+  private final HttpClient http = HttpClient.newHttpClient();
+  private Desk desk;
+  private JsonArray line;
+
+  public static void main(String[] arguments) throws Exception {
+    var verifier = new Verifier(Files.readAllBytes(Path.of(arguments[0])));
+    JsonSerializer<byte[]> hex =
+        (bytes, type, context) -> new JsonPrimitive(HexFormat.of().formatHex(bytes));
+    Gson gson = new GsonBuilder().serializeNulls().registerTypeAdapter(byte[].class, hex).create();
+    var driver = new Driver();
+    for (var input = new Scanner(System.in); input.hasNextLine(); ) {
+      driver.line = gson.fromJson(input.nextLine(), JsonArray.class);
+      System.out.println(gson.toJson(driver.call(verifier)));
+    }
+  }
+
+  private Object call(Verifier verifier) {
+    try {
+      return switch (text(0)) {
+        case "record" -> desk.record(text(1), HexFormat.of().parseHex(text(2)), map(3));
+        case "show" -> desk.show(text(1), text(2));
+        case "trail" -> desk.trail(text(1), text(2));
+        case "search" -> desk.search(text(1), map(2), text(3));
+        case "step" -> desk.step(text(1), text(2), text(3), map(4), text(5));
+        case "open" -> desk.open(text(1), text(2), map(3));
+        default -> {
+          var age = Duration.ofSeconds(line.get(3).getAsLong());
+          JsonObject description = line.get(4) instanceof JsonObject given ? given : null;
+          desk = new Desk(text(1), text(2), verifier, new Desk.Options(age, description, http));
+          yield null;
+        }
+      };
+    } catch (NotProven error) {
+      return error.fault();
+    } catch (Refused error) {
+      return error.status + " " + error.code + " " + error.field;
+    } catch (Unanswered error) {
+      return "UNANSWERED";
+    }
+  }
+
+  private String text(int place) {
+    return line.get(place).isJsonNull() ? null : line.get(place).getAsString();
+  }
+
+  private Map<String, Object> map(int place) {
+    var map = new HashMap<String, Object>();
+    line.get(place).getAsJsonObject().asMap().forEach((name, value) -> map.put(
+        name, value instanceof JsonPrimitive text && text.isString() ? text.getAsString() : value));
+    return map;
+  }
+}

@@ -1,0 +1,34 @@
+// Calls the client as each line of the input says, and prints a line of JSON. Argument: GENESIS
+
+import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { Desk, Refused, Unanswered } from '../../../clients/javascript/desk.js';
+import { NotProven, Verifier } from '../../../clients/javascript/index.js';
+import { suites } from '../../../clients/javascript/node.js';
+
+const verifier = await Verifier.trust(readFileSync(process.argv[2]), suites);
+let desk;
+
+async function call(method, ...values) {
+  if (method === 'record') values[1] = Buffer.from(values[1], 'hex');
+  if (method !== 'connect') return desk[method](...values);
+  const [url, token, ageMaxSeconds, description] = values;
+  desk = new Desk(url, token, verifier, { ageMaxSeconds, description });
+  return null;
+}
+
+function named(error) {
+  if (error instanceof NotProven) return error.fault.replace(/[A-Z]/g, '_$&').toUpperCase();
+  if (error instanceof Refused) return `${error.status} ${error.code} ${error.field}`;
+  if (error instanceof Unanswered) return 'UNANSWERED';
+  throw error;
+}
+
+function plain(_, value) {
+  if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
+  return typeof value === 'bigint' ? Number(value) : value;
+}
+
+for await (const line of createInterface(process.stdin)) {
+  console.log(JSON.stringify(await call(...JSON.parse(line)).catch(named), plain));
+}

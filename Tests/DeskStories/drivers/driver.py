@@ -1,0 +1,25 @@
+"""Calls the client as each line of the input says, and prints a line of JSON. Argument: GENESIS"""
+import json
+import pathlib
+import sys
+
+from yilian import Desk, NotProven, Refused, Unanswered, Verifier
+
+verifier = Verifier(pathlib.Path(sys.argv[1]).read_bytes())
+for line in sys.stdin:
+    try:
+        match json.loads(line):
+            case "connect", url, token, age, description:
+                desk = Desk(url, token, verifier, age_max_seconds=age, description=description)
+                result = None
+            case "record", kind, file, parameters:
+                result = desk.record(kind, bytes.fromhex(file), parameters)
+            case method, *arguments:
+                result = getattr(desk, method)(*arguments)
+    except NotProven as error:
+        result = error.fault.name
+    except Refused as error:
+        result = f"{error.status} {error.code} {error.field}"
+    except Unanswered:
+        result = "UNANSWERED"
+    print(json.dumps(result, default=lambda x: x.hex() if type(x) is bytes else vars(x)), flush=True)

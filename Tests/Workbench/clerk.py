@@ -1,0 +1,115 @@
+"""An operator at a browser."""
+
+import os
+import re
+from importlib.resources import files
+from pathlib import Path
+
+from playwright.sync_api import expect
+
+import network
+
+AXE = (files("axe_playwright_python") / "axe.min.js").read_text()
+FINDINGS = """async () => {
+  const options = {
+    preload: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } },
+  };
+  const { violations } = await axe.run(options);
+  const found = violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`);
+  const tooWide = [...document.querySelectorAll('html, dialog')]
+    .filter((box) => box.scrollWidth > box.clientWidth);
+  return [...found, ...tooWide.map((box) => `${box.tagName} scrolls sideways`)];
+}"""
+# Only a failing test waits so long.
+PATIENCE_MS = 60_000
+expect.set_options(timeout=PATIENCE_MS)
+
+
+class Clerk:
+    def __init__(self, browser, member, language, width):
+        self.member, self.language, self.width = member, language, width
+        self.page = browser.new_page(
+            base_url=network.address(member), locale=language,
+            viewport={"width": width, "height": 900},
+            color_scheme="dark" if language == "en" else "light")
+        self.page.set_default_timeout(PATIENCE_MS)
+        self.errors = []
+        self.page.on("pageerror", lambda error: self.errors.append(str(error)))
+        self.page.on("console", lambda line: line.type == "error" and self.errors.append(line.text))
+
+    def words(self, text):
+        """Chooses from 'Chinese|English'."""
+        return text.split("|")[0 if self.language == "zh" else -1]
+
+    @property
+    def front(self):
+        return self.page.locator("main, dialog[open]").last
+
+    def logs_in(self, address="/"):
+        self.page.goto(address)
+        self.fills(operator="admin", password=network.password(self.member))
+        self.presses("登录|Log in")
+        self.page.locator("main:not(.login) h1").wait_for()
+        return self
+
+    def fills(self, **fields):
+        for name, value in fields.items():
+            self.front.locator(f'[name="{name}"]').fill(value)
+
+    def presses(self, name):
+        self.front.get_by_role("button", name=self.words(name), exact=True).first.click()
+
+    def goes_to(self, name):
+        if self.page.locator("#more").is_visible():
+            self.page.locator("#more").click()
+        self.page.locator("nav.side").get_by_text(self.words(name), exact=True).click()
+
+    def finds(self, text):
+        self.page.locator("#search").fill(text)
+        self.page.keyboard.press("Enter")
+
+    def closes(self):
+        self.page.keyboard.press("Escape")
+        expect(self.page.locator("dialog")).to_have_count(0)
+
+    def drops(self, content, onto="main"):
+        transfer = self.page.evaluate_handle("""(bytes) => {
+          const transfer = new DataTransfer();
+          transfer.items.add(new File([new Uint8Array(bytes)], 'dropped'));
+          return transfer;
+        }""", list(content))
+        self.page.dispatch_event(onto, "drop", {"dataTransfer": transfer})
+
+    def saves(self, name):
+        with self.page.expect_download() as download:
+            self.presses(name)
+        return Path(download.value.path())
+
+    def sees(self, *texts):
+        for text in texts:
+            expect(self.front).to_contain_text(self.words(text))
+
+    def does_not_see(self, text):
+        expect(self.front).not_to_contain_text(self.words(text))
+
+    def was_answered(self, status):
+        """Chromium logs each refusal as an error. A story names those that it brings about."""
+        expected = [line for line in self.errors if f"status of {status}" in line]
+        assert expected, f"no answer had status {status}: {self.errors}"
+        self.errors[:] = [line for line in self.errors if line not in expected]
+
+    def shows_code(self):
+        """What a scanner reads from the pixels of the screen."""
+        picture = network.FOLDER / "code.png"
+        self.page.locator(".qr").screenshot(path=picture)
+        return network.run("zbarimg", "--quiet", "--raw", "-Sdisable", "-Sqrcode.enable", picture)
+
+    def inspect(self, name):
+        """What is on the screen is accessible, fits its width, and has no slips."""
+        self.page.locator("main:not([aria-busy]) h1").wait_for()
+        if folder := os.environ.get("WORKBENCH_PICTURES"):
+            self.page.screenshot(path=f"{folder}/{name}-{self.language}-{self.width}.png")
+        if not self.page.evaluate("'axe' in window"):
+            self.page.evaluate(AXE)
+        slips = re.findall(r"undefined|NaN|\bnull\b|\[object", self.front.inner_text())
+        self.errors += [f"{name}: {finding}" for finding in self.page.evaluate(FINDINGS) + slips]

@@ -1,0 +1,370 @@
+"""What people do at the workbench, and what they must see. Run by scripts/test-workbench."""
+
+import os
+import re
+import shutil
+import signal
+import time
+import unittest
+from base64 import b64decode, b64encode
+
+from playwright.sync_api import expect, sync_playwright
+
+import network
+import vectors
+from clerk import Clerk
+from network import FIXTURES, PERSON
+
+WIDE, PHONE = 1440, 390
+# The person's invoice. The fund paid 161.09 of 292.90.
+INVOICE = "46060225:7766385917"
+INVOICE_FILE = FIXTURES / "invoices/0011-blue-46060225-7766385917.xml"
+OTHER_INVOICE = "46060225:4375657157"
+SETTLEMENT = "460000:4600202509065721519345"
+
+
+class Stories(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        network.start()
+        driver = cls.enterClassContext(sync_playwright())
+        cls.browser = driver.chromium.launch(executable_path=shutil.which("chromium"))
+
+    def clerk(self, member, language="en", width=WIDE):
+        clerk = Clerk(self.browser, member, language, width)
+        self.addCleanup(clerk.page.close)
+        self.addCleanup(lambda: self.assertFalse(clerk.errors))
+        return clerk
+
+    def test_consent_opens_an_invoice_until_it_is_revoked(self):
+        self.play_consent(self.clerk("insurer", "zh", WIDE), self.clerk("insurance", "en", PHONE))
+
+    def test_consent_works_with_languages_and_widths_swapped(self):
+        self.play_consent(self.clerk("insurer", "en", PHONE), self.clerk("insurance", "zh", WIDE))
+
+    def play_consent(self, insurer, registrar):
+        purpose = insurer.words("商保理赔|Claim review")
+        registrar.logs_in().finds(PERSON)
+        registrar.sees("不在黑名单|not on the blacklist")
+        self.assertRegex(registrar.page.url, r"/account/~\w{12}$")
+        self.assertNotIn(PERSON, registrar.page.content())
+        registrar.presses("出示授权码|One-time code")
+        code = registrar.shows_code()
+        registrar.inspect("code")
+        registrar.closes()
+
+        insurer.logs_in().finds(code)
+        insurer.fills(purpose=purpose, fromDate="2025-01-01")
+        insurer.inspect("request")
+        insurer.presses("申请|Request")
+        insurer.sees("等本人同意|Waits for the person's consent")
+        insurer.inspect("requested")
+        number = insurer.shows_code()
+
+        registrar.finds(number)
+        registrar.presses("请本人确认|Ask the person")
+        registrar.sees("商业保险公司想看您的票据|商业保险公司 wants to see your invoices", purpose)
+        registrar.inspect("consent")
+        registrar.presses("同意，去核验身份|Agree, and show who I am")
+        registrar.fills(person=PERSON, provider="公安")
+        registrar.front.get_by_role("combobox").select_option("FACE")
+        registrar.front.get_by_role("checkbox").check()
+        registrar.presses("登记同意|Register consent")
+
+        # The insurer's page changes by itself, and the desk of finance releases the key by itself.
+        insurer.sees("已同意|Consent was given", "7766385917")
+        insurer.inspect("granted")
+        payer = re.search("PayerPartyName>([^<]+)", INVOICE_FILE.read_text())[1]
+        insurer.does_not_see(payer)
+        opening = insurer.page.locator("main dd", has_text="7766385917").get_by_role("button")
+        opening.click()
+        insurer.presses("打开|Open")
+        insurer.sees(payer)
+        insurer.inspect("contents")
+        original = insurer.saves("原件 XML|Original XML")
+        self.assertEqual(original.read_bytes(), INVOICE_FILE.read_bytes())
+        insurer.closes()
+
+        registrar.finds(PERSON)
+        readings = registrar.page.locator("section", has_text=registrar.words("谁调阅过|Who read"))
+        expect(readings.locator("tr", has_text=purpose)).to_contain_text("商业保险公司")
+        registrar.inspect("account")
+
+        # The insurer has the form open already, so it is the ledger that refuses, not the page.
+        opening.click()
+        registrar.finds(number)
+        registrar.presses("撤销|Revoke")
+        registrar.fills(reason="本人撤回")
+        registrar.presses("撤销|Revoke")
+        registrar.sees("授权已撤回|Consent was revoked")
+        insurer.presses("打开|Open")
+        insurer.sees("authorisation.expired")
+        insurer.was_answered(409)
+        insurer.closes()
+        insurer.sees("不能再打开|it no longer opens")
+        expect(opening).to_have_count(0)
+
+    def test_consent_can_be_declined(self):
+        insurer = self.clerk("insurer").logs_in("/authorisation")
+        insurer.presses("Ask for consent")
+        insurer.fills(purpose="<b>核保</b>")
+        insurer.presses("Request")
+        number = insurer.shows_code()
+        registrar = self.clerk("insurance", "zh", PHONE).logs_in(f"/consent/{number}")
+        registrar.sees("<b>核保</b>")
+        registrar.presses("不同意")
+        registrar.presses("登记不同意")
+        insurer.sees("They can bring the papers")
+
+    def test_double_claim_is_refused_and_shown(self):
+        first = self.clerk("insurance", "zh").logs_in(f"/invoice/{INVOICE}")
+        second = self.clerk("insurer", "en", PHONE).logs_in(f"/invoice/{INVOICE}")
+        second.sees("¥131.81 can still be reimbursed")
+        first.presses("入账")
+        first.fills(amountFen="100", postingId="V-1")
+        first.presses("入账")
+        first.sees("入账 100.00 元？")
+        first.page.keyboard.type("4375657157\n")  # The next scan is no answer.
+        self.assertEqual(first.page.locator("dialog form:not(.sending)").count(), 1)
+        first.presses("确认")
+        first.sees("还可报销 31.81 元")
+        first.inspect("invoice")
+
+        second.presses("Post")
+        second.fills(postingId="X-9")
+        second.presses("Post")
+        second.sees("invoice.exceeds_remaining")
+        expect(second.front.get_by_role("alert")).to_be_focused()
+        second.was_answered(409)
+        second.inspect("refusal")
+        second.closes()
+        second.sees("¥31.81 can still be reimbursed", "医疗保障局", "V-1")
+        second.does_not_see("X-9")
+        second.inspect("invoice")
+
+        # The answer to the rest is lost on its way. Sent again, the step tells its first outcome.
+        second.page.route(
+            "**/post", lambda route: (route.fetch(), route.fulfill(status=502)), times=1)
+        second.presses("Post")
+        second.fills(postingId="X-10")
+        second.presses("Post")
+        second.presses("Confirm")
+        second.sees("502")
+        second.was_answered(502)
+        second.presses("Confirm")
+        second.sees("Reimbursed in full; nothing is left.")
+        expect(second.page.locator("tr", has_text="X-10")).to_have_count(1)
+
+    def test_tampered_answers_are_withheld(self):
+        clerk = self.clerk("insurance").logs_in()
+        with clerk.page.expect_response("**/trail") as response:
+            clerk.finds(OTHER_INVOICE)
+        other = response.value.json()
+        with clerk.page.expect_response("**/trail") as response:
+            clerk.finds(INVOICE)
+        true = response.value.json()
+        proof = b64decode(true["proof"])
+
+        def answer_with(answer):
+            clerk.page.route("**/trail", lambda route: route.fulfill(json=answer), times=1)
+            clerk.finds(INVOICE)
+
+        answer_with({**other, "proof": true["proof"]})
+        clerk.sees("292.90")
+        # Three fields 6 of 64 bytes in a row are the certificate's signatures.
+        signature = re.search(rb"(\x32\x40.{64}){3}", proof, re.DOTALL)[1]
+        name = true["value"]["facts"]["institutionName"].encode()
+        for fault, forged in [
+            ("wrongValue", proof.replace(name, b"x" * len(name), 1)),
+            ("notFinalised", proof.replace(signature, signature[:-1] + bytes([signature[-1] ^ 1]))),
+            ("otherAnswer", b64decode(other["proof"])),
+            ("malformed", b""),
+        ]:
+            answer_with({**true, "proof": b64encode(forged).decode()})
+            clerk.sees("the answer is withheld", fault)
+            clerk.does_not_see("292.90")
+        clerk.inspect("mismatch")
+
+        def leave_out_records(route):
+            answer = route.fetch().json()
+            route.fulfill(json={**answer, "records": [], "proofs": answer["proofs"][:1]})
+
+        clerk.page.route("**/lists/invoice.person/*", leave_out_records)
+        clerk.finds(PERSON)
+        clerk.sees("The desk left out 1 more")
+
+        # A true answer, replayed ten minutes later.
+        clerk.page.clock.set_system_time(time.time() + 600)
+        answer_with(true)
+        expect(clerk.page.locator("main")).to_contain_text("may have changed. Pay nothing on it")
+
+    def test_browser_gives_the_verdicts_of_the_vectors(self):
+        page = self.clerk("finance").page
+        page.goto("/")
+        cases = list(vectors.cases())
+        found = page.evaluate("""async (cases) => {
+          const { fromBase64 } = await import('/static/api.js');
+          const { suites } = await import('/static/Proofs/suites.js');
+          const { Verifier } = await import('/static/verifier/index.js');
+          const { hex } = await import('/static/verifier/src/bytes.js');
+          return Promise.all(cases.map(([genesis, bundle]) =>
+            Verifier.trust(fromBase64(genesis), suites)
+              .then((verifier) => verifier.verify(fromBase64(bundle)))
+              .then(({ header }) => hex(header.hash), (error) => error.fault ?? error.message)));
+        }""", [[b64encode(case[key]).decode() for key in ("genesis", "bundle")] for case in cases])
+        self.assertGreater(len(cases), 250)
+        for case, outcome in zip(cases, found, strict=True):
+            wanted = case["verdict"].get("refused") or case["verdict"]["proven"]["header"]["hash"]
+            self.assertEqual(outcome, wanted, case["name"])
+
+    def test_files_are_found_compared_recorded_and_saved(self):
+        clerk = self.clerk("finance").logs_in("/find")
+        clerk.drops(INVOICE_FILE.read_bytes())
+        clerk.sees("7766385917", "agree with the ledger")
+        network.run(network.PROGRAMS / "yilian", "verify", clerk.saves("Proof file"),
+                    "--genesis", network.HOME / "genesis.json")
+        forged = "CZ-EI-33,1.0.0,46060225,7766385917,801ccf,20250915,992.90"
+        clerk.front.evaluate("""async (main, text) =>
+          main.replaceChildren(await (await import('/static/Domains/qr.js')).qrCode(text))
+        """, forged)
+        clerk.drops(clerk.page.locator(".qr").screenshot())
+        clerk.sees("Pay nothing on it")
+        clerk.finds(forged)
+        clerk.sees("Pay nothing on it", "file ¥992.90, ledger ¥292.90")
+        clerk.inspect("differs")
+
+        new = (FIXTURES / "invoices-gbk/0000-blue-46060225-9296406989.xml").read_bytes()
+        clerk.drops(new)
+        clerk.sees("No such record on the ledger", "Proven absent")
+        clerk.was_answered(404)
+        clerk.goes_to("Invoices")
+        clerk.drops(new, onto=".list")
+        clerk.presses("Record")
+        clerk.sees("Recorded")
+        clerk.inspect("import")
+        clerk.front.get_by_role("link", name="9296406989").click()
+        clerk.presses("Open contents")
+        clerk.fills(purpose="核对")
+        clerk.presses("Open")
+        self.assertEqual(clerk.saves("Layout PDF").read_bytes()[:5], b"%PDF-")
+
+    def test_keyboard_and_scanner_need_no_mouse(self):
+        clerk = self.clerk("insurance").logs_in("/invoice")
+        keyboard = clerk.page.keyboard
+        keyboard.press("f")
+        clerk.fills(**{"amountFen.min": "292.90", "amountFen.max": "292.90"})
+        clerk.inspect("filter")
+        keyboard.press("Control+Enter")
+        clerk.sees("1 record", "Amount ≥ ¥292.90")
+        keyboard.press("j")
+        expect(clerk.front.get_by_role("link", name="7766385917")).to_be_focused()
+        keyboard.press("Enter")
+        clerk.sees("History")
+        # A scanner behind a Chinese input method, which tells the keys and not their signs.
+        clerk.front.evaluate("""(target) => {
+          const keys = [...'460602254375657157']
+            .map((digit) => ({ key: 'Process', code: `Digit${digit}` }));
+          for (const key of [...keys, { key: 'Enter' }]) {
+            target.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true }));
+          }
+        }""")
+        clerk.sees("46060225 · 4375657157")
+        clerk.finds("７７６６３８５９１７")
+        clerk.sees("46060225 · 7766385917")
+        clerk.page.get_by_role("button", name="中文").click()
+        clerk.sees("轨迹")
+        clerk.page.emulate_media(media="print")
+        expect(clerk.page.get_by_role("navigation")).to_have_count(0)
+        clerk.inspect("print")
+
+    def test_new_kind_has_pages_from_its_declaration_alone(self):
+        def rename(route):
+            desk = route.fetch().json()
+            next(kind for kind in desk["kinds"] if kind["name"] == "settlement")["name"] = "example"
+            route.fulfill(json=desk)
+
+        clerk = self.clerk("insurance")
+        clerk.page.route("**/v1/desk", rename)
+        clerk.page.route(re.compile("/v1/example"), lambda route: route.continue_(
+            url=route.request.url.replace("/example", "/settlement")))
+        clerk.logs_in().goes_to("Examples")
+        clerk.front.get_by_role("link", name=SETTLEMENT).click()
+        clerk.presses("Confirm")
+        clerk.fills(reason="核对无误")
+        clerk.presses("Confirm")
+        clerk.sees("Confirmed.", "Reason: 核对无误")
+
+    def test_declared_names_all_have_chinese_words(self):
+        missing = self.clerk("insurance", "zh").logs_in().page.evaluate(r"""async () => {
+          const { desk } = await import('/static/api.js');
+          const { factsOf, labelOf } = await import('/static/kinds.js');
+          const { fieldOf, fieldsOf } = await import('/static/Proofs/schemas.js');
+          const deep = (field) => [field, ...fieldsOf(field.type).flatMap(deep)];
+          return desk.kinds.flatMap((kind) => [
+            kind, ...kind.steps, ...factsOf(kind), fieldOf(kind.value, 'status'),
+          ]).flatMap(deep).map(labelOf).filter((text) => !/\p{sc=Han}/u.test(text));
+        }""")
+        self.assertEqual(missing, [], "add them to `words` in the workbench's Domains")
+
+    def test_lock_is_shown_to_other_units(self):
+        holder = self.clerk("insurance").logs_in(f"/invoice/{OTHER_INVOICE}")
+        holder.presses("Lock")
+        holder.fills(purpose="异地报销")
+        holder.presses("Lock")
+        holder.sees("You hold it until")
+        other = self.clerk("insurer", "zh", 320).logs_in(f"/invoice/{OTHER_INVOICE}")
+        other.sees("医疗保障局锁定到")
+        other.inspect("locked")
+
+    def test_other_pages_answer_in_both_languages_and_widths(self):
+        network.yilian("governance", "propose", "heartbeat", "--set", "heartbeat_ms=5000",
+                       "--reason", "缩短心跳", "--as", "finance-governor")
+        for language, width in [("zh", PHONE), ("en", WIDE)]:
+            clerk = self.clerk("insurance", language, width).logs_in("/help/proof")
+            clerk.inspect("help")
+            for entry, text in [
+                ("待办|To do", "缩短心跳"), ("查询|Find", "选择文件|Choose a file"),
+                ("档案|Archives", "已归档|Filed"), ("表决|Votes", "等本单位表决|Waits for your vote"),
+                ("健康|Health", "node-0"),
+            ]:
+                clerk.goes_to(entry)
+                clerk.sees(text)
+                clerk.inspect(entry.split("|")[1].lower().replace(" ", ""))
+            clerk.finds(SETTLEMENT)
+            clerk.sees("轨迹|History")
+            clerk.was_answered(404)  # The other kinds proved that they have no such record.
+            clerk.inspect("settlement")
+            clerk.front.locator('a[href^="/reconciliation"]').click()
+            clerk.fills(totalFen="322.90")
+            clerk.presses("对账|Compare")
+            clerk.sees("比链上多 30.00 元|¥30.00 above", "一条不缺|Proven complete")
+            clerk.inspect("reconciliation")
+
+    def test_strangers_see_nothing_and_a_left_screen_is_covered(self):
+        clerk = self.clerk("finance", "zh")
+        clerk.page.clock.install()
+        clerk.page.goto(f"/invoice/{INVOICE}")
+        clerk.fills(operator="admin", password="wrong")
+        clerk.presses("登录")
+        expect(clerk.front.get_by_role("alert")).to_be_visible()
+        clerk.inspect("login")
+        clerk.logs_in(f"/invoice/{INVOICE}").sees("292.90")
+        clerk.page.clock.fast_forward("02:10")
+        clerk.sees("屏幕已遮盖")
+        token = clerk.page.evaluate("sessionStorage.token")
+        clerk.page.clock.fast_forward("24:00:00")
+        clerk.sees("请重新登录")
+        answer = clerk.page.request.get("/v1/desk", headers={"Authorization": f"Bearer {token}"})
+        self.assertEqual(answer.status, 401)
+        clerk.was_answered(401)
+
+    # Stories run in the order of their names, and a dead node would slow the others down.
+    def test_validator_that_died_is_named(self):
+        os.kill(int((network.HOME / "node-3/node.pid").read_text()), signal.SIGKILL)
+        clerk = self.clerk("finance").logs_in("/network")
+        clerk.sees("one more failure would stop it", "Missing: node-3", "does not answer")
+        clerk.inspect("missing")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,111 @@
+package yilian;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/** Requests to a desk. Nothing here is proven. */
+final class Connection {
+  static final String ONCE = "Idempotency-Key";
+  private static final int ANSWER_BYTES_MAX = 128 << 20;
+  private static final int ATTEMPTS = 5;
+  /** All pauses together outlast the ten seconds of the desk's rate limit. */
+  private static final long FIRST_PAUSE_MS = 750;
+  private static final long TIMEOUT_SECONDS = 120;
+
+  private final String root;
+  private final String token;
+  private final HttpClient http;
+
+  Connection(String url, String token, HttpClient http) {
+    root = url.replaceFirst("/$", "") + "/v1/";
+    this.token = token;
+    this.http = http;
+  }
+
+  /** What may name a person stays out of the address. */
+  HttpRequest.Builder request(Map<String, ?> parameters, String... parts) {
+    var request = HttpRequest.newBuilder().header("Authorization", "Bearer " + token);
+    var path = new StringJoiner("/");
+    for (String part : parts) path.add(escaped(part));
+    var query = new StringJoiner("&", "?", "").setEmptyValue("");
+    parameters.forEach((name, value) -> {
+      if (name.matches("about|text")) request.header("yilian-" + name, escaped(value));
+      else query.add(escaped(name) + "=" + escaped(value));
+    });
+    return request.version(HttpClient.Version.HTTP_1_1).uri(URI.create(root + path + query));
+  }
+
+  HttpRequest.Builder post(Map<String, ?> fields, String... parts) {
+    return request(Map.of(), parts).header("Content-Type", "application/json")
+        .POST(BodyPublishers.ofString(new Gson().toJson(sorted(fields))));
+  }
+
+  /** Returns the JSON of a success. Repeats only a GET, or what has an idempotency key. */
+  JsonObject ask(HttpRequest.Builder builder) throws NotProven, Refused, Unanswered {
+    HttpRequest request = builder.build();
+    boolean isSafe = request.method().equals("GET") || request.headers().map().containsKey(ONCE);
+    for (int attempt = 0; ; attempt++) {
+      try {
+        if (attempt > 0) Thread.sleep(FIRST_PAUSE_MS << (attempt - 1));
+        return exchange(request);
+      } catch (IOException error) {
+        if (!isSafe || attempt + 1 == ATTEMPTS) throw new Unanswered(error);
+      } catch (InterruptedException error) {
+        Thread.currentThread().interrupt();
+        throw new Unanswered(error);
+      }
+    }
+  }
+
+  private JsonObject exchange(HttpRequest request)
+      throws IOException, InterruptedException, NotProven, Refused {
+    var content = new ByteArrayOutputStream();
+    // A request's own timeout would end with the answer's headers.
+    var response = http.sendAsync(request, BodyHandlers.ofByteArrayConsumer(chunk -> {
+      if (content.size() <= ANSWER_BYTES_MAX) chunk.ifPresent(content::writeBytes);
+    }));
+    try {
+      int status = response.get(TIMEOUT_SECONDS, SECONDS).statusCode();
+      Fault.TOO_LARGE.unless(content.size() <= ANSWER_BYTES_MAX, "the answer is too large");
+      if (status == 429 || status >= 500) throw new IOException("status " + status);
+      JsonObject answer = JsonParser.parseString(content.toString(UTF_8)).getAsJsonObject();
+      if (status != 200) throw new Refused(status, answer);
+      return answer;
+    } catch (ExecutionException | TimeoutException error) {
+      throw new IOException(error);
+    } finally {
+      response.cancel(true);
+    }
+  }
+
+  /** A repeated step must have the same bytes, and {@code Map.of} has a new order in each run. */
+  private static Object sorted(Object value) {
+    if (value instanceof List<?> list) return list.stream().map(Connection::sorted).toList();
+    if (!(value instanceof Map<?, ?> map)) return value;
+    var fields = new TreeMap<Object, Object>();
+    map.forEach((name, field) -> fields.put(name, sorted(field)));
+    return fields;
+  }
+
+  private static String escaped(Object value) {
+    return URLEncoder.encode(value.toString(), UTF_8).replace("+", "%20");
+  }
+}

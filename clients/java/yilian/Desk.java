@@ -1,0 +1,259 @@
+package yilian;
+
+import static yilian.Description.text;
+import static yilian.Fault.OTHER_ANSWER;
+import static yilian.Fault.TOO_OLD;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A client of a desk (docs/DESK.md), which threads may share. clients/README.md says what it
+ * proves, and what not.
+ */
+public final class Desk {
+  /** The description is a trusted answer to {@code GET /v1/desk}; if null, this desk is asked. */
+  public record Options(Duration ageMax, JsonObject description, HttpClient http) {}
+
+  /** A proven record. Only a trail has events, oldest first: all of them if complete. */
+  public record ProvenRecord(
+      String key, JsonObject value, List<Event> events, boolean complete, Header header,
+      byte[] proof) {}
+
+  /** Hits of a search. There may be more unless the cursor is null. */
+  public record Page(List<ProvenRecord> records, String cursor) {}
+
+  /** What became of a file. With the outcome {@code other}, key and record are null. */
+  public record Row(
+      String file, String outcome, List<String> notes, String key, ProvenRecord record) {}
+
+  /** A step that was taken now or already, and the record's trail afterwards. */
+  public record Step(Receipt receipt, boolean already, ProvenRecord record) {}
+
+  /** An opened file; its type is the ending of its name. */
+  public record File(String type, byte[] content) {}
+
+  private interface Work<T> {
+    T run() throws NotProven, Refused, Unanswered;
+  }
+
+  private static final Set<String> DONE_ALREADY =
+      Set.of("invoice.already_posted", "record.already_reader", "record.duplicate");
+
+  private final Connection connection;
+  private final Verifier verifier;
+  private final Duration ageMax;
+  private final AtomicLong logSize = new AtomicLong();
+  private volatile Description description;
+
+  /** Takes states of up to 300 seconds, and the desk's word for the names of fields. */
+  public Desk(String url, String token, Verifier verifier) {
+    this(
+        url, token, verifier,
+        new Options(Duration.ofSeconds(300), null, HttpClient.newHttpClient()));
+  }
+
+  /** Asks the desk at an address, as the operator who has this token. */
+  public Desk(String url, String token, Verifier verifier, Options options) {
+    connection = new Connection(url, token, options.http);
+    this.verifier = verifier;
+    ageMax = options.ageMax;
+    description = options.description == null ? null : new Description(options.description);
+  }
+
+  /** Records a file or a ZIP archive, or lines of JSON if the {@code name} ends in ".jsonl". */
+  public List<Row> record(String kind, byte[] file, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    var request = connection.request(parameters, kind).POST(BodyPublishers.ofByteArray(file))
+        .header("Content-Type", "application/octet-stream")
+        .header(Connection.ONCE, UUID.randomUUID().toString());
+    return wellFormed(() -> {
+      JsonObject answer = connection.ask(request);
+      var ids = new HashSet<String>();
+      answer.getAsJsonArray("receipts").forEach(receipt -> ids.add(text(receipt, "transaction")));
+      var rows = new ArrayList<Row>();
+      for (JsonElement row : answer.getAsJsonArray("records")) rows.add(row(kind, row, ids));
+      return rows;
+    });
+  }
+
+  /** Returns the record, or null if it is proven to be absent. */
+  public ProvenRecord show(String kind, String key) throws NotProven, Refused, Unanswered {
+    var request = connection.request(Map.of(), kind, key);
+    return wellFormed(() -> read(kind, key, request, Fact.Value.class));
+  }
+
+  /** Returns the record with its events, or null if it is proven to be absent. */
+  public ProvenRecord trail(String kind, String key) throws NotProven, Refused, Unanswered {
+    var request = connection.request(Map.of(), kind, key, "trail");
+    return wellFormed(() -> read(kind, key, request, Fact.Trail.class));
+  }
+
+  /** Returns a page of hits for filters such as "amountFen.min". The first cursor is null. */
+  public Page search(String kind, Map<String, ?> filters, String cursor)
+      throws NotProven, Refused, Unanswered {
+    var parameters = new HashMap<String, Object>(filters);
+    if (cursor != null) parameters.put("cursor", cursor);
+    var request = connection.request(parameters, kind);
+    return wellFormed(() -> {
+      long seen = logSize.get();
+      JsonObject answer = connection.ask(request);
+      var found = new HashMap<String, ProvenRecord>();
+      for (JsonElement encoded : answer.getAsJsonArray("proofs")) {
+        byte[] proof = unbase64(encoded.getAsString());
+        Proven proven = fresh(proof, seen);
+        for (Fact fact : proven.facts()) {
+          if (fact instanceof Fact.Value value && value.namespace().equals(namespace(kind))) {
+            found.put(value.key(), decoded(kind, fact, proven.header(), proof));
+          }
+        }
+      }
+      var records = new ArrayList<ProvenRecord>();
+      for (JsonElement hit : answer.getAsJsonArray("records")) {
+        String key = text(hit, "key");
+        OTHER_ANSWER.unless(found.containsKey(key), "'" + key + "' has no proof of its own");
+        records.add(compared(found.remove(key), hit));
+      }
+      return new Page(records, answer.get("cursor").isJsonNull() ? null : text(answer, "cursor"));
+    });
+  }
+
+  /** Takes a step once, however often it is called with this idempotency key in a week. */
+  public Step step(
+      String kind, String key, String name, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    var request = connection.post(fields, kind, key, name).header(Connection.ONCE, idempotencyKey);
+    return wellFormed(() -> {
+      JsonObject answer = connection.ask(request);
+      // A repeated request gets the first proof, so this one may have any age.
+      Fact fact = verifier.verify(unbase64(text(answer, "proof"))).facts().get(0);
+      OTHER_ANSWER.unless(fact instanceof Fact.LoggedReceipt, "the proof has no receipt");
+      Receipt receipt = ((Fact.LoggedReceipt) fact).receipt();
+      String id = HexFormat.of().formatHex(receipt.transactionId());
+      boolean already = receipt.refusal() != null;
+      OTHER_ANSWER.unless(id.equals(text(answer, "transaction")), "it is another receipt");
+      OTHER_ANSWER.unless(
+          receipt.contract().equals(kind) && receipt.method().equals(name), "it is another step");
+      OTHER_ANSWER.unless(
+          !already || DONE_ALREADY.contains(receipt.refusal().code()), "the step was refused");
+      return new Step(receipt, already, written(kind, key, already ? null : Set.of(id)));
+    });
+  }
+
+  /** Opens the sealed files for a "purpose", maybe under an "authorisation". Not proven. */
+  public List<File> open(String kind, String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    var request = connection.post(fields, kind, key, "open");
+    return wellFormed(() -> {
+      var files = new ArrayList<File>();
+      for (JsonElement file : connection.ask(request).getAsJsonArray("files")) {
+        files.add(new File(text(file, "type"), unbase64(text(file, "content"))));
+      }
+      return files;
+    });
+  }
+
+  private Row row(String kind, JsonElement row, Set<String> ids) throws NotProven, Unanswered {
+    String outcome = text(row, "outcome");
+    var notes = new ArrayList<String>();
+    row.getAsJsonObject().getAsJsonArray("notes").forEach(note -> notes.add(note.getAsString()));
+    if (outcome.equals("other")) return new Row(text(row, "file"), outcome, notes, null, null);
+    ProvenRecord record = written(kind, text(row, "key"), outcome.equals("recorded") ? ids : null);
+    return new Row(text(row, "file"), outcome, notes, record.key, record);
+  }
+
+  /** Receipts name no record: only its trail shows that one of these transactions wrote it. */
+  private ProvenRecord written(String kind, String key, Set<String> ids)
+      throws NotProven, Unanswered {
+    try {
+      ProvenRecord record = trail(kind, key);
+      OTHER_ANSWER.unless(record != null, "'" + key + "' is not on the ledger");
+      boolean isThere = ids == null || record.events.stream()
+          .anyMatch(event -> ids.contains(HexFormat.of().formatHex(event.transactionId())));
+      OTHER_ANSWER.unless(isThere, "the trail of '" + key + "' lacks the transaction");
+      return record;
+    } catch (Refused refusal) {
+      // The caller would take it for a refusal of what has happened.
+      throw new NotProven(OTHER_ANSWER, "the trail is withheld: " + refusal.getMessage());
+    }
+  }
+
+  private ProvenRecord read(String kind, String key, HttpRequest.Builder request, Class<?> wanted)
+      throws NotProven, Refused, Unanswered {
+    long seen = logSize.get();
+    JsonObject answer;
+    try {
+      answer = connection.ask(request);
+    } catch (Refused refusal) {
+      if (!refusal.code.equals("record.not_found")) throw refusal;
+      answer = refusal.answer;
+      wanted = Fact.Absence.class;
+    }
+    byte[] proof = unbase64(text(answer, "proof"));
+    Proven proven = fresh(proof, seen);
+    Fact fact = proven.about(namespace(kind), key);
+    OTHER_ANSWER.unless(wanted.isInstance(fact), "the proof says something else of '" + key + "'");
+    if (fact instanceof Fact.Absence) return null;
+    return compared(decoded(kind, fact, proven.header(), proof), answer);
+  }
+
+  /** Takes the log's size from before the request, as answers may overtake each other. */
+  private Proven fresh(byte[] proof, long seen) throws NotProven {
+    Proven proven = verifier.verify(proof);
+    var age = Duration.ofMillis(System.currentTimeMillis() - proven.header().timeMs());
+    long size = proven.header().executed().logSize();
+    TOO_OLD.unless(age.compareTo(ageMax) <= 0, "the state is " + age.toSeconds() + " s old");
+    TOO_OLD.unless(size >= seen, "a newer state was proven before");
+    logSize.accumulateAndGet(size, Math::max);
+    return proven;
+  }
+
+  private ProvenRecord decoded(String kind, Fact fact, Header header, byte[] proof)
+      throws NotProven, Refused, Unanswered {
+    if (description == null) {
+      description = new Description(connection.ask(connection.request(Map.of(), "desk")));
+    }
+    Fact.Trail trail = fact instanceof Fact.Value current
+        ? new Fact.Trail(current, List.of(), false) : (Fact.Trail) fact;
+    JsonObject value = description.value(kind, trail.current().value());
+    return new ProvenRecord(trail.key(), value, trail.events(), trail.complete(), header, proof);
+  }
+
+  private static ProvenRecord compared(ProvenRecord record, JsonElement claim) throws NotProven {
+    boolean isSame = Description.agrees(record.value, claim.getAsJsonObject().get("value"));
+    OTHER_ANSWER.unless(isSame, "'" + record.key + "' has another value in its proof");
+    return record;
+  }
+
+  /** Not asked of the desk: in another namespace it could prove any record absent. */
+  private static String namespace(String kind) {
+    return kind.equals("publication") ? "public.publication" : kind;
+  }
+
+  private static byte[] unbase64(String text) {
+    return Base64.getDecoder().decode(text);
+  }
+
+  private static <T> T wellFormed(Work<T> work) throws NotProven, Refused, Unanswered {
+    try {
+      return work.run();
+    } catch (RuntimeException error) {
+      // Gson has a different unchecked exception for each way in which a field can be wrong.
+      throw new NotProven(Fault.MALFORMED, "this is no answer of a desk: " + error);
+    }
+  }
+}

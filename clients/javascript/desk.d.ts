@@ -1,0 +1,74 @@
+import type { Event, Header, Receipt, Verifier } from './index.js';
+
+/**
+ * A client of a desk; clients/README.md says what it proves, and what not.
+ * Every method may reject with `Refused`, `Unanswered` or `NotProven`.
+ */
+export class Desk {
+  constructor(url: string, token: string, verifier: Verifier, options?: Options);
+  /** Records a file or a ZIP archive, or lines of JSON if the `name` ends in `.jsonl`. */
+  record(kind: string, file: Uint8Array, parameters?: Query): Promise<Row[]>;
+  /** Returns the record, or `null` if it is proven to be absent. */
+  show(kind: string, key: string): Promise<ProvenRecord | null>;
+  /** Returns the record with its events, or `null` if it is proven to be absent. */
+  trail(kind: string, key: string): Promise<ProvenRecord | null>;
+  /** Returns a page of hits for filters such as `{ 'amountFen.min': 100, limit: 20 }`. */
+  search(kind: string, filters: Query, cursor?: string | null): Promise<Page>;
+  /** Takes a step once, however often it is called with this idempotency key in a week. */
+  step(
+    kind: string, key: string, name: string, fields: object, idempotencyKey: string,
+  ): Promise<Step>;
+  /** Opens the sealed files. They are not proven. */
+  open(
+    kind: string, key: string, fields: { purpose: string; authorisation?: string },
+  ): Promise<File[]>;
+}
+
+export interface Options {
+  /** Of a proven state; by default 300. */
+  ageMaxSeconds?: number;
+  /** A trusted answer to `GET /v1/desk`; without it this desk is asked. */
+  description?: object;
+}
+
+export type Query = Record<string, string | number | boolean>;
+
+export interface ProvenRecord {
+  key: string;
+  /** In the desk's spelling. A number is a `bigint` only where a `number` would be inexact. */
+  value: Record<string, any>;
+  /** Only a trail has them, oldest first: all of them if `complete`. */
+  events: Event[];
+  complete: boolean;
+  header: Header;
+  proof: Uint8Array;
+}
+
+/** What became of a file. With the outcome `other` it has neither key nor record. */
+export interface Row {
+  file: string;
+  outcome: 'recorded' | 'known' | 'filed' | 'other';
+  notes: string[];
+  key: string | null;
+  record: ProvenRecord | null;
+}
+
+/** Hits of a search. There may be more unless `cursor` is `null`. */
+export interface Page { records: ProvenRecord[]; cursor: string | null }
+/** A step that was taken now or `already`, and the record's trail afterwards. */
+export interface Step { receipt: Receipt; already: boolean; record: ProvenRecord }
+/** An opened file; `type` is the ending of its name. */
+export interface File { type: string; content: Uint8Array }
+
+/** The desk or the contract says no: `code` is for programs, `remedy` for people. */
+export class Refused extends Error {
+  readonly status: number;
+  readonly code: string;
+  readonly field: string;
+  readonly value: string;
+  readonly remedy: string;
+  readonly answer: Record<string, any>;
+}
+
+/** No attempt got a verdict. What was asked for may have happened. */
+export class Unanswered extends Error {}

@@ -1,0 +1,169 @@
+// A client of a desk (docs/DESK.md). desk.d.ts documents the interface.
+
+import { ask, Refused, Unanswered } from './desk/connection.js';
+import { agrees, readValue } from './desk/description.js';
+import { hex } from './src/bytes.js';
+import { check, NotProven } from './src/errors.js';
+
+export { Refused, Unanswered };
+
+const DONE_ALREADY = ['invoice.already_posted', 'record.already_reader', 'record.duplicate'];
+const AS_JSON = { 'Content-Type': 'application/json' };
+
+// Not asked of the desk: in another namespace it could prove any record absent.
+const namespace = (kind) => (kind === 'publication' ? 'public.publication' : kind);
+const expect = (condition, reason) => check(condition, 'otherAnswer', reason);
+const path = (...parts) => parts.map(encodeURIComponent).join('/');
+const unbase64 = (text) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+
+export class Desk {
+  #ask;
+  #verifier;
+  #ageMaxSeconds;
+  #description;
+  #logSize = 0n;
+
+  constructor(url, token, verifier, { ageMaxSeconds = 300, description } = {}) {
+    const [root, bearer] = [`${url.replace(/\/$/, '')}/v1/`, { Authorization: `Bearer ${token}` }];
+    this.#ask = (route, body = null, headers) => ask(root + route, body, { ...bearer, ...headers });
+    this.#verifier = verifier;
+    this.#ageMaxSeconds = ageMaxSeconds;
+    this.#description = description;
+  }
+
+  record(kind, content, parameters = {}) {
+    const { query, headers } = split(parameters);
+    headers['Content-Type'] = 'application/octet-stream';
+    // It is no secret, and Node.js 18 has no global `crypto`.
+    headers['Idempotency-Key'] = `${Date.now()}-${Math.random()}`;
+    return wellFormed(async () => {
+      const answer = await this.#ask(path(kind) + query, content, headers);
+      const ids = answer.receipts.map(({ transaction }) => transaction);
+      const rows = [];
+      for (const { file, outcome, notes, key } of answer.records) {
+        const writers = outcome === 'recorded' ? ids : null;
+        const record = outcome === 'other' ? null : await this.#written(kind, key, writers);
+        rows.push({ file, outcome, notes, key: record && record.key, record });
+      }
+      return rows;
+    });
+  }
+
+  show(kind, key) {
+    return wellFormed(() => this.#read(kind, key, path(kind, key), 'value'));
+  }
+
+  trail(kind, key) {
+    return wellFormed(() => this.#read(kind, key, path(kind, key, 'trail'), 'trail'));
+  }
+
+  search(kind, filters, cursor) {
+    const { query, headers } = split(cursor ? { ...filters, cursor } : filters);
+    return wellFormed(async () => {
+      const [seen, found, records] = [this.#logSize, new Map(), []];
+      const answer = await this.#ask(path(kind) + query, null, headers);
+      for (const proof of answer.proofs.map(unbase64)) {
+        const { header, facts } = await this.#fresh(proof, seen);
+        for (const fact of facts) {
+          const isOfKind = fact.kind === 'value' && fact.namespace === namespace(kind);
+          if (isOfKind) found.set(fact.key, { fact, header, proof });
+        }
+      }
+      for (const hit of answer.records) {
+        const proven = found.get(hit.key);
+        expect(found.delete(hit.key), `'${hit.key}' has no proof of its own`);
+        records.push(await this.#decoded(kind, hit, proven));
+      }
+      return { records, cursor: answer.cursor };
+    });
+  }
+
+  step(kind, key, name, fields, idempotencyKey) {
+    if (!idempotencyKey) throw new TypeError('a step needs an idempotency key');
+    const body = JSON.stringify(fields);
+    const headers = { ...AS_JSON, 'Idempotency-Key': idempotencyKey };
+    return wellFormed(async () => {
+      const answer = await this.#ask(path(kind, key, name), body, headers);
+      // A repeated request gets the first proof, so this one may have any age.
+      const [{ receipt }] = (await this.#verifier.verify(unbase64(answer.proof))).facts;
+      expect(receipt, 'the proof has no receipt');
+      const [id, already] = [hex(receipt.transactionId), !receipt.success];
+      expect(id === answer.transaction, 'it is another receipt');
+      expect(receipt.contract === kind && receipt.method === name, 'it is another step');
+      expect(!already || DONE_ALREADY.includes(receipt.refusal.code), 'the step was refused');
+      return { receipt, already, record: await this.#written(kind, key, already ? null : [id]) };
+    });
+  }
+
+  open(kind, key, fields) {
+    const body = JSON.stringify(fields);
+    return wellFormed(async () => {
+      const { files } = await this.#ask(path(kind, key, 'open'), body, AS_JSON);
+      return files.map(({ type, content }) => ({ type, content: unbase64(content) }));
+    });
+  }
+
+  /** Receipts name no record: only its trail shows that one of these transactions wrote it. */
+  async #written(kind, key, ids) {
+    const record = await this.trail(kind, key).catch((error) => {
+      // The caller would take it for a refusal of what has happened.
+      expect(!(error instanceof Refused), `the trail is withheld: ${error.message}`);
+      throw error;
+    });
+    expect(record, `'${key}' is not on the ledger`);
+    const isThere = !ids || record.events.some((event) => ids.includes(hex(event.transactionId)));
+    expect(isThere, `the trail of '${key}' lacks the transaction`);
+    return record;
+  }
+
+  async #read(kind, key, route, wanted) {
+    const seen = this.#logSize;
+    const [answer, claimed] = await this.#ask(route).then((answer) => [answer, wanted], (error) => {
+      if (error.code !== 'record.not_found') throw error;
+      return [error.answer, 'absence'];
+    });
+    const proof = unbase64(answer.proof);
+    const proven = await this.#fresh(proof, seen);
+    const fact = proven.about(namespace(kind), key);
+    expect(fact.kind === claimed, `the proof says something else of '${key}'`);
+    if (claimed === 'absence') return null;
+    return this.#decoded(kind, answer, { fact, header: proven.header, proof });
+  }
+
+  /** `seen` is the log's size from before the request, as answers may overtake each other. */
+  async #fresh(proof, seen) {
+    const proven = await this.#verifier.verify(proof);
+    const { timeMs, executed: { logSize } } = proven.header;
+    const age = (Date.now() - Number(timeMs)) / 1000;
+    check(age <= this.#ageMaxSeconds, 'tooOld', `the state is ${Math.round(age)} s old`);
+    check(logSize >= seen, 'tooOld', 'a newer state was proven before');
+    if (logSize > this.#logSize) this.#logSize = logSize;
+    return proven;
+  }
+
+  async #decoded(kind, claim, { fact, header, proof }) {
+    this.#description ??= await this.#ask('desk');
+    const { current = fact, events = [], complete = false } = fact;
+    const value = readValue(this.#description, kind, current.value);
+    expect(agrees(value, claim.value), `'${current.key}' has another value in its proof`);
+    return { key: current.key, value, events, complete, header, proof };
+  }
+}
+
+function wellFormed(work) {
+  return work().catch((error) => {
+    if ([NotProven, Refused, Unanswered].some((type) => error instanceof type)) throw error;
+    throw new NotProven('malformed', `this is no answer of a desk: ${error}`);
+  });
+}
+
+/** What may name a person stays out of the address. */
+function split(parameters) {
+  const [pairs, headers] = [[], {}];
+  for (const entry of Object.entries(parameters)) {
+    const [name, value] = entry.map(encodeURIComponent);
+    if (name === 'about' || name === 'text') headers[`yilian-${name}`] = value;
+    else pairs.push(`${name}=${value}`);
+  }
+  return { query: `?${pairs.join('&')}`, headers };
+}
