@@ -2,6 +2,7 @@
 import base64
 import concurrent.futures
 import contextlib
+import csv
 import http.client
 import http.server
 import io
@@ -190,6 +191,15 @@ class Following(unittest.TestCase):
             found, cursor = found + keys(page), page["cursor"] and "&cursor=" + page["cursor"]
         self.assertEqual((found[:5], len(found)), (made[::-1], len(set(found))))
         self.assertEqual(finance.refusal("/v1/invoice?amount=1"), (400, "request.invalid"))
+
+    def test_an_export_has_the_hits_of_its_search_and_no_formula_of_a_rival(self):
+        key, file = new_invoice(re.sub(rb"(<InvoicingPartyName>)[^<]*", '\\1=\u0301"\u0301,1'.encode(), INVOICE))
+        finance.done("/v1/invoice", file)
+        eventually(lambda: keys(insurer.done("/v1/invoice?limit=1")) == [key])
+        answer = insurer.ask("/v1/exports/invoice?limit=1")
+        row, = csv.DictReader(io.StringIO(answer.body.decode("utf-8-sig")))
+        self.assertEqual((row["key"], row["amountFen"], row["institutionName"]), (key, "29290", "'=\u0301\"\u0301,1"))
+        self.assertEqual(answer.headers["yilian-cursor"], insurer.done("/v1/invoice?limit=1")["cursor"])
 
     def test_only_what_was_opened_is_found_by_its_text(self):
         opened, closed = recorded(), recorded()

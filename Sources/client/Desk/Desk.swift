@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 internal import Cryptography
 public import Foundation
 internal import Importing
@@ -39,13 +40,19 @@ public final class Desk: Service {
     let configuration = try DeskConfiguration(home: home)
     (self.home, self.configuration, self.logger) = (home, configuration, logger)
     for hook in configuration.webhooks ?? [] { try hook.check(home: home) }
+    let adoptable = Kind.all.filter { $0.contract.method("adopt") != nil }.map(\.name)
+    guard configuration.rules.adopt.allSatisfy(adoptable.contains) else {
+      throw LayoutFault.malformed(
+        path: "rules.adopt", reason: "choose from \(adoptable.joined(separator: ", "))")
+    }
     let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
     let identity = try Self.identity(configuration, home: home)
     self.identity = identity
     projection = try Projection(
       configuration.postgresql.map { .postgreSQL(connection: $0) }
         ?? .sqlite(path: home.resolving("projection.sqlite").path),
-      source: "\(genesis.chainID.hex):\(identity.member)", tables: Kind.all.map(\.table))
+      source: "\(genesis.chainID.hex):\(identity.member)",
+      tables: Kind.all.map(\.table) + Packets.both.map(\.table))
     renderer = LayoutRenderer(styles: configuration.styles.map { home.resolving($0).path })
     attempts = Attempts(folder: home.resolving("attempts"))
     let first = try NodeConnection(

@@ -176,7 +176,7 @@ extension LedgerClientFault {
   private static let codesOfContents = ["ledger.not_held", "query.unknown_attachment"]
 
   /// Whether opening another record may succeed where this one failed.
-  var isOfOneRecord: Bool {
+  public var isOfOneRecord: Bool {
     switch self {
     case .node(.refused(let report)):
       report.code.hasPrefix("record.") || Self.codesOfContents.contains(report.code)

@@ -70,7 +70,8 @@ extension RemoteLedger {
 
   /// Submits one call.
   /// - Throws: Its refusal, unless the ledger has the same from before.
-  func submitOne(_ call: PreparedCall, by identity: Identity) async throws(LedgerClientFault) {
+  public func submitOne(_ call: PreparedCall, by identity: Identity) async throws(LedgerClientFault)
+  {
     let receipts = try await submit([call.call], attachments: call.attachments, by: identity)
     guard case .refused(let refused) = receipts.first?.outcome,
       BuiltinContracts.code(refused.code)?.isDoneAlready != true

@@ -15,6 +15,16 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
     public var linkLate = true
     /// Keeps the text of what operators open in the projection, unsealed, to be searched.
     public var indexOpened = false
+    /// Kinds whose records are adopted when another chain forwards them to the member.
+    public var adopt: [String] = []
+    /// Who is told of the member's postings; nobody unless said.
+    public var feedback: Recipient?
+  }
+
+  /// A member of another chain, or of a place without one.
+  public struct Recipient: Codable, Hashable, Sendable {
+    public var channel: String
+    public var member: String
   }
 
   /// A system of the member that is told of events.

@@ -31,10 +31,12 @@ struct ChainsNetwork {
     for router in routers {
       Terminal.print("\(router.name) is up at \(try await router.waitUntilUp())")
     }
+    for desk in try desks() { try await desk.start() }
   }
 
-  /// Stops the routers, then the chains.
+  /// Stops the desks and routers, then the chains.
   func stop() async throws {
+    for desk in try desks() { try await desk.stop() }
     for router in routers {
       let wasRunning = try await router.stop()
       Terminal.print(wasRunning ? "\(router.name) stopped" : "\(router.name) was not running")
@@ -42,6 +44,10 @@ struct ChainsNetwork {
     for chain in manifest.chains {
       try await NetworkNodes(folder.chain(chain.name), prefix: "\(chain.name): ").stop()
     }
+  }
+
+  private func desks() throws -> [DeskProcess] {
+    try manifest.chains.flatMap { try DeskProcess.all(in: folder.chain($0.name)) }
   }
 
   private var routers: [RouterProcess] {

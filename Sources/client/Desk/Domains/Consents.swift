@@ -105,21 +105,9 @@ extension Desk {
       for use in try await visible(events.assets).values {
         let state = try AuthorisationUseState(strict: use.value, limit: Limits.valueBytes)
         guard state.status == .asked, state.owners.contains(identity.member) else { continue }
-        do throws(LedgerClientFault) {
-          let isReleased = try await ledger.answer(
+        try await attempt("answerUses", use.asset) {
+          _ = try await ledger.answer(
             use.asset, trusting: configuration.rules.registrars, by: identity)
-          logger.info(
-            "answered a use", metadata: ["use": "\(use.asset.key)", "released": "\(isReleased)"])
-        } catch {
-          // One that was revoked meanwhile, or whose key does not open, holds up no other.
-          switch error {
-          case .refused(let code, _, _, _) where code.hasPrefix("transaction."): throw error
-          case .refused, .sealing, .cryptography: break
-          case _ where error.isNotPermitted: break
-          default: throw error
-          }
-          logger.warning(
-            "a use stays unanswered", metadata: ["use": "\(use.asset.key)", "reason": "\(error)"])
         }
       }
     }

@@ -36,5 +36,6 @@ extension Desk {
   var domainFollowers: [Follower] {
     let rules = configuration.rules
     return (rules.answerUses ? [answeringUses] : []) + (rules.linkLate ? [linkingLate] : [])
+      + (rules.feedback.map { [feedingBack(to: $0)] } ?? [])
   }
 }

@@ -53,7 +53,7 @@ struct Follower: Sendable {
 
 extension Desk {
   var followers: [Follower] {
-    [projecting] + domainFollowers + (configuration.webhooks ?? []).map(follower(for:))
+    [projecting] + adopting + domainFollowers + (configuration.webhooks ?? []).map(follower(for:))
   }
 
   /// A follower whose position is a file of the home; without it, it begins with the log.
@@ -72,16 +72,33 @@ extension Desk {
     }
   }
 
+  /// Follows a rule for one asset. One that was ended meanwhile, or does not open, is left to people
+  /// and holds up no other.
+  /// - Throws: What may be over when it is tried again.
+  func attempt(_ rule: String, _ asset: AssetID, _ work: () async throws -> Void) async throws {
+    do {
+      try await work()
+      logger.info("followed a rule", metadata: ["rule": "\(rule)", "for": "\(asset)"])
+    } catch let fault as LedgerClientFault {
+      if case .refused(let code, _, _, _) = fault, code.hasPrefix("transaction.") { throw fault }
+      guard fault.isOfOneRecord && !fault.isLie || fault.isNotPermitted else { throw fault }
+      logger.warning(
+        "left to people", metadata: ["rule": "\(rule)", "for": "\(asset)", "reason": "\(fault)"])
+    }
+  }
+
   /// Keeps the projection current. Its position is in the database, and goes with its rows.
   private var projecting: Follower {
-    Follower(name: "projection", namespaces: Set(Kind.all.map(\.assets.namespace))) { [self] in
+    let namespaces = Kind.all.map(\.assets.namespace) + Packets.both.map(\.namespace)
+    return Follower(name: "projection", namespaces: Set(namespaces)) { [self] in
       let position = try await blocking { try self.projection.position() }
       health.withLock { $0.projected = position }
       return position
     } handle: { [self] events, next in
       let values = try await visible(events.assets).values
       try await blocking {
-        try self.projection.apply(values.compactMap { Kind.of($0.asset)?.row($0) }, next: next)
+        try self.projection.apply(
+          values.compactMap { Kind.of($0.asset)?.row($0) ?? Packets.row($0) }, next: next)
       }
       health.withLock { $0.projected = next }
     }

@@ -40,7 +40,10 @@ struct Health {
     minute = now / 60_000
     let newest = answers.compactMap(\.status).max { $0.height < $1.height }
     let each = answers.map { url, status -> JSON in
-      ["url": .text(url), "up": .flag(status != nil), "height": .number(status?.height ?? 0)]
+      [
+        "url": .text(url), "up": .flag(status != nil), "height": .number(status?.height ?? 0),
+        "freeDiskBytes": .number(status?.diskFreeBytes ?? 0),
+      ]
     }
     history = history.suffix(Self.samplesMax - 1)
     history.append([

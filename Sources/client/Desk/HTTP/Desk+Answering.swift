@@ -11,7 +11,7 @@ internal import Wording
 
 // The way of a request: who asks, which route, whether they may, and only then the body.
 extension Desk {
-  static let routes = deskRoutes + domainRoutes + Kind.all.flatMap(\.routes)
+  static let routes = deskRoutes + [Packets.route] + domainRoutes + Kind.all.flatMap(\.routes)
 
   private static let bodyBytes = (login: 1 << 10, json: 128 << 10, file: OriginalFiles.bytesMax)
 
@@ -50,7 +50,8 @@ extension Desk {
       return file
     default: break
     }
-    let user = try admit(request, isActivity: request.path != "/v1/network")
+    let user = try admit(
+      request, isActivity: !["/v1/network", "/v1/packets"].contains(request.path))
     let segments = request.path.split(separator: "/").map {
       $0.removingPercentEncoding ?? String($0)
     }

@@ -13,7 +13,7 @@ enum OpenAPI {
       (kind.contract.assets.compactMap(\.value) + kind.contract.methods.map(\.arguments))
         .map { $0.protoMessageName }
     }
-    left.append(RecordListed.protoMessageName)
+    left += [RecordListed.protoMessageName] + Packets.both.map(\.message)
     var found: Set<String> = []
     while let next = left.popLast() {
       let fields = Schema.fields(of: next)

@@ -1,8 +1,10 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
+internal import Logging
 internal import NetworkLayout
 internal import NodeAPI
 internal import Projection
@@ -29,6 +31,13 @@ extension Kind {
           "Searches by facts, the newest change first. Each hit is proven; some may be missing.",
         parameters: filters, answer: .shape(many + ["cursor": ["type": ["string", "null"]]])
       ) { try await $0.search(self, $1) },
+      Route(
+        method: "GET", path: "/v1/exports/\(name)", name: "\(name)Export",
+        summary: "The same search as CSV. The header `Yilian-Cursor` names the next page.",
+        parameters: filters
+      ) { desk, call in
+        try await desk.readers.use(by: call.user) { try await desk.export(self, call) }
+      },
       Route(
         method: "GET", path: "/v1/\(name)/{key}", name: "\(name)Show",
         summary: "The record, proven. A 404 has the proof of its absence.", answer: .shape(proven)
@@ -83,8 +92,46 @@ extension Desk {
   }
 
   fileprivate func search(_ kind: Kind, _ call: Call) async throws -> WebResponse {
-    let filters = try kind.filters(of: call)
-    let (limit, text) = (Int(try call.number("limit", in: 1...1_000) ?? 50), call.query["text"])
+    let found = try await find(kind, call, limit: Int(call.number("limit", in: 1...1_000) ?? 50))
+    return WebResponse([
+      "records": .list(found.records.map(kind.json)), "complete": false,
+      "proofs": .list(found.bundles.map { proof($0, for: call) }),
+      "cursor": found.cursor.map(JSON.text) ?? .null,
+    ])
+  }
+
+  fileprivate func export(_ kind: Kind, _ call: Call) async throws -> WebResponse {
+    let found = try await find(
+      kind, call, limit: Int(call.number("limit", in: 1...10_000) ?? 10_000))
+    logger.info(
+      "exports",
+      metadata: [
+        "operator": "\(call.user.name)", "kind": "\(kind.name)",
+        "records": "\(found.records.count)",
+      ])
+    let file = try await blocking {
+      let names = kind.columns.map(\.name)
+      let rows = found.records.map(kind.row).map { row in
+        [row.key]
+          + names.map { name in
+            switch row.values[name] {
+            case .text(let text): text
+            case .integer(let number): "\(number)"
+            case nil: ""
+            }
+          }
+      }
+      return CSV.file([["key"] + names] + rows)
+    }
+    var response = WebResponse(contentType: "text/csv;charset=utf-8", file)
+    response.headers["yilian-cursor"] = found.cursor
+    return response
+  }
+
+  private func find(
+    _ kind: Kind, _ call: Call, limit: Int
+  ) async throws -> (records: [ProvenValue], bundles: [WireProofBundle], cursor: String?) {
+    let (filters, text) = (try kind.filters(of: call), call.query["text"])
     let cursor = try call.number("cursor").map { UInt64($0) }
     if text != nil { try call.user.need(.only(.opener)) }
     guard text == nil || configuration.rules.indexOpened else {
@@ -97,11 +144,7 @@ extension Desk {
     let (values, bundles) = try await visible(hits.map { kind.asset($0.key) })
     // The projection only suggests: it may be behind, or altered.
     let records = values.filter { filters.isEmpty || filters.allSatisfy(kind.row($0).passes) }
-    return WebResponse([
-      "records": .list(records.map(kind.json)), "complete": false,
-      "proofs": .list(bundles.map { proof($0, for: call) }),
-      "cursor": hits.count == limit ? "\(hits[limit - 1].position)" : .null,
-    ])
+    return (records, bundles, hits.count == limit ? "\(hits[limit - 1].position)" : nil)
   }
 
   fileprivate func list(_ list: AssetKind, of kind: Kind, _ call: Call) async throws -> WebResponse

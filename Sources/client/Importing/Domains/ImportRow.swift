@@ -75,7 +75,7 @@ package struct ImportRow: Encodable {
     return "\(rows.count) files: \(counts.listed)"
   }
 
-  /// A line for each refused file, as spreadsheets open it: in UTF-8 with its mark.
+  /// A line for each refused file.
   package static func report(_ rows: [ImportRow]) -> [UInt8] {
     var lines = [["file", "invoice", "code", "place", "value", "reason"]]
     for row in rows where row.outcome == .refused {
@@ -86,13 +86,6 @@ package struct ImportRow: Encodable {
         fault.map { "\($0.reason)" } ?? "",
       ])
     }
-    let text = lines.map { $0.map(cell).joined(separator: ",") + "\r\n" }.joined()
-    return [0xEF, 0xBB, 0xBF] + Array(text.utf8)
-  }
-
-  /// A text that no spreadsheet takes for a formula or for two cells.
-  private static func cell(_ text: String) -> String {
-    let safe = text.first.map { "=+-@\t\r".contains($0) } == true ? "'" + text : text
-    return "\"" + safe.replacing("\"", with: "\"\"") + "\""
+    return CSV.file(lines)
   }
 }

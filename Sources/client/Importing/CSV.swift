@@ -1,0 +1,15 @@
+/// Tables as spreadsheets open them: in UTF-8 with its mark.
+package enum CSV {
+  package static func file(_ lines: [[String]]) -> [UInt8] {
+    let text = lines.map { $0.map(cell).joined(separator: ",") + "\r\n" }.joined()
+    return [0xEF, 0xBB, 0xBF] + Array(text.utf8)
+  }
+
+  /// A text that no spreadsheet takes for a formula or for two cells. It looks at bytes: a mark
+  /// with an accent is another character, and the same to a spreadsheet.
+  private static func cell(_ text: String) -> String {
+    let isFormula = text.utf8.first.map("=+-@\t\r".utf8.contains) == true && Int64(text) == nil
+    let bytes = text.utf8.flatMap { $0 == UInt8(ascii: "\"") ? [$0, $0] : [$0] }
+    return "\"\(isFormula ? "'" : "")\(String(decoding: bytes, as: UTF8.self))\""
+  }
+}

@@ -1,0 +1,78 @@
+"""What desks do by themselves between two chains."""
+import base64
+import json
+import pathlib
+import tempfile
+import unittest
+
+from world import FIXTURES, ROOT, Desk, base_port, eventually, run
+
+CHANNEL = "hainan-government"
+
+
+def manifest():
+    """A province that records invoices too, and the chain that gets its archives and feedback."""
+    whole = json.loads((ROOT / "network/two-provinces.json").read_text("utf-8"))
+    for part in ("chains", "routers"):
+        del whole[part][1]
+    del whole["channels"][0], whole["routers"][0]["shares"][0]
+    whole["chains"][0]["participants"]["members"][0]["roles"] += ["issuer", "reimburser"]
+    whole["channels"][0]["messageTypes"].append("posting.feedback")
+    return json.dumps(whole)
+
+
+def new_desk(chain, member, port, **rules):
+    home = chain / f"desk-{member}"
+    node = json.loads((chain / "node-0/node.json").read_text())["apiPort"]
+    run("yilian-desk", "create", "--home", home, "--node", f"http://127.0.0.1:{node}", "--port", port,
+        "--genesis", chain / "genesis.json", "--key", chain / f"keys/{member}.key",
+        "--passphrase-file", chain / "passphrase")
+    desk = Desk(home, run("yilian-desk", "operator", "add", "system", "--home", home, "--program",
+                          "--roles", "issuer,reimburser,archivist,opener"))
+    desk.configure(lambda settings: settings["rules"].update(rules))
+    return desk
+
+
+class Chains(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.net, port = folder / "net", base_port()
+        (folder / "chains.json").write_text(manifest())
+        run("yilian", "network", "create", "--manifest", folder / "chains.json", "--dir", cls.net, "--base-port", port)
+        cls.addClassCleanup(run, "yilian", "network", "stop", "--dir", cls.net)
+        cls.province = new_desk(
+            cls.net / "hainan", "insurance", port + 500, feedback={"channel": CHANNEL, "member": "archives"})
+        cls.government = new_desk(cls.net / "government", "archives", port + 501, adopt=["archive"])
+        run("yilian", "network", "start", "--dir", cls.net)
+
+    def test_a_forwarded_archive_is_adopted_and_opens_with_the_bytes_it_had(self):
+        package = (FIXTURES / "files/archive-package.xml").read_bytes()
+        key = self.province.done("/v1/archive?place=460000&checked=true", package)["records"][0]["key"]
+        eventually(lambda: any(
+            record["value"]["head"]["origin"]["adopted"] for record in self.government.done("/v1/archive")["records"]))
+        opened = self.government.done(f"/v1/archive/{key}/open", {"purpose": "归集"})
+        self.assertEqual(base64.b64decode(opened["files"][0]["content"]), package)
+
+    def test_a_posting_and_its_revocation_are_each_told_once_even_if_the_desk_forgets_its_position(self):
+        def told(desk=self.government, direction="received"):
+            return [packet["value"]["packet"]["sequence"] for packet in desk.done("/v1/packets")[direction]
+                    if packet["value"]["packet"]["messageType"] == "posting.feedback"]
+
+        def amounts(count):
+            eventually(lambda: len(told()) == count)
+            file = self.net / f"told-{count}"
+            run("yilian", "packet", "open", f"{CHANNEL}:{max(told())}", "--out", file,
+                "--dir", self.net / "government", "--as", "archives")
+            return [posting["amountFen"] for posting in json.loads(file.read_text())["postings"]]
+        key = self.province.done("/v1/invoice", next(FIXTURES.glob("invoices/0011-*")).read_bytes())["records"][0]["key"]
+        self.province.done(f"/v1/invoice/{key}/post", {"amountFen": 500, "postingId": "V-1"})
+        self.assertEqual(amounts(1), [500])
+        self.province.kill()
+        for position in self.province.home.glob("positions/feedback-*"):
+            position.unlink()
+        run("yilian", "network", "start", "--dir", self.net)
+        eventually(lambda: list(self.province.home.glob("positions/feedback-*")))
+        self.province.done(f"/v1/invoice/{key}/unpost", {"postingId": "V-1"})
+        self.assertEqual(amounts(2), [])
+        self.assertEqual(sorted(self.province.done("/v1/packets")["chains"].values()), ["government", "hainan"])
