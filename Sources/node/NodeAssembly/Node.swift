@@ -21,7 +21,10 @@ internal import Transport
 ///
 /// Besides the event loops of API and links there is a thread that orders, one that executes, one
 /// that writes, and two pools of one per core: for clients and reads, and for what peers sent.
-public struct Node: Service {
+///
+/// A class, because incremental builds do not recompile a program when the size of a struct changes
+/// through an internal import.
+public final class Node: Service {
   public static let version = Release.version
 
   /// Files that clients never get: half of them are the database's, the rest is for its log, links

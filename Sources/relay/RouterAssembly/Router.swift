@@ -16,7 +16,10 @@ internal import Wire
 /// A router beside one chain: the machine, its driver, the links and the state for operators.
 ///
 /// It needs nothing on disk but the outboxes of its bridges: what it needs is on the chains.
-public struct Router: Service {
+///
+/// A class, because incremental builds do not recompile a program when the size of a struct changes
+/// through an internal import.
+public final class Router: Service {
   public static let version = Release.version
 
   /// Files for links, nodes and threads, and as many for each gateway with its database.
@@ -114,12 +117,12 @@ public struct Router: Service {
     do {
       try await cancelWhenGracefulShutdown { [self] in
         try await withThrowingTaskGroup(of: Void.self) { group in
-          group.addTask { try await links.run() }
-          group.addTask { try await status.run() }
-          group.addTask { await driver.start() }
-          group.addTask { for await event in inbox { await driver.take(event) } }
-          group.addTask { await tick() }
-          group.addTask { await follow() }
+          group.addTask { try await self.links.run() }
+          group.addTask { try await self.status.run() }
+          group.addTask { await self.driver.start() }
+          group.addTask { for await event in self.inbox { await self.driver.take(event) } }
+          group.addTask { await self.tick() }
+          group.addTask { await self.follow() }
           for driver in forwarding { group.addTask { await driver.run() } }
           for bridge in bridges { group.addTask { await bridge.run() } }
           // Ends with the first that fails; starting the driver ends at once.
