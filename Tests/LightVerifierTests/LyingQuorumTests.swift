@@ -64,10 +64,10 @@ struct LyingQuorumTests {
     let asset = Notes.asset("a")
     let value = Notes.value("a", "text")
     let leaf = AssetLeaf(
-      sequence: .max, head: .zero, valueDigest: world.suite.valueDigest(value), position: 0)
+      sequence: .max - 1, head: .zero, valueDigest: world.suite.valueDigest(value), position: 0)
     let item = trail(of: asset, leaf, value)
     let refusal = ProofFault.brokenTrail(
-      asset, sequence: 0, reason: "the newest is event \(UInt64.max), here are 0 events")
+      asset, sequence: 0, reason: "the newest is event \(UInt64.max - 1), here are 0 events")
     #expect(throws: refusal) {
       try verifier.verify(bundle(proven(indexRoot: root(of: asset, leaf)), item))
     }

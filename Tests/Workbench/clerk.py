@@ -14,7 +14,11 @@ FINDINGS = """async () => {
   const options = {
     preload: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } },
   };
+  // A hidden page does not refresh itself, so it holds still while it is checked.
+  Object.defineProperty(document, 'hidden', { value: true, configurable: true });
+  while (document.querySelector('[aria-busy]')) await new Promise((go) => setTimeout(go, 50));
   const { violations } = await axe.run(options);
+  delete document.hidden;
   const found = violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`);
   const tooWide = [...document.querySelectorAll('html, dialog')]
     .filter((box) => box.scrollWidth > box.clientWidth);

@@ -12,6 +12,8 @@ from urllib.request import ProxyHandler, Request, build_opener
 PROGRAMS = Path(os.environ["WORKBENCH_PROGRAMS"])
 FOLDER = Path(os.environ["WORKBENCH_FOLDER"])
 HOME = FOLDER / "network"
+CHAINS = FOLDER / "chains"
+CHANNEL = "hainan-government"
 FIXTURES = Path(__file__).resolve().parents[1] / "Fixtures"
 PERSON = "460107202101105065"
 
@@ -22,8 +24,8 @@ def run(*command):
     return done.stdout.strip()
 
 
-def yilian(*arguments):
-    return run(PROGRAMS / "yilian", *arguments, "--dir", HOME)
+def yilian(*arguments, home=HOME):
+    return run(PROGRAMS / "yilian", *arguments, "--dir", home)
 
 
 def is_free(port):
@@ -35,11 +37,15 @@ def is_free(port):
     return True
 
 
-def start():
+def free_base():
     # Desks listen 500 above the nodes, and links 1,000 above.
     offsets = [group + index for group in (0, 500, 1000) for index in range(4)]
     bases = random.sample(range(25000, 25490, 10), 49)
-    base = next(base for base in bases if all(is_free(base + offset) for offset in offsets))
+    return next(base for base in bases if all(is_free(base + offset) for offset in offsets))
+
+
+def start():
+    base = free_base()
     yilian("network", "create", "--nodes", "4", "--suite", "sm", "--base-port", str(base))
     yilian("network", "start")
     yilian("invoice", "import", FIXTURES / "invoices")
@@ -56,10 +62,43 @@ def start():
         time.sleep(0.2)
 
 
+def start_chains():
+    """Two more chains of one node each. The desk `province` belongs to the first."""
+    manifest = json.loads((FIXTURES / "../../network/two-provinces.json").read_text())
+    del manifest["chains"][1], manifest["routers"][1], manifest["channels"][0]
+    del manifest["routers"][0]["shares"][0]
+    manifest["chains"][1]["participants"]["members"][0]["roles"].append("sender")
+    manifest["routers"][1]["shares"] = [{"channel": CHANNEL, "member": "archives"}]
+    manifest["channels"][0]["messageTypes"].append("notice")
+    (FOLDER / "chains.json").write_text(json.dumps(manifest))
+    base, chain = free_base(), CHAINS / "hainan"
+    yilian("network", "create", "--manifest", FOLDER / "chains.json", "--base-port", str(base),
+           home=CHAINS)
+    home, node = desk_home("province"), json.loads((chain / "node-0/node.json").read_text())
+    run(PROGRAMS / "yilian-desk", "create", "--home", home, "--port", str(base + 500),
+        "--node", f"http://127.0.0.1:{node['apiPort']}", "--genesis", chain / "genesis.json",
+        "--key", chain / "keys/insurance.key", "--passphrase-file", chain / "passphrase")
+    (home / "first-password").write_text(
+        run(PROGRAMS / "yilian-desk", "operator", "add", "admin", "--home", home))
+    settings = json.loads((home / "desk.json").read_text())
+    settings["rules"].update(adopt=["archive"], feedback={"channel": CHANNEL, "member": "archives"})
+    (home / "desk.json").write_text(json.dumps(settings))
+    yilian("network", "start", home=CHAINS)
+
+
+def send_notice(chain, sender, recipient, purpose):
+    yilian("packet", "send", CHANNEL, "--as", sender, "--to", recipient, "--purpose", purpose,
+           "--file", FOLDER / "chains.json", "--business-key", purpose, home=CHAINS / chain)
+
+
+def desk_home(member):
+    return CHAINS / "hainan/desk-insurance" if member == "province" else HOME / f"desk-{member}"
+
+
 def address(member):
-    port = json.loads((HOME / f"desk-{member}/desk.json").read_text())["port"]
+    port = json.loads((desk_home(member) / "desk.json").read_text())["port"]
     return f"http://127.0.0.1:{port}"
 
 
 def password(member):
-    return (HOME / f"desk-{member}/first-password").read_text().strip()
+    return (desk_home(member) / "first-password").read_text().strip()

@@ -107,14 +107,17 @@ class Stories(unittest.TestCase):
     def test_consent_can_be_declined(self):
         insurer = self.clerk("insurer").logs_in("/authorisation")
         insurer.presses("Ask for consent")
-        insurer.fills(purpose="<b>核保</b>")
+        insurer.fills(purpose="<b>核保</b>\u202e" + "W" * 100)
         insurer.presses("Request")
         number = insurer.shows_code()
         registrar = self.clerk("insurance", "zh", PHONE).logs_in(f"/consent/{number}")
-        registrar.sees("<b>核保</b>")
+        registrar.sees("<b>核保</b>\ufffd")
         registrar.presses("不同意")
         registrar.presses("登记不同意")
         insurer.sees("They can bring the papers")
+        insurer.goes_to("Authorisations")
+        insurer.sees("WWW")
+        insurer.inspect("hostile")
 
     def test_double_claim_is_refused_and_shown(self):
         first = self.clerk("insurance", "zh").logs_in(f"/invoice/{INVOICE}")
@@ -154,6 +157,9 @@ class Stories(unittest.TestCase):
         second.presses("Confirm")
         second.sees("Reimbursed in full; nothing is left.")
         expect(second.page.locator("tr", has_text="X-10")).to_have_count(1)
+        first.finds(f"{PERSON[:6]} {PERSON[6:14]} {PERSON[14:]}")
+        first.sees("报销过不止一次")
+        first.inspect("doubts")
 
     def test_tampered_answers_are_withheld(self):
         clerk = self.clerk("insurance").logs_in()
@@ -184,6 +190,11 @@ class Stories(unittest.TestCase):
             clerk.sees("the answer is withheld", fault)
             clerk.does_not_see("292.90")
         clerk.inspect("mismatch")
+
+        hits = {"records": [other], "proofs": [other["proof"]]}
+        clerk.page.route(re.compile("number="), lambda route: route.fulfill(json=hits))
+        clerk.finds("7766385917")
+        clerk.sees("found no records")
 
         def leave_out_records(route):
             answer = route.fetch().json()
@@ -340,6 +351,74 @@ class Stories(unittest.TestCase):
             clerk.sees("比链上多 30.00 元|¥30.00 above", "一条不缺|Proven complete")
             clerk.inspect("reconciliation")
 
+    def test_packets_are_shown_delivered_returned_and_waiting(self):
+        self.addCleanup(network.yilian, "network", "stop", home=network.CHAINS)
+        network.start_chains()
+        network.send_notice("hainan", "insurance", "archives", "outward")
+        network.send_notice("hainan", "insurance", "nobody", "astray")
+        network.send_notice("government", "archives", "insurance", "inward")
+        clerk = self.clerk("province").logs_in()
+        clerk.sees("Adopt from other chainsArchives", "to archives over hainan-government")
+        clerk.goes_to("Packets")
+        for purpose, state in [
+            ("outward", "Delivered"), ("astray", "No such recipient"), ("inward", "Received"),
+        ]:
+            expect(clerk.page.locator("tr", has_text=purpose)).to_contain_text(state)
+
+        network.yilian("network", "stop", home=network.CHAINS / "government")
+        network.send_notice("hainan", "insurance", "archives", "stranded")
+        phone = self.clerk("province", "zh", PHONE).logs_in("/packets")
+        for one in (phone, clerk):
+            one.sees("1 件在等 government 答复|1 packet waiting for government to answer")
+            one.inspect("packets")
+        phone.page.close()
+
+        with clerk.page.expect_response("**/v1/packets") as response:
+            clerk.front.get_by_role("link", name="Returned 1").click()
+        expect(clerk.page.locator("tbody tr")).to_have_count(1)
+        forged = response.value.json()
+        forged["proofs"] = [b64encode(b64decode(proof).replace(b"astray", b"forged")).decode()
+                            for proof in forged["proofs"]]
+        clerk.page.route("**/v1/packets", lambda route: route.fulfill(json=forged))
+        clerk.goes_to("Packets")
+        clerk.sees("the answer is withheld")
+
+    def test_export_keeps_the_filters_and_says_when_it_is_cut_off(self):
+        clerk = self.clerk("finance", "zh", PHONE).logs_in("/invoice?number=7766385917&limit=1")
+        self.assertIn(INVOICE, clerk.saves("导出").read_text())
+        clerk.sees("invoice-1.csv 已达行数上限")
+        clerk.inspect("export")
+        self.assertEqual(len(clerk.saves("导出下一部分").read_text().splitlines()), 1)
+        clerk.sees("invoice-2.csv 已到列表末尾")
+
+    def test_full_disk_is_foretold_only_from_enough_history(self):
+        clerk = self.clerk("finance", "en", PHONE).logs_in()
+        with clerk.page.expect_response("**/v1/network") as response:
+            clerk.goes_to("Health")
+        health = response.value.json()
+        node = next(node for node in health["nodes"] if node["status"])
+        node["status"]["disk_free_bytes"] = free = 12 * 1440 * 10**6
+        clerk.page.route("**/v1/network", lambda route: route.fulfill(json=health))
+        for minutes, check in [(300, clerk.does_not_see), (400, clerk.sees)]:
+            health["history"] = [{
+                "timeMs": health["nowMs"] - 60_000 * ago,
+                "nodes": [{"url": node["url"], "up": True, "freeDiskBytes": free + ago * 10**6}],
+            } for ago in reversed(range(minutes))]
+            clerk.goes_to("Health")
+            clerk.sees("17.3 GB")
+            check("full in about 12 days")
+        clerk.inspect("disk")
+
+    def test_logout_needs_no_answer_and_leaves_no_way_back(self):
+        clerk = self.clerk("finance").logs_in(f"/invoice/{INVOICE}")
+        clerk.goes_to("Packets")
+        clerk.sees("found no packets")
+        clerk.page.evaluate("() => { window.fetch = () => new Promise(() => {}); }")
+        clerk.goes_to("Log out")
+        clerk.sees("Log in to the desk")
+        clerk.page.go_back()
+        clerk.sees("Log in to the desk")
+
     def test_strangers_see_nothing_and_a_left_screen_is_covered(self):
         clerk = self.clerk("finance", "zh")
         clerk.page.clock.install()
@@ -351,6 +430,8 @@ class Stories(unittest.TestCase):
         clerk.logs_in(f"/invoice/{INVOICE}").sees("292.90")
         clerk.page.clock.fast_forward("02:10")
         clerk.sees("屏幕已遮盖")
+        clerk.page.evaluate("import('/static/parts.js').then(({ dialog }) => dialog('late'))")
+        expect(clerk.page.locator("dialog[open]")).to_have_count(1)
         token = clerk.page.evaluate("sessionStorage.token")
         clerk.page.clock.fast_forward("24:00:00")
         clerk.sees("请重新登录")

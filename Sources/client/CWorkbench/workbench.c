@@ -42,6 +42,9 @@ static const unsigned char pages_list_js[] = {
 static const unsigned char pages_login_js[] = {
 #embed "files/Pages/login.js"
 };
+static const unsigned char pages_packets_js[] = {
+#embed "files/Pages/packets.js"
+};
 static const unsigned char pages_record_js[] = {
 #embed "files/Pages/record.js"
 };
@@ -172,6 +175,7 @@ static const struct {
     SERVED("/static/Pages/help.js", pages_help_js),
     SERVED("/static/Pages/list.js", pages_list_js),
     SERVED("/static/Pages/login.js", pages_login_js),
+    SERVED("/static/Pages/packets.js", pages_packets_js),
     SERVED("/static/Pages/record.js", pages_record_js),
     SERVED("/static/Pages/todo.js", pages_todo_js),
     SERVED("/static/Pages/votes.js", pages_votes_js),

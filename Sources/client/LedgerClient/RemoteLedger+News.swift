@@ -56,7 +56,7 @@ extension RemoteLedger {
       if header.executed.logSize >= logSize { return }
       try? await Task.sleep(for: .milliseconds(25))
     }
-    throw .node(.protocolViolation(reason: "it told of records that it does not prove"))
+    throw .node(.protocolViolation(reason: "it reported records that it does not prove"))
   }
 
   /// Waits until another member has answered in an asset.

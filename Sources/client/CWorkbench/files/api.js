@@ -26,6 +26,7 @@ export async function request(method, path, body, more = {}) {
   if (token) headers.Authorization = `Bearer ${token}`;
   if (body) headers['Content-Type'] = isFile ? 'application/octet-stream' : 'application/json';
   const options = { method, headers, body: isFile ? body : JSON.stringify(body) };
+  options.keepalive = method === 'DELETE'; // A logout goes on when its page is gone.
   const response = await fetch(`/v1${path}`, options).catch(() => {
     throw new Problem({ remedy: t('连不上工作台。请检查网络后再试。',
       'The desk does not answer. Check the connection and try again.') });

@@ -2,7 +2,12 @@
 
 const flat = (children) => children.flat(Infinity).filter((child) => child || child === 0);
 
-export const fill = (element, ...children) => element.replaceChildren(...flat(children));
+// A mark that turns the direction of writing would let a text reverse the figures beside it.
+const harmless = (child) =>
+  (typeof child === 'string' ? child.replace(/\p{Bidi_Control}/gu, '\ufffd') : child);
+
+export const fill = (element, ...children) =>
+  element.replaceChildren(...flat(children).map(harmless));
 
 function make(namespace, selector, children) {
   const [tag, ...classes] = selector.split('.');

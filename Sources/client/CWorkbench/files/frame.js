@@ -13,6 +13,7 @@ import { t, time, word } from './words.js';
 
 /** Counters stand in public halls. */
 const COVER_AFTER_MS = 120_000;
+const LOG_OUT_MS_MAX = 2000;
 const PULSE_MS = 5000;
 const systemIsDark = matchMedia('(prefers-color-scheme: dark)');
 
@@ -42,8 +43,13 @@ function switchTheme() {
   applyPreferences();
 }
 
-const logOut = (hasExpired = false) =>
-  Promise.allSettled([request('DELETE', '/sessions')]).then(() => forgetLogin({ hasExpired }));
+// The screen is emptied at once, and the token forgotten even if the desk is silent.
+function logOut(hasExpired = false) {
+  const forget = () => forgetLogin({ hasExpired });
+  document.body.hidden = true;
+  setTimeout(forget, LOG_OUT_MS_MAX);
+  request('DELETE', '/sessions').then(forget, forget);
+}
 
 function searchField() {
   const input = h('input', {
@@ -70,7 +76,8 @@ function navigation() {
   return h('nav.side', { 'aria-label': t('全部页面', 'All pages') },
     link('/', h('span', t('待办', 'To do')), h('small.count')), link('/find', t('查询', 'Find')),
     note(t('业务', 'Records')), entries(false), note(t('人与授权', 'People')), entries(true),
-    note(t('网络', 'Network')), link('/votes', t('表决', 'Votes')),
+    note(t('网络', 'Network')), link('/packets', t('跨链', 'Packets')),
+    link('/votes', t('表决', 'Votes')),
     link('/network', t('健康', 'Health')), link('/help/proof', t('证明说明', 'About proofs')),
     h('div.operator', h('strong', desk.operator), h('small', organisation(desk.organisation)),
       h('div.apart', button(t('深浅色', 'Theme'), switchTheme, plain),

@@ -11,7 +11,7 @@ import { t } from './words.js';
 const SCANNER_GAP_MS = 80;
 const PAUSE_MS = 1500;
 const SCAN_LENGTH_MIN = 8;
-const PLACES = { t: '/', f: '/find', a: '/account', v: '/votes', n: '/network' };
+const PLACES = { t: '/', f: '/find', a: '/account', p: '/packets', v: '/votes', n: '/network' };
 const SIGNS = { Comma: ',<', Period: '.>', Minus: '-_', Semicolon: ';:', Slash: '/?' };
 
 // A Chinese input method hides `key`, but not which key was struck.
@@ -74,7 +74,8 @@ export function showKeys() {
   dialog(t('快捷键', 'Keys'), pairs([
     ['/', t('查询框', 'Search field')], ['J K', t('下一行、上一行', 'Next and previous row')],
     ['N', t('下一件等您的事', 'Next thing that waits for you')],
-    ['G + T F A V N', t('待办、查询、账户、表决、健康', 'To do, find, accounts, votes, health')],
+    ['G + T F A P V N',
+      t('待办、查询、账户、跨链、表决、健康', 'To do, find, accounts, packets, votes, health')],
     ['Ctrl Enter', t('提交', 'Send the form')], ['Esc', t('关闭', 'Close')], ...here,
   ].map(([key, does]) => [h('code', key), does])),
   h('label.tick',

@@ -10,6 +10,7 @@ import { healthPage } from './Pages/health.js';
 import { helpPage } from './Pages/help.js';
 import { listPage } from './Pages/list.js';
 import { showLogin } from './Pages/login.js';
+import { packetsPage } from './Pages/packets.js';
 import { recordPage } from './Pages/record.js';
 import { todoPage } from './Pages/todo.js';
 import { votesPage } from './Pages/votes.js';
@@ -22,7 +23,7 @@ async function enter() {
   Object.assign(desk, await call('GET', '/desk'));
   await trust(desk.genesis);
   pages.set('', todoPage).set('find', findPage).set('votes', votesPage)
-    .set('network', healthPage).set('help', helpPage);
+    .set('packets', packetsPage).set('network', healthPage).set('help', helpPage);
   const place = ({ name }) => [...Object.keys(domains), name].indexOf(name);
   for (const kind of desk.kinds.sort((a, b) => place(a) - place(b))) {
     Object.assign(kind, { recordPage, listPage }, domains[kind.name]);
@@ -40,5 +41,8 @@ async function enter() {
 
 Object.assign(glossary, ...Object.values(domains).map(({ words }) => words));
 applyPreferences();
+// A page that the browser keeps for its back button would outlive the login.
+addEventListener('pagehide', () => fill(document.body));
+addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 if (!sessionStorage.token) showLogin(enter);
 else enter().catch((error) => fill($('#frame'), h('main.login', failure(error))));

@@ -14,7 +14,7 @@ export const columns = (wide, narrow) => h('div.columns', h('div', wide), h('div
 
 /** Recorded text is never translated; a screen reader must know its language. */
 export const recorded = (text) =>
-  (/\p{sc=Han}/u.test(text) ? h('span', { lang: 'zh-CN' }, text) : text);
+  text && h('bdi', { lang: /\p{sc=Han}/u.test(text) && 'zh-CN' }, text);
 
 export function button(text, act, { key, look = '' } = {}) {
   const onclick = () => attempt(act);
@@ -124,8 +124,14 @@ export function dialog(title, ...content) {
   const box = h('dialog', { 'aria-label': title, onclose: () => box.remove() },
     h('div.head', h('h2', title), close), content);
   document.body.append(box);
-  box.showModal();
-  box.querySelector('input, select, .main')?.focus();
+  function show() {
+    if (!box.isConnected) return;
+    box.showModal();
+    box.querySelector('input, select, .main')?.focus();
+  }
+  // A late answer must not appear on top of the cover.
+  if ($('.cover')) $('.cover').addEventListener('close', show);
+  else show();
   return box;
 }
 

@@ -35,7 +35,9 @@ export async function redraw(state = visit.state) {
     failure(error), button(t('再试一次', 'Try again'), redraw),
   ]);
   if (visit !== mine) return;
+  const focused = $('main a:focus')?.getAttribute('href');
   fill($('main'), content);
+  if (focused) $(`main a[href="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
   $('main').removeAttribute('aria-busy');
   if (document.activeElement === document.body) $('main').focus({ preventScroll: true });
 }

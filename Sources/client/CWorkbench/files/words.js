@@ -47,7 +47,7 @@ export const DAY_MS = 86_400_000;
 export const isoTime = (ms) => new Date(ms + DAY_MS / 3).toISOString().slice(0, 16);
 export const dayAt = (ms) => Number(isoTime(ms).slice(0, 10).replaceAll('-', ''));
 export const day = (number) => String(number).replace(/^(\d{4})(\d\d)(\d\d)$/, '$1-$2-$3');
-export const time = (ms) => isoTime(ms).replace('T', ' ');
+export const time = (ms) => (ms < Date.UTC(9999) ? isoTime(ms).replace('T', ' ') : '–');
 
 export function duration(ms) {
   const units = [[DAY_MS, t('天', 'd')], [3_600_000, t('小时', 'h')], [60_000, t('分', 'min')]];

@@ -72,7 +72,7 @@ extension Desk {
     }
   }
 
-  /// Follows a rule for one asset. One that was ended meanwhile, or does not open, is left to people
+  /// Follows a rule for one asset. One that ended meanwhile, or does not open, is left to people
   /// and holds up no other.
   /// - Throws: What may be over when it is tried again.
   func attempt(_ rule: String, _ asset: AssetID, _ work: () async throws -> Void) async throws {

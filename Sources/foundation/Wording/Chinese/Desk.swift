@@ -184,7 +184,7 @@ extension Chinese {
     the database of the projection failed: {1}
     查询库的数据库出错：{1}
 
-    it told of records that it does not prove
+    it reported records that it does not prove
     它通告了无法证明的记录
 
     send the file itself as the body, not a form

@@ -64,7 +64,8 @@ async function recordPage(kind, { key: handle }) {
     ({ year, kind: kindNamed(name), ...await list(kindNamed(name), namespace, key) })));
   lists.sort((a, b) => desk.kinds.indexOf(a.kind) - desk.kinds.indexOf(b.kind) || b.year - a.year);
   const records = lists.flatMap((one) => one.records);
-  const wide = [await readings([record, ...records]), lists.map(listSection)];
+  const doubts = lists.map((one) => one.kind.doubts?.(one.records));
+  const wide = [doubts, await readings([record, ...records]), lists.map(listSection)];
   if (!record.value) {
     const answer = t('还没有开立账户。', 'No account was opened yet.');
     return [heading({ above: word('account'), title: title(holder.key), answer }), wide];
@@ -155,8 +156,10 @@ export const account = {
     confirmStanding: value.standings.some(({ status }) => status === 'PROPOSED'),
   })[step],
   proposes: () => ({ standing: { status: null, by: null }, check: { timeMs: null } }),
-  recognise: (text) => isIdentityNumber(text) && hasCheckDigit(text)
-    && (() => lookUp({ person: text.toUpperCase() })),
+  recognise(text) {
+    const person = text.replace(/^(\d{6})[\s-]+(\d{4}) ?(\d{4})[\s-]+/, '$1$2$3').toUpperCase();
+    return isIdentityNumber(person) && hasCheckDigit(person) && (() => lookUp({ person }));
+  },
   hint: () => t('身份证号（保管岗）', 'An identity number (keepers only)'),
   title, verdict, recordPage, listPage,
 };

@@ -5,6 +5,7 @@
 //   title(key), handle(key)  a record's name on the screen, and in an address
 //   verdict(record)          { answer, brief, tone }: the sentence of its page, the word in lists
 //   figure, sections         more for a record's page
+//   doubts(records)          warnings about one person's records, on the account's page
 //   columns, further         the facts in lists; the fields beside the facts on a record's page
 //   details                  the message in the events of each operation
 //   keys                     the letter of each daily step

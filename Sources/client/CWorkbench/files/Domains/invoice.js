@@ -1,7 +1,7 @@
 // May I pay on this invoice, and how much?
 
 import { desk } from '../api.js';
-import { h, svg } from '../dom.js';
+import { h, joined, svg } from '../dom.js';
 import { addressOf, kindNamed, linkTo, organisation } from '../kinds.js';
 import { message, note, recorded, section, table } from '../parts.js';
 import { go } from '../router.js';
@@ -40,7 +40,7 @@ function ending({ facts, status, relatedCode, relatedNumber, link, use }) {
 
 function verdict(record) {
   const { value, proof } = record;
-  const [ended, hold, { left }] = [ending(value), holdOf(record), shares(value)];
+  const [ended, hold, { left, posted }] = [ending(value), holdOf(record), shares(value)];
   if (ended) return ended;
   if (left === 0) {
     const brief = t('已全部报销', 'Reimbursed in full');
@@ -56,8 +56,10 @@ function verdict(record) {
     };
   }
   const differs = value.link?.differing.length > 0;
+  const valid = posted > 0 ? t(`已报销 ${yuan(posted)}`, `${yuan(posted)} reimbursed`)
+    : t('有效', 'Valid');
   return {
-    tone: differs ? 'wait' : '', brief: differs ? t('与结算不符', 'Differs') : t('有效', 'Valid'),
+    tone: differs ? 'wait' : '', brief: differs ? t('与结算不符', 'Differs') : valid,
     answer: [
       t('票据有效，', 'Valid; '),
       h('strong', t(`还可报销 ${yuan(left)}`, `${yuan(left)} can still be reimbursed`)), t('。', '. '),
@@ -105,6 +107,22 @@ function comparison({ settlement, differing }) {
     : note(t('已与结算核对一致：', 'Agrees with settlement '), other);
 }
 
+/** What may be a double claim among one person's invoices. The ledger allows both. */
+function doubts(records) {
+  const valid = records.filter(({ value }) => !ending(value));
+  const visit = ({ value: { facts } }) => [facts.issueDate, facts.amountFen].join();
+  const twins = [...new Set(valid.map(visit))]
+    .map((same) => valid.filter((one) => visit(one) === same)).filter(({ length }) => length > 1);
+  const doubt = (text, some) => message('wait', h('p', text, joined(some.map(linkTo), ', ')));
+  const repeated = valid.filter(({ value }) => value.postings.length > 1);
+  return [
+    twins.map((some) => doubt(t('日期和金额都相同，请核对是否重复：',
+      'Same day and amount; check for a double claim: '), some)),
+    repeated.length > 0 && doubt(t('报销过不止一次，合计未超票面：',
+      'Reimbursed more than once, within its amount: '), repeated),
+  ];
+}
+
 function recognise(text) {
   const typed = /^(\d{8})[\s:·-]*(\d{10})$/.exec(text);
   if (typed && !isIdentityNumber(text)) return () => go(addressOf(named(typed[1], typed[2])));
@@ -147,5 +165,5 @@ export const invoice = {
   })[step],
   query: (text) => (/^\d{10}$/.test(text) ? { number: text } : null),
   hint: () => t('8 位代码加 10 位号码、号码，或二维码', 'Code and number, the number, or the QR code'),
-  verdict, figure, sections, recognise,
+  verdict, figure, sections, doubts, recognise,
 };

@@ -35,7 +35,12 @@ async function hitsOf(kind, text) {
     return { records: [await read(kind, text)].filter(({ value }) => value) };
   }
   const query = kind.query?.(text) ?? (searchesWords() && { text });
-  return query ? search(kind, query) : { records: [] };
+  if (!query) return { records: [] };
+  const { records, cursor } = await search(kind, query);
+  // A single hit opens by itself, so a true proof of another number must not pass for it.
+  const matches = ({ value }) => query.text
+    || Object.entries(query).every(([name, wanted]) => value.facts[name] === wanted);
+  return { records: records.filter(matches), cursor };
 }
 
 export async function findPage({ state: { text }, forward }) {

@@ -2,13 +2,16 @@
 
 import { call, desk } from '../api.js';
 import { h, svg } from '../dom.js';
-import { badge, heading, note, section, table } from '../parts.js';
+import { badge, heading, message, note, section, table } from '../parts.js';
 import { redraw } from '../router.js';
-import { duration, listed, t, time } from '../words.js';
+import { counted, DAY_MS, duration, listed, t, time } from '../words.js';
 
 /** A vote may come late for a few views without anything being wrong. */
 const VIEWS_BEHIND_MAX = 8;
 const MINUTES = 60;
+/** Stores grow and shrink by turns, so a shorter history tells nothing of the disk. */
+const FORECAST_MINUTES_MIN = 360;
+const DISK_DAYS_MIN = 30;
 
 // Nodes leave out zeros, and write large numbers as text.
 const number = (text) => Number(text ?? 0);
@@ -49,6 +52,33 @@ function verdict({ best, voting, ageMs }) {
 
 const gigabytes = (bytes) => `${(number(bytes) / 1e9).toFixed(1)} GB`;
 
+/** By the line that fits the history best. Infinite if that is too short, or does not fall. */
+function daysUntilFull(history, { url, status }) {
+  const samples = history.map(({ timeMs, nodes }) =>
+    ({ day: timeMs / DAY_MS, free: nodes.find((one) => one.url === url)?.freeDiskBytes }))
+    .filter(({ free }) => free > 0);
+  if (!status || samples.length < FORECAST_MINUTES_MIN) return Infinity;
+  const mean = (of) => samples.reduce((sum, sample) => sum + of(sample), 0) / samples.length;
+  const middle = mean(({ day }) => day);
+  const daily = mean(({ day, free }) => (day - middle) * (samples[0].free - free))
+    / mean(({ day }) => (day - middle) ** 2);
+  return daily > 0 ? number(status.disk_free_bytes) / daily : Infinity;
+}
+
+function forecast(days) {
+  if (days === Infinity) return null;
+  if (days > 365) return t('够用一年以上', 'lasts over a year');
+  if (days < 1) return t('一天内写满', 'full within a day');
+  return t(`约 ${Math.round(days)} 天后写满`, `full in about ${counted(Math.round(days), 'day')}`);
+}
+
+function diskWarning(history, node) {
+  const days = daysUntilFull(history, node);
+  return days < DISK_DAYS_MIN && message('wait', t(
+    `照最近的速度，${node.status.node} 的磁盘${forecast(days)}。请告知其管理员。`,
+    `At this rate the disk of ${node.status.node} is ${forecast(days)}. Tell its administrator.`));
+}
+
 export async function healthPage({ every }) {
   every(10_000, redraw);
   const health = await readHealth();
@@ -62,7 +92,7 @@ export async function healthPage({ every }) {
     h(isLow ? 'li.wait' : 'li', h('b', value), h('small', label));
   const limit = duration(silenceMsMax());
   return [
-    top,
+    top, up.map((node) => diskWarning(network.history, node)),
     h('ul.strip',
       figure(duration(ageMs), t(`距最新区块 · 上限 ${limit}`, `since the last block · limit ${limit}`),
         ageMs > silenceMsMax()),
@@ -89,7 +119,8 @@ function nodeTable({ network, best, missing }) {
       [status?.node ?? url, !isWell(node) && h('small.wait', trouble)],
       minutes(network.history, url), status && number(status.height),
       peer ? `${number(peer.clock_ahead_ms)} ms` : '–', status?.version,
-      status && gigabytes(status.disk_free_bytes),
+      status && [gigabytes(status.disk_free_bytes),
+        h('small', forecast(daysUntilFull(network.history, node)))],
     ];
   });
   const figures = [t('区块', 'Block'), t('时钟差', 'Clock'), t('版本', 'Version'), t('磁盘余量', 'Free')];

@@ -1,12 +1,12 @@
 // The list of any kind. Filters stand in the address, so a list can be sent to a colleague.
 
-import { call } from '../api.js';
-import { fill, h } from '../dom.js';
+import { call, request } from '../api.js';
+import { download, fill, h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { factsOf, labelOf, linkTo, pluralOf, recordTable, shown, unitOf } from '../kinds.js';
 import {
-  attempt, badge, button, chooseFiles, dialog, failure, heading, link, note, pairs, printButton,
-  section,
+  attempt, badge, button, chooseFiles, dialog, failure, heading, link, message, note, pairs,
+  printButton, section,
 } from '../parts.js';
 import { read, search } from '../Proofs/ledger.js';
 import { fieldOf, fieldsOf, isEnum } from '../Proofs/schemas.js';
@@ -43,7 +43,8 @@ export async function listPage(kind, { query }) {
         kind.listActions?.(),
         kind.imports && button(t('文件上链', 'Record files'),
           () => chooseFiles(record, { multiple: true }), { key: 'I' }),
-        button(t('筛选', 'Filter'), filter, { key: 'F' }), printButton(),
+        button(t('筛选', 'Filter'), filter, { key: 'F' }),
+        button(t('导出', 'Export'), () => exportList(kind, query), { key: 'X' }), printButton(),
       ],
     }),
     section(t('最近变动', 'Latest changes'),
@@ -56,6 +57,29 @@ export async function listPage(kind, { query }) {
         h('div.foot', t(`${records.length} 件`, counted(records.length, 'record')), eachProven(),
           cursor && link(address({ cursor }), t(`后 ${ROWS} 条`, `Next ${ROWS}`))),
       ]));
+}
+
+/** All that the filters find, from the first row on, whichever page is on the screen. */
+function exportList(kind, { cursor: _, ...filters }) {
+  const body = h('div', { 'aria-live': 'polite' });
+  async function save(query, part) {
+    fill(body, note(t('工作台正在生成文件…', 'The desk is making the file…')));
+    const response = await request('GET', `/exports/${kind.name}?${new URLSearchParams(query)}`);
+    const cursor = response.headers.get('Yilian-Cursor');
+    const name = cursor || part > 1 ? `${kind.name}-${part}.csv` : `${kind.name}.csv`;
+    download(name, await response.blob());
+    fill(body, cursor ? [
+      message('wait', t(`${name} 已达行数上限，后面可能还有记录。`, `${name} is cut off; more may follow.`)),
+      button(t('导出下一部分', 'Export the next part'), () => save({ ...query, cursor }, part + 1)),
+    ] : message('', t(`${name} 已到列表末尾。`, `${name} reaches the end of the list.`)));
+    // Who closed the box and went on must still learn that rows are missing.
+    if (cursor && !body.isConnected) show();
+    body.querySelector('button')?.focus();
+  }
+  const show = () => dialog(t('导出', 'Export'), body, note(badge('reported'), ' ',
+    t('文件不带证明，可能不全。金额以分计。', 'The file has no proofs, and may miss records. Amounts are in fen.')));
+  show();
+  return save(filters, 1);
 }
 
 function filtersOf(kind) {

@@ -1,13 +1,15 @@
 // Can I work, and what waits for me?
 
 import { desk } from '../api.js';
-import { h } from '../dom.js';
-import { addressOf, linkTo, recordTable, statusOf, titleOf } from '../kinds.js';
+import { h, joined } from '../dom.js';
+import {
+  addressOf, linkTo, organisation, pluralOf, recordTable, statusOf, titleOf,
+} from '../kinds.js';
 import { badge, columns, failure, heading, link, note, pairs, section, table } from '../parts.js';
 import { search } from '../Proofs/ledger.js';
 import { fieldOf, fieldsOf } from '../Proofs/schemas.js';
 import { done, needsOthers } from '../steps.js';
-import { counted, t, word } from '../words.js';
+import { counted, listed, t, word } from '../words.js';
 import { unlessForbidden } from './find.js';
 import { readHealth } from './health.js';
 import { eachProven } from './list.js';
@@ -77,9 +79,15 @@ export async function todoPage() {
   ];
 }
 
-function rules(value) {
-  if (typeof value === 'boolean') return value ? t('自动', 'on') : t('关闭', 'off');
-  if (Array.isArray(value)) return value.join(', ');
-  if (typeof value !== 'object' || !value) return value;
-  return pairs(Object.entries(value).map(([name, inner]) => [word(name), rules(inner)]));
+function rules({ registrars, adopt, feedback, ...switches }) {
+  const off = t('关闭', 'off');
+  return pairs([
+    ...Object.entries(switches).map(([name, isOn]) => [word(name), isOn ? t('自动', 'on') : off]),
+    [word('registrars'), registrars?.length > 0 && joined(registrars.map(organisation))],
+    [t('收录他链转来的记录', 'Adopt from other chains'),
+      listed(adopt.map((name) => pluralOf({ name }))) || off],
+    [t('反馈入账情况', 'Report postings'), feedback
+      ? t(`经 ${feedback.channel} 告知 ${feedback.member}`,
+        `to ${feedback.member} over ${feedback.channel}`) : off],
+  ]);
 }

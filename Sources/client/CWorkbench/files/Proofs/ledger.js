@@ -108,6 +108,18 @@ const concerns = ({ closed }, listKey) => !closed
   || decode('yilian.records.v1.Subjects', closed).subjects
     .some(({ tag }) => listKey.startsWith(tag));
 
+/** The newest packets. That none is missing, and the names of `chains`, are the desk's word. */
+export async function packets() {
+  const { proofs, chains } = await call('GET', '/packets');
+  const facts = await proveAll(proofs);
+  const of = (namespace, type, isSent) => facts
+    .filter((fact) => fact.namespace === namespace && fact.value)
+    .map(({ key, value, proof }) => ({ key, isSent, proof, value: decode(type, value) }));
+  const found = [...of('relay.sent', 'yilian.relay.v1.SentPacket', true),
+    ...of('relay.received', 'yilian.relay.v1.ReceivedPacket', false)];
+  return { found: found.filter(({ value }) => value.packet), chains };
+}
+
 /** Throws unless the answer proves that this member's step succeeded. */
 export async function confirm(answer, step) {
   const fact = (await prove(answer.proof)).find(({ receipt }) => receipt?.success
