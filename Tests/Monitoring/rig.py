@@ -98,9 +98,9 @@ class Program:
     def configure(self, **fields):
         self.file.write_text(json.dumps(self.settings | fields, indent=2))
 
-    def start(self, *wrapper, **environment):
+    def start(self, *wrapper, programs=PROGRAMS, **environment):
         self.process = self.case.spawn(
-            *wrapper, PROGRAMS / f"yilian-{self.kind}", "run", "--home", self.home, log=self.log, **environment)
+            *wrapper, programs / f"yilian-{self.kind}", "run", "--home", self.home, log=self.log, **environment)
 
     def kill(self):
         self.signal(signal.SIGKILL)
@@ -135,8 +135,11 @@ class Prometheus:
 
     def __init__(self, programs, case):
         self.port = case.base + PROMETHEUS
+        # These tell of the machine that runs the test, unless a story has them in its hands.
+        self.ignored = {"YilianDiskFills", "YilianDiskLow", "YilianMemoryHigh", "YilianSubmissionsSlow"}
         rules = (ROOT / "monitoring/alerts.yml").read_text("utf-8")
         rules = rules.replace("3 * yilian_heartbeat_seconds + 30", "yilian_heartbeat_seconds + 2")
+        rules = rules.replace("offset 3h", "offset 3s")
         (case.folder / "alerts.yml").write_text(re.sub(r"\n +for: \w+", "", rules), "utf-8")
         settings = (ROOT / "monitoring/prometheus.yml").read_text().replace("15s", "1s")
         settings = re.sub(r"alerting:\n(  .*\n)+", "", settings)
@@ -159,9 +162,7 @@ class Prometheus:
         return self.ask("query?" + urllib.parse.urlencode({"query": expression}))["result"]
 
     def firing(self):
-        # These tell of the machine that runs the test.
-        foreign = ("YilianDiskLow", "YilianMemoryHigh", "YilianSubmissionsSlow")
-        return [each for each in self.ask("alerts")["alerts"] if each["labels"]["alertname"] not in foreign]
+        return [each for each in self.ask("alerts")["alerts"] if each["labels"]["alertname"] not in self.ignored]
 
     def expect(self, *names, meanwhile=lambda: None):
         """Waits until these alerts fire and no others, and gives each one's labels by its name."""
