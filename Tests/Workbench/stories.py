@@ -21,6 +21,7 @@ WIDE, PHONE = 1440, 390
 INVOICE = "46060225:7766385917"
 INVOICE_FILE = FIXTURES / "invoices/0011-blue-46060225-7766385917.xml"
 OTHER_INVOICE = "46060225:4375657157"
+DIFFERING_INVOICE = "46060125:0719279514"
 SETTLEMENT = "460000:4600202509065721519345"
 
 
@@ -42,6 +43,13 @@ class Stories(unittest.TestCase):
 
     def test_consent_works_with_languages_and_widths_swapped(self):
         self.play_consent(self.clerk("insurer", "en", PHONE), self.clerk("insurance", "zh", WIDE))
+
+    def agree(self, registrar):
+        registrar.presses("同意，去核验身份|Agree, and show who I am")
+        registrar.fills(person=PERSON, provider="公安")
+        registrar.front.get_by_role("combobox").select_option("FACE")
+        registrar.front.get_by_role("checkbox").check()
+        registrar.presses("登记同意|Register consent")
 
     def play_consent(self, insurer, registrar):
         purpose = insurer.words("商保理赔|Claim review")
@@ -66,11 +74,7 @@ class Stories(unittest.TestCase):
         registrar.presses("请本人确认|Ask the person")
         registrar.sees("商业保险公司想看您的票据|商业保险公司 wants to see your invoices", purpose)
         registrar.inspect("consent")
-        registrar.presses("同意，去核验身份|Agree, and show who I am")
-        registrar.fills(person=PERSON, provider="公安")
-        registrar.front.get_by_role("combobox").select_option("FACE")
-        registrar.front.get_by_role("checkbox").check()
-        registrar.presses("登记同意|Register consent")
+        self.agree(registrar)
 
         # The insurer's page changes by itself, and the desk of finance releases the key by itself.
         insurer.sees("已同意|Consent was given", "7766385917")
@@ -78,7 +82,12 @@ class Stories(unittest.TestCase):
         payer = re.search("PayerPartyName>([^<]+)", INVOICE_FILE.read_text())[1]
         insurer.does_not_see(payer)
         opening = insurer.page.locator("main dd", has_text="7766385917").get_by_role("button")
-        opening.click()
+        # The invoice's own button finds the consent.
+        network.eventually(
+            lambda: number in str(network.ask("insurer", "/v1/authorisation?status=GRANTED")))
+        insurer.finds(INVOICE)
+        insurer.presses("打开原件|Open contents")
+        insurer.sees("依据授权|Under authorisation")
         insurer.presses("打开|Open")
         insurer.sees(payer, "文件与登记时的相同|the files are the recorded ones")
         insurer.inspect("contents")
@@ -92,6 +101,7 @@ class Stories(unittest.TestCase):
         registrar.inspect("account")
 
         # The insurer has the form open already, so it is the ledger that refuses, not the page.
+        insurer.finds(number)
         opening.click()
         registrar.finds(number)
         registrar.presses("撤销|Revoke")
@@ -120,6 +130,23 @@ class Stories(unittest.TestCase):
         insurer.sees("WWW")
         insurer.inspect("hostile")
 
+        # This invoice is somebody else's, and the person has none of its day.
+        insurer.finds(OTHER_INVOICE)
+        insurer.presses("Open contents")
+        insurer.sees("None in force was found")
+        insurer.presses("Ask for consent")
+        expect(insurer.front.locator('[name="fromDate"]')).to_have_value("2025-04-18")
+        insurer.fills(purpose="核保")
+        insurer.presses("Request")
+        registrar.finds(insurer.shows_code())
+        registrar.presses("请本人确认")
+        self.agree(registrar)
+        registrar.sees("此人在这段时间没有这类记录")
+        registrar.was_answered(400)
+        registrar.inspect("norecords")
+        registrar.presses("登记不同意")
+        expect(insurer.page.locator(".answer")).to_contain_text("此人在这段时间没有这类记录")
+
     def test_double_claim_is_refused_and_shown(self):
         first = self.clerk("insurance", "zh").logs_in(f"/invoice/{INVOICE}")
         second = self.clerk("insurer", "en", PHONE).logs_in(f"/invoice/{INVOICE}")
@@ -131,7 +158,8 @@ class Stories(unittest.TestCase):
         first.page.keyboard.type("4375657157\n")  # The next scan is no answer.
         self.assertEqual(first.page.locator("dialog form:not(.sending)").count(), 1)
         first.presses("确认")
-        first.sees("还可报销 31.81 元")
+        expect(first.page.locator(".answer.wait")).to_have_text(
+            "医疗保障局已报销 100.00 元。还可报销 31.81 元。")
         first.inspect("invoice")
 
         second.presses("Post")
@@ -147,17 +175,35 @@ class Stories(unittest.TestCase):
         second.inspect("invoice")
 
         # The answer to the rest is lost on its way. Sent again, the step tells its first outcome.
-        second.page.route(
-            "**/post", lambda route: (route.fetch(), route.fulfill(status=502)), times=1)
+        keys, statuses = set(), [503, 429]
+
+        def lose(route):
+            keys.add(route.request.headers["idempotency-key"])
+            answer = route.fetch()
+            if statuses:
+                route.fulfill(status=statuses.pop(0), json={"code": "node.cut_off"})
+            else:
+                route.fulfill(response=answer)
+
+        second.page.route("**/post", lose)
         second.presses("Post")
         second.fills(postingId="X-10")
         second.presses("Post")
-        second.presses("Confirm")
-        second.sees("502")
-        second.was_answered(502)
+        second.sees("Post ¥31.81?", "¥100.00 was already reimbursed by 医疗保障局")
+        for status in list(statuses):
+            second.presses("Confirm")
+            second.sees("not known yet", "That is safe")
+            second.was_answered(status)
+        second.inspect("unknown")
         second.presses("Confirm")
         second.sees("Reimbursed in full; nothing is left.")
         expect(second.page.locator("tr", has_text="X-10")).to_have_count(1)
+        self.assertEqual(len(keys), 1)
+        expect(second.front.get_by_role("button", name="Post", exact=True)).to_have_count(0)
+        second.finds(PERSON)
+        second.sees("Your unit cannot look up persons")
+        second.does_not_see("yilian")
+        second.was_answered(409)
         first.finds(f"{PERSON[:6]} {PERSON[6:14]} {PERSON[14:]}")
         first.sees("报销过不止一次")
         first.inspect("doubts")
@@ -235,7 +281,8 @@ class Stories(unittest.TestCase):
         clerk.sees("7766385917", "byte for byte the one that was recorded")
         clerk.inspect("original")
         clerk.drops(INVOICE_FILE.read_bytes() + b"\n")
-        clerk.sees("7766385917", "agree with the ledger")
+        clerk.sees("7766385917", "agree with the ledger", "Amount",
+                   "The payer, the signature and the rest were not")
         network.run(network.PROGRAMS / "yilian", "verify", clerk.saves("Proof file"),
                     "--genesis", network.HOME / "genesis.json")
         forged = "CZ-EI-33,1.0.0,46060225,7766385917,801ccf,20250915,992.90"
@@ -247,6 +294,16 @@ class Stories(unittest.TestCase):
         clerk.finds(forged)
         clerk.sees("Pay nothing on it", "file ¥992.90, ledger ¥292.90")
         clerk.inspect("differs")
+        for content, words in [
+            (INVOICE_FILE.read_bytes().replace(b"292.90", b"892.90"),
+             "892.90 is not the sum of its parts. Pay nothing on it"),
+            (b"a note", "The file has no invoice"),
+        ]:
+            clerk.drops(content)
+            clerk.sees(words)
+            clerk.does_not_see("docs/")
+            clerk.was_answered(422)
+            clerk.closes()
 
         new = (FIXTURES / "invoices-gbk/0000-blue-46060225-9296406989.xml").read_bytes()
         clerk.drops(new)
@@ -305,7 +362,12 @@ class Stories(unittest.TestCase):
         clerk.sees("46060225 · 7766385917")
         clerk.page.get_by_role("button", name="中文").click()
         clerk.sees("轨迹")
+        expect(clerk.page.get_by_role("button", name="退出")).to_be_in_viewport(ratio=1)
+        clerk.finds(DIFFERING_INVOICE)
+        clerk.sees("票据与结算核对：不符")
         clerk.page.emulate_media(media="print")
+        clerk.sees("区块摘要")
+        self.assertEqual(len(re.findall(rb"/Type /Page\b", clerk.page.pdf(format="A4"))), 1)
         expect(clerk.page.get_by_role("navigation")).to_have_count(0)
         clerk.inspect("print")
 
@@ -344,6 +406,13 @@ class Stories(unittest.TestCase):
         holder.fills(purpose="异地报销")
         holder.presses("Lock")
         holder.sees("You hold it until")
+        holder.finds("CZ-EI-33,1.0.0,46060225,4375657157,801ccf,20250418,941.40")
+        holder.presses("Post")
+        holder.fills(postingId="V-2")
+        holder.sees("Pay nothing on it")
+        holder.presses("Post")
+        holder.sees("Confirm", "Pay nothing on it")
+        holder.inspect("warned")
         other = self.clerk("insurer", "zh", 320).logs_in(f"/invoice/{OTHER_INVOICE}")
         other.sees("医疗保障局锁定到")
         other.inspect("locked")
@@ -355,7 +424,8 @@ class Stories(unittest.TestCase):
             clerk = self.clerk("insurance", language, width).logs_in("/help/proof")
             clerk.inspect("help")
             for entry, text in [
-                ("待办|To do", "缩短心跳"), ("查询|Find", "选择文件|Choose a file"),
+                ("待办|To do", "出块间隔（毫秒） = 5000财政厅的提案|idle blocks = 5000"),
+                ("查询|Find", "选择文件|Choose a file"),
                 ("档案|Archives", "已归档|Filed"), ("表决|Votes", "等本单位表决|Waits for your vote"),
                 ("健康|Health", "node-0"),
             ]:
@@ -367,7 +437,13 @@ class Stories(unittest.TestCase):
             clerk.was_answered(404)  # The other kinds proved that they have no such record.
             clerk.inspect("settlement")
             clerk.front.locator('a[href^="/reconciliation"]').click()
-            clerk.fills(totalFen="322.90")
+            expect(clerk.front.locator("option:checked")).to_have_text(
+                clerk.words("城乡居民基本医疗保险|Basic, residents"))
+            clerk.fills(institution="人民医院", totalFen="322.90")
+            clerk.presses("对账|Compare")
+            clerk.sees("不是名称|not its name")
+            clerk.was_answered(400)
+            clerk.fills(institution="H46010000012")
             clerk.presses("对账|Compare")
             clerk.sees("比链上多 30.00 元|¥30.00 above", "一条不缺|Proven complete")
             clerk.inspect("reconciliation")
@@ -542,9 +618,11 @@ class Stories(unittest.TestCase):
 
     # Stories run in the order of their names, and a dead node would slow the others down.
     def test_validator_that_died_is_named(self):
-        os.kill(int((network.HOME / "node-3/node.pid").read_text()), signal.SIGKILL)
         clerk = self.clerk("finance").logs_in("/network")
-        clerk.sees("one more failure would stop it", "Missing: node-3", "does not answer")
+        os.kill(int((network.HOME / "node-3/node.pid").read_text()), signal.SIGKILL)
+        network.eventually(lambda: not network.ask("finance", "/v1/network")["nodes"][3]["status"])
+        clerk.goes_to("Health")
+        clerk.sees("one more failure would stop it", "Missing: node-3", "node-3does not answer")
         clerk.inspect("missing")
 
 

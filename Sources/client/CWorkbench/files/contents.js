@@ -1,10 +1,10 @@
 // Opens what is sealed in a record. Contents live in their dialog only, and go when it closes.
 
-import { call, fromBase64, hasRole, pathOf, Problem, randomName, request } from './api.js';
+import { call, desk, fromBase64, hasRole, pathOf, randomName, request } from './api.js';
 import { download, h } from './dom.js';
 import { form, textControl } from './forms.js';
-import { titleOf } from './kinds.js';
-import { badge, button, dialog, note, pairs, recorded } from './parts.js';
+import { kindNamed, linkTo, titleOf } from './kinds.js';
+import { badge, button, dialog, message, note, pairs, recorded } from './parts.js';
 import { isOriginal } from './Proofs/commitment.js';
 import { proven } from './Proofs/ledger.js';
 import { redraw } from './router.js';
@@ -20,10 +20,10 @@ async function contents({ kind, key }, reason) {
   if (!unanswered.has(intent)) unanswered.set(intent, randomName());
   const headers = { 'Idempotency-Key': unanswered.get(intent) };
   const answer = await call('POST', path, reason, headers).catch((error) => {
-    if (error.status < 500) unanswered.delete(intent);
-    throw error.code !== 'desk.not_answered' ? error : new Problem({ ...error, remedy: t(
-      '保管方还没有答复。稍后再打开，不另计次数。',
-      'The owner has not answered yet. Open it again later; that counts as the same reading.') });
+    if (!error.isUndecided) unanswered.delete(intent);
+    throw error.code !== 'desk.not_answered' ? error : error.saying(
+      t('保管方还没有答复。', 'The owner has not answered yet.'),
+      t('稍后再打开，不另计次数。', 'Open it again later; that counts as the same reading.'));
   });
   unanswered.delete(intent);
   const record = await proven(kind, key, answer.proof);
@@ -36,21 +36,41 @@ async function contents({ kind, key }, reason) {
   }));
 }
 
-/** `ground` has the authorisation and its purpose, unless the member reads by its own right. */
-export function openButton(record, ground = {}, key) {
-  const title = t('打开原件', 'Open contents');
+// As in contracts/records/Record.swift. What is public is sealed to nobody.
+const hasOwnRight = ({ owner, contents: [main], readers, copies }) => !main.ownerKey || [
+  owner, ...readers.map(({ member }) => member),
+  ...copies.map(({ content }) => content.ownerKey.recipient),
+].includes(desk.member);
+
+/** Without a `consent` the member reads by its own right, or under one that is found for it. */
+export function openButton(record, consent, key) {
+  return button(t('打开原件', 'Open contents'), () => openDialog(record, consent), { key });
+}
+
+async function openDialog(record, given) {
+  const [title, consents] = [t('打开原件', 'Open contents'), kindNamed('authorisation')];
+  if (!hasRole('opener')) {
+    return dialog(title,
+      note(t('您的岗位不能打开原件。查阅岗可以。', "Your post cannot open contents. The opener's can.")));
+  }
+  const needsConsent = Boolean(given) || !hasOwnRight(record.value.head);
+  const consent = needsConsent ? given ?? await consents?.covering(record) : null;
+  if (needsConsent && !consent) {
+    return dialog(title, message('wait', t('打开需要本人同意。没有找到包含这条记录的有效授权。',
+      "Opening needs the person's consent. None in force was found that names this record.")),
+    h('div.actions', consents?.askButton(record)));
+  }
   async function open({ purpose }, say) {
     say(badge('sent', t('正在登记查阅，等保管方交出钥匙', 'Logging the reading; waiting for the key')));
-    const reason = { ...ground, purpose };
+    const reason = { authorisation: consent?.key, purpose };
     showFiles(record, reason, await contents(record, reason));
     await redraw();
   }
-  const ask = () => dialog(title, hasRole('opener') ? [
+  return dialog(title, consent && note(t('依据授权 ', 'Under authorisation '), linkTo(consent)),
     note(t('打开会记入查阅记录，本人看得到。用途不要写病情。',
       'Opening is logged, and the person sees it. Name no illness in the purpose.')),
-    form([textControl('purpose', word('purpose'), ground.purpose)], t('打开', 'Open'), open),
-  ] : note(t('您的岗位不能打开原件。查阅岗可以。', "Your post cannot open contents. The opener's can.")));
-  return button(title, ask, { key });
+    form([textControl('purpose', word('purpose'), consent?.value.facts.purpose)],
+      t('打开', 'Open'), open));
 }
 
 function showFiles(record, reason, files) {

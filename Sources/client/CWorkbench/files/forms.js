@@ -25,7 +25,7 @@ const UNITS = {
 export const valuesOf = (controls) => Object.fromEntries(
   controls.map(({ name, read }) => [name, read()]).filter(([, value]) => value !== undefined));
 
-/** A field may have a `title` in place of its label, and `attributes` for its input. */
+/** A field may have a `title` in place of its label, `choices`, and `attributes` for its input. */
 export function control(field, value) {
   const { name, type, required } = field;
   const title = field.title ?? labelOf(field);
@@ -40,8 +40,9 @@ export function control(field, value) {
     return { name, element: h('label.tick', box, title), read: () => box.checked };
   }
   const { write = String, read = String, ...attributes } = UNITS[unitOf(field)] ?? {};
-  const input = isEnum(type)
-    ? h('select', { name, required }, h('option'), fieldsOf(type).map((entry) =>
+  const choices = isEnum(type) ? fieldsOf(type) : field.choices;
+  const input = choices
+    ? h('select', { name, required }, h('option'), choices.map((entry) =>
       h('option', { value: entry.name }, labelOf(entry))))
     : h('input', { name, required, autocomplete: 'off', ...attributes, ...field.attributes });
   if (value !== undefined) input.value = write(value);

@@ -73,13 +73,13 @@ function navigation() {
     .map((kind) => [link(`/${kind.name}`, pluralOf(kind)),
       kind.entries?.map((name) => link(`/${name}`, word(name)))]);
   const plain = { look: 'plain' };
-  return h('nav.side', { 'aria-label': t('全部页面', 'All pages') },
+  return h('nav.side', { 'aria-label': t('全部页面', 'All pages') }, h('div.places',
     link('/', h('span', t('待办', 'To do')), h('small.count')), link('/find', t('查询', 'Find')),
     note(t('业务', 'Records')), entries(false), note(t('人与授权', 'People')), entries(true),
     link('/readings', t('查阅记录', 'Reading log')), note(t('网络', 'Network')),
     ['clerk', 'keeper'].some(hasRole) && link('/packets', t('跨链', 'Packets')),
     link('/votes', t('表决', 'Votes')), link('/rules', t('规则', 'Rules')),
-    link('/network', t('健康', 'Health')), link('/help/proof', t('证明说明', 'About proofs')),
+    link('/network', t('健康', 'Health')), link('/help/proof', t('证明说明', 'About proofs'))),
     h('div.operator', h('strong', desk.operator), h('small', organisation(desk.organisation)),
       h('div.apart', button(t('深浅色', 'Theme'), switchTheme, plain),
         button(t('快捷键', 'Keys'), showKeys, plain), button(t('退出', 'Log out'), logOut, plain))));

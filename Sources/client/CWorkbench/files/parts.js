@@ -80,10 +80,15 @@ export const listBadge = ({ proof, unseen }) => (unseen === 0
 
 export const message = (tone, ...content) => h(`div.message.${tone}`, content);
 
+/** A warning against paying. A form that moves money hides its page, and so repeats these. */
+export const payNothing = (tone, ...content) => message(`${tone}.unpayable`, content);
+export const payWarnings = () =>
+  [...document.querySelectorAll('main .unpayable')].map((one) => one.cloneNode(true));
+
 /** An old proof is true of its time, but somebody may have been paid since. */
 export function ageWarning(proofs) {
   const old = proofs.find(({ isOld }) => isOld);
-  return old && message('wait', t(
+  return old && payNothing('wait', t(
     `这是 ${time(old.timeMs)} 的情况，之后可能有变。不要据此付款；请查看链的健康和本机时间。`,
     `This was true at ${time(old.timeMs)} and may have changed. Pay nothing on it; `
       + 'check the health of the chain and the clock of this computer.'));
@@ -100,7 +105,10 @@ export function failure(error) {
   if (!(error instanceof Problem)) console.error(error);
   const remedy = error.remedy || t('请把下面的代码告知管理员。', 'Give your administrator this code.');
   const code = error.remedy ? error.code : error.code ?? error.status ?? error.name;
-  return box(h('p.remedy', remedy), code && note(h('code', joined([code, error.field]))));
+  // A long run of digits may be a person's number or tag.
+  const value = !/[\da-f]{11}/i.test(error.value) && error.value;
+  return box(error.what && h('strong', error.what), h('p.remedy', remedy),
+    code && note(h('code', joined([code, error.field, value]))));
 }
 
 /** Runs what a person began, and tells them if it cannot be done. */

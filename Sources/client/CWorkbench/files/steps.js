@@ -4,8 +4,8 @@ import { call, desk, pathOf, randomName } from './api.js';
 import { control, form, isTypable } from './forms.js';
 import { h } from './dom.js';
 import { titleOf, unitOf } from './kinds.js';
-import { announce, badge, button, dialog, message, note, pairs } from './parts.js';
-import { confirm } from './Proofs/ledger.js';
+import { announce, badge, button, dialog, message, note, pairs, payWarnings } from './parts.js';
+import { confirm, read } from './Proofs/ledger.js';
 import { fieldOf } from './Proofs/schemas.js';
 import { redraw } from './router.js';
 import { happened, listed, stepWord, t, word, yuan } from './words.js';
@@ -37,7 +37,12 @@ export async function take(record, step, body, say) {
     'Slower than usual. Go on with the next; do not send again.')));
   const headers = { 'Idempotency-Key': unanswered.get(intent) };
   const answer = await call('POST', stepPath(record, step), body, headers).catch((error) => {
-    if (error.status < 500) unanswered.delete(intent);
+    if (error.isUndecided) {
+      throw error.saying(t('还不知道这一步是否已上链。', 'It is not known yet whether this was recorded.'),
+        t('请稍后原样再确认一次，不会重复办理。',
+          'Confirm it again later, unchanged. That is safe: it cannot be done twice.'));
+    }
+    unanswered.delete(intent);
     return refused(error);
   });
   if (answer.already) {
@@ -105,12 +110,17 @@ export function stepDialog(record, step) {
     box.close();
     await redraw();
   }
-  let box = dialog(title, form(controls, stepWord(step, record.kind), async (body, say) => {
+  async function check(body, say) {
     if (fieldOf(step.arguments, 'version')) body.version = record.value.head.version;
     if (!money) return send(body, say);
     await rehearse(record, step.name, body);
+    // Read anew: somebody may have paid since the page was drawn.
+    const { tone, answer } = record.kind.verdict?.(await read(record.kind, record.key)) ?? {};
     const question = `${stepWord(step, record.kind)} ${yuan(body[money.name])}${t('？', '?')}`;
-    box = dialog(title, message('wait', h('p.answer', question)),
+    box = dialog(title, payWarnings(),
+      message('wait', h('p.answer', question), tone && h('p', answer)),
       form([], t('确认', 'Confirm'), (_, tell) => send(body, tell)));
-  }));
+  }
+  let box = dialog(title, money && payWarnings(),
+    form(controls, stepWord(step, record.kind), check));
 }

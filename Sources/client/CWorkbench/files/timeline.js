@@ -34,12 +34,14 @@ export function operatorOf(kind, event) {
   return recorded((details.draft ?? details).operator);
 }
 
-export function timeline({ kind, events, complete }) {
+export function timeline(record) {
+  const { kind, events, complete } = record;
   const entries = events.map((event, index) => {
     const pause = event.timeMs - (events[index - 1] ?? event).timeMs;
+    const differs = kind.differs?.(event, record);
     return [
-      h('li', h('time', time(event.timeMs)), icon('proven'), h('div',
-        h('strong', happened(event.operation, kind)),
+      h('li', h('time', time(event.timeMs)), icon(differs ? 'mismatch' : 'proven'), h('div',
+        h('strong', happened(event.operation, kind), differs && t('：不符', ': they differ')),
         h('small', joined([member(event.actor), event.origin && t('来自他链', 'from another chain')])),
         h('small', detailsOf(kind, event)))),
       pause >= DAY_MS && h('li.pause', h('div', h('small', duration(pause)))),

@@ -4,13 +4,13 @@ import { desk, hasRole, randomName } from '../api.js';
 import { openButton } from '../contents.js';
 import { h } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
-import { addressOf, factsOf, kindNamed, linkTo, pluralOf } from '../kinds.js';
+import { addressOf, factsOf, kindNamed, linkTo, pluralOf, unitOf } from '../kinds.js';
 import { absence, proofSection, recordHeading } from '../Pages/record.js';
 import { button, columns, dialog, icon, note, pairs, section } from '../parts.js';
-import { read } from '../Proofs/ledger.js';
+import { read, search } from '../Proofs/ledger.js';
 import { go, redraw } from '../router.js';
 import { isPermitted, take } from '../steps.js';
-import { timeline } from '../timeline.js';
+import { detailsOf, timeline } from '../timeline.js';
 import { DAY_MS, dayAt, t, time, word } from '../words.js';
 import { consentPage, isOver, isOursToRegister, terms } from './consent.js';
 import { qrCode } from './qr.js';
@@ -18,6 +18,20 @@ import { qrCode } from './qr.js';
 const DECISION = 'yilian.authorisations.v1.Decision';
 const inFours = (text) => text.match(/.{1,4}/g).join(' ');
 const isUsedUp = ({ facts, used }) => facts.uses > 0 && used >= facts.uses;
+const opensForUs = (record) => record.value.status === 'GRANTED' && !isOver(record)
+  && record.value.facts.grantee === desk.organisation && !isUsedUp(record.value);
+
+/** A consent in force that names a record. */
+async function covering({ kind, key }) {
+  const query = { status: 'GRANTED', grantee: desk.organisation, 'expiresMs.min': Date.now() };
+  for (;;) {
+    const { records, cursor } = await search(kindNamed('authorisation'), query);
+    const found = records.find((one) =>
+      opensForUs(one) && one.value.facts.records.includes(`${kind.namespace}/${key}`));
+    if (found || !cursor) return found;
+    query.cursor = cursor;
+  }
+}
 
 function verdict(record) {
   const { status, facts } = record.value;
@@ -26,7 +40,8 @@ function verdict(record) {
     return waiting(t('授权已撤回，不能再打开。', 'Consent was revoked; it no longer opens.'));
   }
   if (status === 'REFUSED') {
-    return waiting(t('没有得到同意。可以请其自带材料。', 'Declined. They can bring the papers.'));
+    const reason = record.events.slice(-1).map((event) => detailsOf(record.kind, event));
+    return waiting([t('没有得到同意。可以请其自带材料。', 'Declined. They can bring the papers. '), reason]);
   }
   if (isOver(record)) return waiting(t('已到期，请重新申请。', 'Expired; ask again.'), t('已到期', 'Expired'));
   if (isUsedUp(record.value)) {
@@ -62,18 +77,16 @@ const invitation = async ({ key }) => section(t('给本人扫', 'For the person 
     note(t('有了答复，本页会自己更新。', 'This page changes by itself when they have answered.')))));
 
 function covered(record) {
-  const { facts, status } = record.value;
-  const opens = status === 'GRANTED' && facts.grantee === desk.organisation && !isOver(record)
-    && !isUsedUp(record.value);
-  const ground = { authorisation: record.key, purpose: facts.purpose };
+  const { facts } = record.value;
+  const opens = opensForUs(record);
   const rows = facts.records.map((name) => {
     const [namespace, ...rest] = name.split('/');
     const one = { kind: kindNamed(namespace), key: rest.join('/') };
     return one.kind
-      && [word(namespace), h('div.apart', linkTo(one), opens && openButton(one, ground))];
+      && [word(namespace), h('div.apart', linkTo(one), opens && openButton(one, record))];
   });
   const byNumber = (kind) => form([textControl('key', word(kind.name) + t('编号', ' number'))],
-    t('查询', 'Look up'), ({ key }) => go(addressOf({ kind, key }), { ground }));
+    t('查询', 'Look up'), ({ key }) => go(addressOf({ kind, key }), { consent: record }));
   return (rows.length > 0 || opens) && section(t('授权的记录', 'Records that it covers'), null,
     rows.length > 0 ? pairs(rows) : facts.kinds.map(kindNamed).filter(Boolean).map(byNumber));
 }
@@ -98,18 +111,22 @@ async function recordPage(kind, { key, every }) {
   ];
 }
 
-function requestDialog(code) {
+/** With a `wanted` record it proposes that record's kind and day. */
+function requestDialog(code, wanted) {
   const kind = kindNamed('authorisation');
   const record = { kind, key: randomName(), isNew: true };
   const ticks = desk.kinds.filter((one) => one.layout).map((one, index) =>
-    control({ name: one.name, type: 'bool', title: pluralOf(one) }, index === 0));
+    control({ name: one.name, type: 'bool', title: pluralOf(one) },
+      wanted ? one === wanted.kind : index === 0));
   const kinds = {
     name: 'kinds', read: () => ticks.filter((tick) => tick.read()).map(({ name }) => name),
     element: h('fieldset.ticks', h('legend', t('看什么', 'What')), ticks.map((tick) => tick.element)),
   };
   const now = Date.now();
+  const dated = wanted && factsOf(wanted.kind).find((field) => unitOf(field) === 'day');
+  const date = dated && wanted.value.facts[dated.name];
   const [purpose, ...limits] = Object.entries({
-    purpose: '', fromDate: dayAt(now - 365 * DAY_MS), untilDate: dayAt(now),
+    purpose: '', fromDate: date || dayAt(now - 365 * DAY_MS), untilDate: date || dayAt(now),
     expiresMs: now + 7 * DAY_MS, uses: 10,
   }).map(([name, value]) =>
     control({ ...factsOf(kind).find((field) => field.name === name), required: true }, value));
@@ -120,6 +137,9 @@ function requestDialog(code) {
       await go(addressOf(record));
     }));
 }
+
+const askButton = (wanted, key) => isPermitted(kindNamed('authorisation'), 'request') && button(
+  t('申请授权', 'Ask for consent'), () => requestDialog(undefined, wanted), { key, look: 'main' });
 
 function recognise(text) {
   if (text.startsWith('yilian:')) return () => requestDialog(text);
@@ -153,13 +173,12 @@ export const authorisation = {
   proposes: () => ({ person: null, unit: null }),
   isDue: (step, record) => !isOver(record)
     && step === (isOursToRegister(record) ? 'accept' : custodianStep(record)),
-  listActions: () => isPermitted(kindNamed('authorisation'), 'request')
-    && button(t('申请授权', 'Ask for consent'), requestDialog, { key: 'A', look: 'main' }),
+  listActions: () => askButton(null, 'A'),
   hint: () => t('授权号，或本人出示的授权码', "Its number, or a person's one-time code"),
   decisions: {
     answerUses: () => [t('本人已同意。要交出钥匙吗？', 'Consent was given. Release the keys?'),
       t('交出钥匙', 'Release the keys'), t('拒绝', 'Deny')],
   },
   pages: { consent: consentPage },
-  verdict, recordPage, recognise,
+  verdict, recordPage, recognise, covering, askButton,
 };

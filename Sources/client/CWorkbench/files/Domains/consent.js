@@ -4,7 +4,7 @@ import { call, desk, hasRole } from '../api.js';
 import { h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { addressOf, kindNamed, organisation } from '../kinds.js';
-import { button, dialog, heading, note, pairs, recorded } from '../parts.js';
+import { button, dialog, heading, message, note, pairs, recorded } from '../parts.js';
 import { read } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
 import { go } from '../router.js';
@@ -45,7 +45,7 @@ export async function consentPage(kind, { key, forward }) {
     }),
     h('section', terms(record)),
     button(t('同意，去核验身份', 'Agree, and show who I am'), () => agree(record), { look: 'main' }),
-    button(t('不同意', 'Decline'), () => decline(record)),
+    button(t('不同意', 'Decline'), () => decline(record, t('本人不同意', 'The person declined'))),
     note(t('不同意没有别的影响，只是要您自己带材料来。您随时可以撤回，已看过的收不回来。谁看过都会记下来。',
       'If you decline, you only have to bring the papers yourself. You can revoke at any time, '
       + 'but what was read cannot be recalled. Every reading is logged.')));
@@ -63,13 +63,24 @@ function agree(record) {
       const { account: key } = await call('POST', '/persons', { person });
       const check = { purpose: record.key, means, provider, outcome: 'VERIFIED' };
       await take({ kind: kindNamed('account'), key }, 'checkIdentity', { check }, say);
-      await take(record, 'accept', { person }, say);
-      await go(addressOf(record));
+      await take(record, 'accept', { person }, say)
+        .then(() => go(addressOf(record)), (error) => unfitDays(record, error));
     }));
 }
 
-const decline = (record) => dialog(t('不同意', 'Decline'),
+// A consent names its records. Only a new request can have other days, so the asker must be told.
+function unfitDays(record, error) {
+  if (error.code !== 'request.invalid' || error.field !== 'records') throw error;
+  const reason = error.value === '0'
+    ? t('此人在这段时间没有这类记录', 'This person has no such records in these dates')
+    : t('这段时间的记录太多，一次授权容不下', 'These dates have too many records for one consent');
+  decline(record, reason, message('wait', h('strong', reason, t('。', '.')),
+    h('p', t('登记不同意后，申请单位会看到这个理由，可以改日期重新申请。',
+      'Register a refusal: who asked then sees this reason, and can ask for other dates.'))));
+}
+
+const decline = (record, reason, explanation) => dialog(t('不同意', 'Decline'), explanation,
   form([], t('登记不同意', 'Register the refusal'), async (_, say) => {
-    await take(record, 'refuse', { reason: t('本人不同意', 'The person declined') }, say);
+    await take(record, 'refuse', { reason }, say);
     await go(addressOf(record));
   }));

@@ -9,6 +9,7 @@
 //   doubts(records)          warnings about one person's records, on the account's page
 //   columns, further         the facts in lists; the fields beside the facts on a record's page
 //   details                  the message in the events of each operation
+//   differs(event, record)   whether the event is a comparison that found a difference
 //   keys                     the letter of each daily step
 //   offers(step, record)     whether a step makes sense now; undefined leaves it to the declaration
 //   proposes(step, record)   first values of a step's form; null hides a field
@@ -19,6 +20,7 @@
 //   query(text)              filters for other texts
 //   importControls           asks for what files leave out
 //   listActions              more buttons above the list
+//   covering, askButton      of consents: the one that opens a record, and the way to ask for one
 //   recordPage, listPage     in place of the general pages
 //   pages, entries           further pages, and those of them that the navigation shows
 

@@ -12,6 +12,7 @@ const named = (code, number) => ({ kind: kindNamed('invoice'), key: `${code}:${n
 const isOurs = ({ unit, chain }) => unit === desk.organisation && !chain;
 const unitOf = ({ unit, chain }) =>
   (chain ? unit + t('（他链）', ' (another chain)') : organisation(unit));
+const stranger = () => t('他链单位', 'a unit of another chain');
 const holdOf = ({ value: { hold }, proof }) => (hold?.expiresMs > proof.timeMs ? hold : null);
 
 // As in contracts/invoices/State.swift. A copy also knows what was posted on its own chain.
@@ -20,7 +21,17 @@ function shares({ facts, link, postings, use }) {
     Math.max(0, facts.amountFen));
   const here = postings.reduce((sum, posting) => sum + posting.amountFen, 0);
   const posted = Math.max(here, use?.postedFen ?? 0);
-  return { fund, posted, left: Math.max(0, facts.amountFen - fund - posted) };
+  const left = Math.max(0, facts.amountFen - fund - posted);
+  return { fund, posted, left, elsewhere: posted - here };
+}
+
+/** How much was posted, and by whom, as a sentence. */
+function reimbursed(value) {
+  const { posted, elsewhere } = shares(value);
+  const units = new Map(value.postings.map((one) => [one.unit + one.chain, unitOf(one)]));
+  const who = joined([...units.values(), elsewhere > 0 && stranger()], t('、', ', '));
+  return posted > 0 && t([who, `已报销 ${yuan(posted)}。`],
+    [`${yuan(posted)} was already reimbursed by `, who, '. ']);
 }
 
 /** Why nothing at all can be paid on it, if that is so. */
@@ -42,26 +53,27 @@ function verdict(record) {
   const { value, proof } = record;
   const [ended, hold, { left, posted }] = [ending(value), holdOf(record), shares(value)];
   if (ended) return ended;
+  const paid = reimbursed(value);
   if (left === 0) {
     const brief = t('已全部报销', 'Reimbursed in full');
-    return { tone: 'wait', brief, answer: brief + t('，不能再报。', '; nothing is left.') };
+    return { tone: 'wait', brief, answer: [brief, t('，不能再报。', '; nothing is left. '), paid] };
   }
   if (hold ? !isOurs(hold) : value.use?.lockedUntilMs > proof.timeMs) {
-    const who = hold ? unitOf(hold) : t('他链单位', 'a unit of another chain');
+    const who = hold ? unitOf(hold) : stranger();
     const until = time(hold?.expiresMs ?? value.use.lockedUntilMs);
     return {
       tone: 'wait', brief: t('已锁定', 'Locked'),
-      answer: t([who, `锁定到 ${until}。请等解锁或与其联系。`],
-        ['Locked by ', who, ` until ${until}. Wait or ask them.`]),
+      answer: [paid, t([who, `锁定到 ${until}。请等解锁或与其联系。`],
+        ['Locked by ', who, ` until ${until}. Wait or ask them.`])],
     };
   }
   const differs = value.link?.differing.length > 0;
   const valid = posted > 0 ? t(`已报销 ${yuan(posted)}`, `${yuan(posted)} reimbursed`)
     : t('有效', 'Valid');
   return {
-    tone: differs ? 'wait' : '', brief: differs ? t('与结算不符', 'Differs') : valid,
+    tone: differs || paid ? 'wait' : '', brief: differs ? t('与结算不符', 'Differs') : valid,
     answer: [
-      t('票据有效，', 'Valid; '),
+      paid || t('票据有效，', 'Valid; '),
       h('strong', t(`还可报销 ${yuan(left)}`, `${yuan(left)} can still be reimbursed`)), t('。', '. '),
       differs && t('与结算不符，请先核对。', 'It differs from its settlement; check first. '),
       hold && t(`本单位锁定到 ${time(hold.expiresMs)}。`, `You hold it until ${time(hold.expiresMs)}.`),
@@ -141,6 +153,7 @@ export const invoice = {
     post: ['入账', 'Post', 'Posted'], unpost: ['撤销入账', 'Undo posting', 'Posting undone'],
     print: ['登记打印', 'Log a print'], exchangePaper: ['换开纸票', 'Exchange for paper'],
     reportPayment: ['登记支付', 'Report payment', 'Payment reported'],
+    share: ['共享至他链', 'Share', 'Shared with another chain'],
     ask: ['查验'], reply: ['答复'], unsettle: ['结算已撤销', 'Settlement ended'],
     amountFen: ['金额'], postingId: ['凭证号', 'Voucher'], region: ['区划'], prints: ['打印次数'],
     institutionName: ['开票单位', 'Institution name'], paperCode: ['纸票代码'], paperNumber: ['纸票号码'],
@@ -157,18 +170,21 @@ export const invoice = {
   keys: { lock: 'L', unlock: 'U', post: 'B' },
   offers: (step, record) => ({
     lock: !ending(record.value) && !holdOf(record), unlock: isOurs(holdOf(record) ?? {}),
-    post: !ending(record.value), unpost: record.value.postings.some(isOurs),
-    reportPayment: record.value.postings.some(isOurs),
+    post: !ending(record.value) && shares(record.value).left > 0,
+    unpost: record.value.postings.some(isOurs), reportPayment: record.value.postings.some(isOurs),
   })[step],
   proposes: (step, { value }) => ({
     // A copy is locked and posted on its origin too, where the desk knows who sent it.
     channel: value.head.origin?.channel || null, recipient: null,
     ...{
       lock: { expiresMs: Date.now() + DAY_MS },
-      post: { amountFen: shares(value).left || undefined },
+      post: { amountFen: shares(value).left },
       unpost: value.postings.find(isOurs), reportPayment: value.postings.find(isOurs),
     }[step],
   }),
+  // The value tells only of the last comparison.
+  differs: (event, { value, events }) => value.link?.differing.length > 0
+    && event === events.filter(({ operation }) => operation === 'link').at(-1),
   query: (text) => (/^\d{10}$/.test(text) ? { number: text } : null),
   hint: () => t('8 位代码加 10 位号码、号码，或二维码', 'Code and number, the number, or the QR code'),
   verdict, figure, sections, doubts, recognise,

@@ -3,11 +3,20 @@
 import { control, form } from '../forms.js';
 import { factsOf, kindNamed, labelOf, linkTo, recordTable, statusOf } from '../kinds.js';
 import {
-  ageWarning, columns, heading, link, listBadge, note, pairs, printButton, section,
+  ageWarning, columns, failure, heading, link, listBadge, note, pairs, printButton, section,
 } from '../parts.js';
 import { list } from '../Proofs/ledger.js';
 import { go } from '../router.js';
 import { counted, day, t, word, yuan } from '../words.js';
+
+/** As in Documents/Settlements/CodeList.swift. */
+const INSURANCES = {
+  310: ['职工基本医疗保险', 'Basic, employees'], 320: ['公务员医疗补助', 'Civil servants'],
+  330: ['大额医疗费用补助', 'Large expenses'], 340: ['离休人员医疗保障', 'Retired veteran cadres'],
+  350: ['一至六级残疾军人医疗补助', 'Disabled soldiers'], 370: ['企业补充医疗保险', 'Company supplement'],
+  390: ['城乡居民基本医疗保险', 'Basic, residents'], 392: ['城乡居民大病医疗保险', 'Serious illness, residents'],
+  510: ['生育保险', 'Maternity'],
+};
 
 const address = (query) => `/reconciliation?${new URLSearchParams(query)}`;
 
@@ -36,19 +45,26 @@ async function reconciliation(kind, { query }) {
   const fact = (name) => factsOf(kind).find((field) => field.name === name);
   const names = ['institution', 'insurance', 'date'];
   const own = { ...fact('totalFen'), title: t('您账上的总额', 'Total in your books') };
-  const fields = [...names.map((name) => ({ ...fact(name), required: true })), own];
+  // The link on a settlement may bring a code of its place.
+  const codes = new Set([...Object.keys(INSURANCES), query.insurance].filter(Boolean));
+  const choices = { insurance: [...codes].map((name) => ({ name })) };
+  const fields = names.map((name) => ({ ...fact(name), required: true, choices: choices[name] }));
   const question = section(t('您的账', 'Your books'), null, form(
-    fields.map((field) => control(field, query[field.name])), t('对账', 'Compare'),
+    [...fields, own].map((field) => control(field, query[field.name])), t('对账', 'Compare'),
     (values) => go(address(values))));
-  if (!names.every((name) => query[name])) {
-    return [heading({ title: t('核对哪家机构、哪一天？', 'Which institution, and which day?') }), question];
-  }
+  const asking = heading({ title: t('核对哪家机构、哪一天？', 'Which institution, and which day?') });
+  if (!names.every((name) => query[name])) return [asking, question];
   const key = names.map((name) => query[name]).join(':');
-  const found = await list(kind, 'settlement.institution', key);
+  const found = await list(kind, 'settlement.institution', key).catch((error) => error);
+  if (found.code === 'request.invalid') {
+    found.saying(t('机构代码或日期写得不对。', "The institution's code or the day is malformed."),
+      t('请填机构的代码，不是名称。', 'Give the code of the institution, not its name.'));
+  }
+  if (found instanceof Error) return [asking, failure(found), question];
   return [
     found.records.length === 0 && ageWarning([found.proof]),
     heading({
-      above: `${query.institution} · ${query.insurance} · ${day(query.date)}`,
+      above: `${query.institution} · ${word(query.insurance)} · ${day(query.date)}`,
       ...comparison(found, query.totalFen), actions: printButton(),
     }),
     section(t('当日结算', 'Settlements of the day'), listBadge(found),
@@ -65,6 +81,7 @@ export const settlement = {
     link: ['票据与结算核对', 'Compare with an invoice', 'Invoice and settlement compared'],
     linkLate: ['关联后到的结算', 'Link late settlements'],
     pooledFen: ['统筹基金支付', 'Pooled fund'], selfPaidFen: ['个人自付', 'Self-paid'],
+    ...INSURANCES,
   },
   columns: ['institutionName', 'date', 'totalFen'],
   further: [],

@@ -18,8 +18,12 @@ const number = (text) => Number(text ?? 0);
 // An idle chain makes one block for each heartbeat, and a missing leader costs another.
 const silenceMsMax = () => 3 * desk.heartbeatMs;
 
+/** By address. A node that has fallen silent no longer says its name. */
+const nodeNames = new Map();
+
 export async function readHealth() {
   const network = await call('GET', '/network').catch(() => ({ nodes: [], history: [] }));
+  for (const { url, status } of network.nodes) if (status) nodeNames.set(url, status.node);
   const [best] = network.nodes.map(({ status }) => status).filter(Boolean)
     .sort((a, b) => number(b.height) - number(a.height));
   if (!best) {
@@ -116,7 +120,7 @@ function nodeTable({ network, best, missing }) {
     const trouble = status ? t('没有投票', 'does not vote') : t('没有应答', 'does not answer');
     const peer = best.peers?.find(({ name }) => name === status?.node);
     return [
-      [status?.node ?? url, !isWell(node) && h('small.wait', trouble)],
+      [nodeNames.get(url) ?? url, !isWell(node) && h('small.wait', trouble)],
       minutes(network.history, url), status && number(status.height),
       peer ? `${number(peer.clock_ahead_ms)} ms` : '–', status?.version,
       status && [gigabytes(status.disk_free_bytes),

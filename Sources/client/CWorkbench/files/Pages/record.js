@@ -5,15 +5,15 @@ import { h } from '../dom.js';
 import { fourEyes } from '../eyes.js';
 import { factsOf, labelOf, member, rowsOf, shown, statusOf, titleOf } from '../kinds.js';
 import {
-  ageWarning, badge, columns, heading, link, message, note, pairs, printButton, proofBadge,
-  proofButton, section, signedBy,
+  ageWarning, badge, columns, heading, link, message, note, pairs, payNothing, printButton,
+  proofBadge, proofButton, section, signedBy,
 } from '../parts.js';
 import { isOriginal } from '../Proofs/commitment.js';
 import { read } from '../Proofs/ledger.js';
 import { fieldsOf, isEnum, isMessage } from '../Proofs/schemas.js';
 import { stepButtons } from '../steps.js';
 import { timeline } from '../timeline.js';
-import { t, time, word } from '../words.js';
+import { listed, t, time, word } from '../words.js';
 
 export async function recordPage(kind, { key, state }) {
   const record = await read(kind, key);
@@ -25,7 +25,8 @@ export async function recordPage(kind, { key, state }) {
       ? message('', badge('original'), ' ',
         t('文件与登记时的原件逐字节相同。', 'The file is byte for byte the one that was recorded.'))
       : state.file && comparison(record, state.file),
-    recordHeading(record, canOpen && openButton(record, state.ground, 'O'), kind.actions?.(record)),
+    recordHeading(record, canOpen && openButton(record, state.consent, 'O'),
+      kind.actions?.(record)),
     fourEyes(record), kind.figure?.(record),
     columns([kind.sections?.(record), timeline(record)],
       [proofSection(record), factsSection(record)]),
@@ -55,7 +56,8 @@ export const proofSection = ({ proof }) => section(
     [t('本浏览器核对', 'Checked by this browser'), signedBy(proof)],
     [t(`区块 ${proof.height}`, `Block ${proof.height}`), time(proof.timeMs)],
   ]),
-  h('p.printed', h('code', proof.digest)),
+  h('p.printed', h('small', t('区块摘要', 'Digest of the block')),
+    h('code', proof.digest)),
   h('div.actions.apart', proofButton(proof, 'plain'),
     link('/help/proof', t('证明说明什么', 'What a proof says'))));
 
@@ -80,13 +82,15 @@ const statements = (fields, file, ledger) => fields.flatMap((field) => {
 function comparison({ kind, value }, file) {
   const all = statements(factsOf(kind), file, value.facts);
   const differing = all.filter(({ said, proven }) => said !== proven);
+  const names = listed(all.map(({ field }) => labelOf(field)));
+  const scope = h('p', t(`只核对了${names}。交款人、签章和其余内容没有核对。`,
+    `Compared: ${names}. The payer, the signature and the rest were not.`));
   if (differing.length === 0) {
-    return message('', t(`文件中的 ${all.length} 项与链上一致。签章和其余内容没有核对。`,
-      `${all.length} facts in the file agree with the ledger. Its seal and the rest are unchecked.`,
-    ));
+    return message('', t(`文件中的 ${all.length} 项与链上一致。`,
+      `${all.length} facts in the file agree with the ledger.`), scope);
   }
-  return message('bad', h('strong', t('文件与链上不符。不要据此付款。',
+  return payNothing('bad', h('strong', t('文件与链上不符。不要据此付款。',
     'The file differs from the ledger. Pay nothing on it.')),
   differing.map(({ field, said, proven }) => note(labelOf(field), t('：文件 ', ': file '),
-    shown(field, said), t('，链上 ', ', ledger '), shown(field, proven) || '–')));
+    shown(field, said), t('，链上 ', ', ledger '), shown(field, proven) || '–')), scope);
 }

@@ -15,7 +15,7 @@ import { readHealth } from './health.js';
 import { readJobs, taskOf } from './job.js';
 import { eachProven } from './list.js';
 import { readRules, rulesInWords } from './rules.js';
-import { awaitsUs, readProposals } from './votes.js';
+import { awaitsUs, changesOf, proposalName, readProposals } from './votes.js';
 
 const JOBS_MS = 3000;
 
@@ -41,8 +41,9 @@ async function tasksIn(kind, status) {
 export async function readTasks() {
   const [{ proposals }, jobs, ...tasks] =
     await Promise.all([readProposals(), readJobs(), ...desk.kinds.map(tasksOf)]);
-  const votes = proposals.filter(awaitsUs).map(({ id, reason }) => ({
-    address: '/votes', act: t('表决', 'Vote'), grade: 'reported', about: [id, h('small', reason)],
+  const votes = proposals.filter(awaitsUs).map((proposal) => ({
+    address: '/votes', act: t('表决', 'Vote'), grade: 'reported',
+    about: [changesOf(proposal), h('small', proposalName(proposal))],
   }));
   const all = [...jobs.map(taskOf), ...tasks.flat(), ...votes];
   dispatchEvent(new CustomEvent('tasks', { detail: all.length }));

@@ -29,7 +29,26 @@ export async function votesPage() {
   }), proposals.map((one) => proposalSection(one, needed)));
 }
 
-const changesOf = ({ changes }) => changes.map((change) => h('p', recorded(change)));
+const settings = () => ({
+  heartbeat_ms: t('空闲时的出块间隔（毫秒）', 'milliseconds between idle blocks'),
+  block_calls: t('每个区块的调用数', 'calls in a block'),
+  block_bytes: t('每个区块的字节数', 'bytes in a block'),
+  pool_transactions_per_member: t('每个成员排队的笔数', 'waiting transactions of a member'),
+  pool_bytes_per_member: t('每个成员排队的字节数', 'waiting bytes of a member'),
+  rules_version: t('规则版本', 'version of the rules'),
+});
+
+// An organisation's id stays beside its name: that is what is decided, and names can be alike.
+const inWords = (change) => change
+  .replace(/[\w.-]+/g, (id) =>
+    (Object.keys(desk.organisations).includes(id) ? `${desk.organisations[id]} (${id})` : id))
+  .replace(/(\w+)=/g, (_, name) => `${settings()[name] ?? name} = `);
+
+export const changesOf = ({ changes }) =>
+  changes.map((change) => h('p', recorded(inWords(change))));
+
+export const proposalName = ({ id, organisation: by }) =>
+  t([organisation(by), `的提案 ${id}`], [`Proposal ${id} of `, organisation(by)]);
 
 function voteDialog(proposal, approve) {
   const answer = approve ? t('赞成', 'Vote for') : t('反对', 'Vote against');
@@ -55,11 +74,10 @@ function proposalSection(proposal, needed) {
   const voters = (approve) => proposal.ballots.filter((one) => one.approve === approve)
     .map((one) => organisation(one.organisation));
   const side = (names) => (names.length ? joined(names) : '–');
-  return section(proposal.id, badge('reported'), pairs([
+  return section(proposalName(proposal), badge('reported'), pairs([
     awaitsUs(proposal) && [word('status'), h('span.wait', t('等本单位表决', 'Waits for your vote'))],
     [t('决定什么', 'Changes'), changesOf(proposal)],
     [word('reason'), recorded(proposal.reason)],
-    [t('提案单位', 'Proposed by'), organisation(proposal.organisation)],
     [t('赞成', 'For'), [side(voters(true)), h('small', t(`需要 ${needed} 家`, `${needed} are needed`))]],
     [t('反对', 'Against'), side(voters(false))],
     [t('截止', 'Deadline'), time(proposal.deadlineMs)],
