@@ -50,7 +50,7 @@ extension NodeCommand {
         Terminal.print(
           HomeProcess(home: folder).any.map {
             "it is running (process \($0)): restart it for this to take effect"
-          } ?? "start it with: yilian-node run --home \(home)")
+          } ?? "start it with: \(StartHint.command(home: home))")
       } catch {
         throw Failure(error)
       }

@@ -24,12 +24,16 @@ extension NodeCommand {
     @Option(help: "The backup key, as 'yilian key create' created it.")
     var key: String
 
+    @Flag(help: "Begin a backup. Without it the folder must hold one.")
+    var new = false
+
     @Flag(help: "One JSON document on standard output.")
     var json = false
 
     func run() throws {
       let node = try NodeHome(URL(filePath: home, directoryHint: .isDirectory))
       let recipient = try KeyFile.readPublic(at: key).sealing
+      if new { try BackupFolder(to).create(for: node.genesis, key: recipient) }
       let (before, after) = try node.backUp(
         to: BackupFolder(to), key: recipient, progress: showProgress)
       Terminal.progress("")
@@ -93,7 +97,7 @@ extension NodeCommand {
       Terminal.progress("")
       if source.json { return try Terminal.json(index) }
       index.show()
-      Terminal.print("start it with: yilian-node run --home \(home)")
+      Terminal.print("start it with: \(StartHint.command(home: home))")
     }
   }
 
@@ -118,7 +122,7 @@ extension NodeCommand {
       }
       let height = try NodeHome(URL(filePath: home, directoryHint: .isDirectory)).resume(at: hash)
       Terminal.print("the node votes from its next start on, above height \(height)")
-      Terminal.print("start it with: yilian-node run --home \(home)")
+      Terminal.print("start it with: \(StartHint.command(home: home))")
     }
   }
 }
@@ -134,10 +138,13 @@ struct BackupSource: ParsableArguments {
   @Option(help: "File that holds the key file's passphrase.")
   var passphraseFile: String
 
+  @Option(help: "Of a damaged backup: use only its first so many files, and not backup.json.")
+  var files: Int?
+
   @Flag(help: "One JSON document on standard output.")
   var json = false
 
-  var backup: BackupFolder { BackupFolder(from) }
+  var backup: BackupFolder { BackupFolder(from, firstFiles: files) }
 
   func sealingKey() throws -> PrivateKey {
     try KeyFile.open(key, passphraseFile: passphraseFile).sealing

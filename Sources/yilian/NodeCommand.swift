@@ -109,7 +109,7 @@ extension NodeCommand {
           passphrase, to: home.appending(path: configuration.passphrase), isSecret: true)
         try configuration.write(home: home)
         Terminal.print("created \(dir)")
-        Terminal.print("start it with: yilian-node run --home \(dir)")
+        Terminal.print("start it with: \(StartHint.command(home: dir))")
       } catch {
         throw Failure(error)
       }

@@ -43,23 +43,28 @@ extension NodeCommand {
           throw Failure.refused(
             "\(configuration.name) is running (process \(pid)): stop it first, with 'kill \(pid)'")
         }
-        let old = configuration.key
+        let oldFile = URL(filePath: configuration.key, relativeTo: folder)
         // Named after the key, so that no other key's file is in the way.
         let name = "node-\(keys.identity.signing.encoded.prefix(16).hex)"
         configuration.key = "\(name).key"
         configuration.passphrase = "\(name).passphrase"
-        guard configuration.key != old else {
-          throw Failure.refused("\(configuration.name) already has this key, in \(old)")
+        // By its key, not its name: with a copy, --never-voted would let the key vote twice.
+        let present = try? KeyFile.readPublic(at: oldFile.path)
+        guard present?.signing.encoded != keys.identity.signing.encoded else {
+          throw Failure.refused("\(configuration.name) already has this key, in \(oldFile.path)")
         }
         try Files.write(keyFile, to: folder.appending(path: configuration.key), isSecret: true)
         try Files.write(
           passphrase, to: folder.appending(path: configuration.passphrase), isSecret: true)
         try configuration.write(home: folder)
         if neverVoted { try NeverVoted(home: folder).write() }
+        // Under its usual name it would be taken for the node's key, and split or copied.
+        let former = oldFile.appendingPathExtension("former")
+        let isMoved = (try? FileManager.default.moveItem(at: oldFile, to: former)) != nil
         Terminal.print(
           "\(configuration.name) has the key \(keys.identity.signing.encoded.hex); the old one is "
-            + "still in \(old)")
-        Terminal.print("start it with: yilian-node run --home \(home)")
+            + "now \((isMoved ? former : oldFile).path)")
+        Terminal.print("start it with: \(StartHint.command(home: home))")
       } catch {
         throw Failure(error)
       }

@@ -109,7 +109,9 @@ struct ConnectionOptions: ParsableArguments {
 
   private static func check(_ member: String, in folder: NetworkFolder) throws {
     let members = try folder.readManifest().members
-    guard members.contains(member) else {
+    // One who joined later has a key here, and is not in the manifest.
+    let hasKey = FileManager.default.fileExists(atPath: folder.key(of: member).path)
+    guard members.contains(member) || hasKey else {
       throw Failure.usage(
         "'\(member)' is not a member with a key in \(folder.keys.path): use one of "
           + "\(members.joined(separator: ", "))")

@@ -56,7 +56,11 @@ import Wire
     #expect(try story.verify(await story.export(scope)).lines == ["2 use a", "4 put b", "4 use b"])
     let own = try story.verify(await story.export(.with { $0.member = TestWorld.member }))
     #expect(own.lines == ["0 genesis \(TestWorld.member)"] + Self.wholeStory)
-    #expect(try story.verify(await story.export(.with { $0.member = "other" })).entries.isEmpty)
+    let decisions = try story.verify(await story.export(.with { $0.member = Governance.actor }))
+    #expect(decisions.entries.allSatisfy { $0.member == Governance.actor })
+    await #expect(throws: AuditFault.missing(Member.asset("other"))) {
+      try await story.export(.with { $0.member = "other" })
+    }
   }
 
   @Test("An incident file counts the persons whose records are in its time line")

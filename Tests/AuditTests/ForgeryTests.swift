@@ -119,6 +119,17 @@ import Wire
     #expect(try fault(of: period) { $0.scope.untilMs = 0 } == .periodNotCovered)
   }
 
+  @Test("A signer cannot hide a member's entries behind a name that only looks like the member's")
+  func likeness() async throws {
+    var scope = story.period(2..<5)
+    scope.member = TestWorld.member
+    let file = try await story.export(scope)
+    #expect(try !story.verify(file).entries.isEmpty)
+    for name in [TestWorld.member + " ", TestWorld.member + "\u{fe0f}"] {
+      #expect(try fault(of: file) { $0.scope.member = name } == .missing(Member.asset(name)))
+    }
+  }
+
   @Test("A signer cannot drop, add, reorder or alter a record of a period")
   func log() async throws {
     let file = try await story.export(story.period(2..<5))

@@ -77,6 +77,7 @@ import Wire
     try rig.grow()
     try rig.backUp()
     try FileManager.default.moveItem(at: rig.backup.url, to: rig.folder("old").url)
+    try rig.backup.create(for: rig.chain.world.genesis, key: rig.key.publicKey)
     // More than one part of a state has.
     let notes = (0...Ledger.partLeaves).map { (key: "many-\($0)", text: "text") }
     try rig.chain.put(notes)
@@ -128,8 +129,11 @@ import Wire
     rig.expectFault("is encrypted for another key") {
       try rig.backup.add(from: rig.chain.ledger, to: other.key.publicKey)
     }
-    rig.expectFault("has files and no backup.json") {
-      try BackupFolder(rig.root.path).add(from: rig.chain.ledger, to: rig.key.publicKey)
+    rig.expectFault("has no backup.json: mount its disk") {
+      try rig.folder("unmounted").add(from: rig.chain.ledger, to: rig.key.publicKey)
+    }
+    rig.expectFault("is not empty") {
+      try rig.backup.create(for: rig.chain.world.genesis, key: rig.key.publicKey)
     }
     try rig.grow()
     var damage = WriteBatch()

@@ -21,6 +21,7 @@ final class Rig {
     chain = try TestLedger(TestWorld(suite, validators: 4, name: name))
     key = try suite.suite.generateSealingKey()
     try FileManager.default.createDirectory(at: root, withIntermediateDirectories: true)
+    try backup.create(for: chain.world.genesis, key: key.publicKey)
   }
 
   deinit { try? FileManager.default.removeItem(at: root) }
@@ -54,9 +55,9 @@ final class Rig {
 
   /// The ledger that the backup gives.
   @discardableResult
-  func restored() throws -> Ledger {
+  func restored(firstFiles: Int? = nil) throws -> Ledger {
     let store = MemoryStore()
-    try backup.replay(
+    try BackupFolder(backup.url.path, firstFiles: firstFiles).replay(
       into: store, genesis: chain.world.genesis,
       executor: BlockExecutor(suite: chain.world.suite, contracts: [Notes.contract]), key: key)
     return try TestLedger(chain.world, store: store).ledger

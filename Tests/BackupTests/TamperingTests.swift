@@ -56,6 +56,33 @@ import Testing
     }
   }
 
+  @Test("The files before a damaged one are restored, also without the index")
+  func salvage() throws {
+    let rig = try Rig()
+    try rig.grow(3)
+    try rig.backUp(fileBytes: 1)
+    try Files.write(Files.read(rig.backup.file(3)).reversed(), to: rig.backup.file(3))
+    try FileManager.default.removeItem(at: rig.backup.indexFile)
+
+    #expect(try rig.restored(firstFiles: 2).executed == rig.chain.ledger.executed(at: 2))
+    rig.expectFault("00000003.blocks") { try rig.restored(firstFiles: 3) }
+  }
+
+  @Test("An old index beside newer files is refused, and no run overwrites them")
+  func oldIndex() throws {
+    let rig = try Rig()
+    try rig.grow()
+    try rig.backUp()
+    let old = try Files.read(rig.backup.indexFile)
+    try rig.grow(2)
+    try rig.backUp(fileBytes: 1)
+    try Files.write(old, to: rig.backup.indexFile)
+
+    rig.expectFault("older than the other files") { try rig.restored() }
+    rig.expectFault("older than the other files") { try rig.backUp() }
+    #expect(try rig.restored(firstFiles: 3).executed == rig.chain.ledger.executed)
+  }
+
   @Test("Who can encrypt to the backup key still cannot change, drop or invent a block")
   func forged() throws {
     let (rig, fork) = (try Rig(), try Rig())

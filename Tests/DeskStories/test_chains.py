@@ -21,6 +21,7 @@ def manifest():
     whole["channels"][0]["messageTypes"] += ["posting.feedback"] + [
         f"invoice.{act}" for act in ("share", "status", "lock", "unlock", "post", "unpost")]
     whole["chains"][1]["participants"]["members"][0]["roles"] += ["reimburser", "sender"]
+    whole["chains"][1]["desks"] = ["archives"]
     return json.dumps(whole)
 
 
@@ -45,8 +46,9 @@ class Chains(unittest.TestCase):
         run("yilian", "network", "create", "--manifest", folder / "chains.json", "--dir", cls.net, "--base-port", port)
         cls.addClassCleanup(run, "yilian", "network", "stop", "--dir", cls.net)
         cls.province = new_desk(
-            cls.net / "hainan", "insurance", port + 500, feedback={"channel": CHANNEL, "member": "archives"})
-        cls.government = new_desk(cls.net / "government", "archives", port + 501, adopt=["archive"])
+            cls.net / "hainan", "insurance", port + 501, feedback={"channel": CHANNEL, "member": "archives"})
+        cls.government = Desk(cls.net / "government/desk-archives")
+        cls.government.configure(lambda settings: settings["rules"].update(adopt=["archive"]))
         run("yilian", "network", "start", "--dir", cls.net)
 
     def test_a_forwarded_archive_is_adopted_and_opens_with_the_bytes_it_had(self):

@@ -19,7 +19,7 @@ import unittest
 import urllib.parse
 import zipfile
 
-from world import FIXTURES, Desk, World, eventually, run
+from world import FIXTURES, Desk, World, eventually, postgresql, run
 
 INVOICE = (FIXTURES / "invoices/0011-blue-46060225-7766385917.xml").read_bytes()
 PATIENT = re.search(rb">(\d{17}[\dX])</PayerPartyCode", INVOICE)[1].decode()
@@ -61,21 +61,24 @@ def keys(answer):
     return [record["key"] for record in answer["records"]]
 
 
+def package(number, title):
+    return PACKAGE.replace(">12<", f">{number}<").replace("住院结算凭证", title).encode()
+
+
 def archived(number, title="住院结算凭证", about=PATIENT):
-    package = PACKAGE.replace(">12<", f">{number}<").replace("住院结算凭证", title).encode()
-    return insurance.ask("/v1/archive?place=460000", package, yilian_about=about)
+    return insurance.ask("/v1/archive?place=460000", package(number, title), yilian_about=about)
 
 
-def consent(key, uses):
-    """The name of the patient's consent that the insurer reads an invoice."""
+def consent(key, uses, kind="invoice"):
+    """The name of the patient's consent that the insurer reads a record."""
     archived(12)
     number, person = secrets.token_hex(16), {"person": PATIENT}
-    facts = {"kinds": ["invoice"], "fromDate": 20250101, "purpose": "理赔", "uses": uses,
+    facts = {"kinds": [kind], "fromDate": 20200101, "purpose": "理赔", "uses": uses,
              "expiresMs": int(time.time() * 1000) + 3_600_000}
     insurer.done(f"/v1/authorisation/{number}/request", {"facts": facts})
     check = {"purpose": number, "means": "FACE", "outcome": "VERIFIED", "provider": "公安"}
     insurance.done(f"/v1/account/{insurance.done('/v1/persons', person)['account']}/checkIdentity", {"check": check})
-    insurance.done(f"/v1/authorisation/{number}/accept", person | {"records": [f"invoice/{key}"]})
+    insurance.done(f"/v1/authorisation/{number}/accept", person | {"records": [f"{kind}/{key}"]})
     return number
 
 
@@ -184,8 +187,36 @@ class Records(unittest.TestCase):
         blinding = opened["files"][0]["blinding"]
         commitment = hmac.digest(bytes.fromhex(blinding), b"\x2a\x01\0\0\0\x01" + file, "sm3")
         self.assertIn(commitment, world.proven(opened["proof"]).about("invoice", key).value)
-        dropped = [(finance, file), (finance, file + b"\n"), (insurer, file), (finance.program("guest", ""), file)]
+        dropped = [(finance, file), (finance, file + b"\n"), (insurer, file), (finance.program("guest", "reader"), file)]
         self.assertEqual([desk.done("/v1/files", one).get("blinding") for desk, one in dropped], [blinding] + [None] * 3)
+
+    def test_a_document_is_published_as_it_is_and_another_member_reads_its_newest_version(self):
+        record = "/v1/publication/460000:ZC2026"
+        publish = record + "/publish?sort=POLICY&fromDate=20260101&title=" + urllib.parse.quote("门诊待遇")
+        for text in (b"first", b"second"):
+            world.proven(insurance.done(publish, text)["proof"])
+        self.assertEqual(base64.b64decode(insurer.done(record + "/open", {})["files"][0]["content"]), b"second")
+        self.assertEqual(insurance.ask(publish.replace("POLICY", "LAW"), b"third").body["field"], "sort")
+
+    def test_an_invoice_in_a_provinces_own_dialect_is_recorded_and_laid_out_once_the_desk_knows_it(self):
+        file = (FIXTURES / "dialects/made-up.xml").read_bytes()
+        self.assertEqual(finance.ask("/v1/invoice", file).status, 422)
+        finance.kill()
+        finance.configure(lambda settings: settings.update(dialects=[str(FIXTURES / "dialects/made-up.json")]))
+        world.start()
+        key, = keys(finance.done("/v1/invoice", file))
+        self.assertEqual(finance.done("/v1/files", file)["key"], key)
+        self.assertEqual(finance.done(f"/v1/invoice/{key}/layout", {"purpose": "打印"})[:4], b"%PDF")
+
+    def test_a_line_that_the_ledger_has_for_another_person_is_refused_and_an_account_is_known(self):
+        sample, = keys(insurance.done("/v1/settlement", next(FIXTURES.glob("settlements/0038-*")).read_bytes()))
+        line = {"name": sample + "X", "facts": insurance.done(f"/v1/settlement/{sample}")["value"]["facts"] | {"invoice": ""}}
+        rows = [insurance.ask("/v1/settlement?name=a.jsonl", line | {"person": person}).body["records"][0]
+                for person in (PATIENT, PATIENT, "110101199003077758")]
+        self.assertEqual([row["outcome"] for row in rows], ["recorded", "known", "refused"])
+        archived(12)
+        account = insurance.ask("/v1/account?name=a.jsonl", {"facts": {"place": "469001"}, "person": PATIENT})
+        self.assertIn(account.status, (200, 422), account.body)
 
     def test_a_catalogue_file_sets_the_codes_of_a_publication(self):
         facts = {"sort": "CATALOGUE", "title": "医保药品目录", "fromDate": 20250101}
@@ -405,6 +436,22 @@ class Following(unittest.TestCase):
         world.start()
         eventually(lambda: self.rows() == before)
 
+    def test_on_postgresql_the_desk_finds_the_same_records_and_follows_on(self):
+        def found():
+            return [keys(insurer.done(path)) for path in ("/v1/invoice?limit=1000", "/v1/invoice?amountFen.min=29290")]
+
+        def restart(**setting):
+            insurer.kill()
+            insurer.configure(lambda settings: settings.update(setting))
+            world.start()
+        catch_up(insurer)
+        before, server = found(), self.enterContext(postgresql())
+        self.addCleanup(restart, postgresql=None)
+        restart(postgresql=server)
+        eventually(lambda: found() == before)
+        catch_up(insurer)
+        self.assertEqual(insurer.done("/v1/changes?limit=1").keys(), {"events", "cursor"})
+
     def test_a_stream_tells_only_what_was_asked_for_and_resumes_after_its_last_event(self):
         def notice(stream):
             lines = itertools.islice(stream, 40)
@@ -475,6 +522,8 @@ class Tour(unittest.TestCase):
                 check(item, schema.get("items", {}), place)
             for name in value.keys() & schema.get("properties", {}) if isinstance(value, dict) else []:
                 check(value[name], schema["properties"][name], f"{place}.{name}")
+        meanings = {one["name"]: one.get("description") for one in document["paths"]["/v1/archive"]["post"]["parameters"]}
+        self.assertTrue(all(meanings.values()) and "四性检测" in meanings["checked"], meanings)
         for operation in (one for path in document["paths"].values() for one in path.values()):
             for part in (operation.get("requestBody", {"content": {}}), *operation["responses"].values()):
                 for body in (body for name, body in part["content"].items() if "json" in name):
@@ -483,13 +532,13 @@ class Tour(unittest.TestCase):
 
 class Intruders(unittest.TestCase):
     def test_a_stranger_reaches_no_operation_and_a_reader_none_that_changes_or_opens(self):
-        stranger, reader = Desk(insurance.home, finance.token), insurance.program("reader", "")
+        stranger, reader = Desk(insurance.home, finance.token), insurance.program("reader", "reader")
         for path, operations in stranger.done("/v1/openapi.json")["paths"].items():
             for method in operations:
                 request = path.replace("{key}", "1:2"), {} if method == "post" else None
                 self.assertEqual(stranger.ask(*request, method=method.upper()).status, 401, path)
                 harmless = re.search("sessions|qr|files|publication/.*/open", path)
-                if method == "post" and not harmless or re.search("account|person|authorisation|packets", path):
+                if method == "post" and not harmless or re.search("account|person|authorisation|packets|/(claim|fund|statement|payment|budget)", path):
                     self.assertEqual(reader.refusal(*request), (403, "desk.not_permitted"), path)
         self.assertEqual(reader.refusal("/v1/invoice", yilian_text="a"), (403, "desk.not_permitted"))
 
@@ -502,7 +551,7 @@ class Intruders(unittest.TestCase):
             world.proven(proofs[1]).about("invoice", key)
 
     def test_a_password_is_no_token_and_a_removed_operators_session_ends(self):
-        password = run("yilian-desk", "operator", "add", "A7", "--home", finance.home)
+        password = run("yilian-desk", "operator", "add", "A7", "--home", finance.home, "--roles", "reader")
         login = {"operator": "A7", "password": password}
         person = Desk(finance.home, eventually(lambda: finance.ask("/v1/sessions", login).body.get("token")))
         self.assertEqual(person.done("/v1/desk")["operator"], "A7")
@@ -510,6 +559,59 @@ class Intruders(unittest.TestCase):
         self.assertEqual(finance.ask("/v1/sessions", login | {"operator": "admin"}).status, 401)
         run("yilian-desk", "operator", "remove", "A7", "--home", finance.home)
         eventually(lambda: person.ask("/v1/desk").status == 401)
+
+    def begin_upload(self, desk, path, length):
+        """Sends the head of a request, and none of its body."""
+        connection = self.enterContext(contextlib.closing(http.client.HTTPConnection(desk.url.removeprefix("http://"))))
+        connection.request("POST", path, None, {"authorization": f"Bearer {desk.token}", "content-length": length})
+        return connection
+
+    def test_who_is_removed_while_sending_a_file_records_nothing(self):
+        leaver, (key, file) = finance.program("leaver", "issuer"), new_invoice()
+        upload = self.begin_upload(leaver, "/v1/invoice", len(file))
+        upload.send(file[:1])
+        run("yilian-desk", "operator", "remove", "leaver", "--home", finance.home)
+        eventually(lambda: leaver.ask("/v1/desk").status == 401)
+        upload.send(file[1:])
+        self.assertEqual((upload.getresponse().status, finance.ask(f"/v1/invoice/{key}").status), (401, 404))
+
+    def test_files_that_one_operator_never_sends_stop_no_other(self):
+        staller = finance.program("staller", "reader")
+        for _ in range(64):
+            self.begin_upload(staller, "/v1/files", 32 << 20).send(b"x")
+        eventually(lambda: staller.ask("/v1/files", INVOICE).status == 429)
+        recorded()
+
+    def test_a_registrar_learns_nothing_of_a_person_whose_identity_was_not_checked(self):
+        recorded(), archived(12)
+        registrar, answers = insurance.program("registrar", "clerk,registrar"), []
+        for year in (2025, 2015):
+            path = f"/v1/authorisation/{secrets.token_hex(16)}"
+            facts = {"kinds": ["invoice"], "fromDate": year * 10_000 + 101, "untilDate": year * 10_000 + 1231,
+                     "purpose": "x", "expiresMs": int(time.time() * 1000) + 3_600_000}
+            registrar.done(path + "/request", {"facts": facts})
+            answers.append(registrar.ask(path + "/accept?rehearse=true", {"person": PATIENT}).body)
+        self.assertEqual((answers[0]["status"], answers[0]), (409, answers[1]))
+        for route in (path + "/accept", "/v1/codes"):
+            self.assertEqual(registrar.ask(route, {"person": "110101199003077758"}).body["value"], "")
+
+    def test_a_use_that_can_never_be_answered_is_denied_and_takes_no_room(self):
+        key, = keys(archived(60).body)
+        number = consent(key, uses=1, kind="archive")
+        before = insurance.done("/v1/rules")
+        self.addCleanup(lambda: insurance.admin().done("/v1/rules", before))
+        insurance.admin().done("/v1/rules", {"answerUses": False})
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            asked = pool.submit(insurer.refusal, f"/v1/archive/{key}/open", {"purpose": "理赔", "authorisation": number})
+            eventually(lambda: insurance.done("/v1/todos")["todos"])
+            insurance.done("/v1/archive?place=460000&update=true", package(60, "更正"), yilian_about=PATIENT)
+            insurance.admin().done("/v1/rules", before)
+            self.assertEqual(asked.result(), (409, "desk.denied"))
+        eventually(lambda: not insurance.done("/v1/todos")["todos"])
+
+    def test_a_name_that_cannot_be_is_no_lie_of_the_node(self):
+        answer = insurance.ask("/v1/account/1/addTag?rehearse=true", {"tag": {"tag": "\0", "kind": "PHONE"}})
+        self.assertEqual(answer.status, 409, answer.body)
 
     def test_no_request_makes_the_desk_read_a_file_of_its_machine(self):
         line = json.dumps({"name": "460000:X", "facts": {"date": 20250301, "institution": "局"},

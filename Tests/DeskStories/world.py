@@ -1,10 +1,12 @@
 """A network with desks, as a member's programmer meets it: by HTTP and the programs' commands."""
 import base64
 import collections
+import contextlib
 import json
 import os
 import pathlib
 import random
+import shutil
 import signal
 import socket
 import subprocess
@@ -48,6 +50,26 @@ def base_port():
             return base
         except OSError:
             continue
+
+
+@contextlib.contextmanager
+def postgresql():
+    """A server of its own on a socket; gives the connection string."""
+    # It refuses to run as root.
+    user = {"user": "nobody"} if os.geteuid() == 0 else {}
+    programs = max(pathlib.Path("/usr/lib/postgresql").iterdir()) / "bin"
+    with tempfile.TemporaryDirectory() as folder:
+        def control(program, *arguments):
+            subprocess.run([programs / program, "-D", folder, *arguments], check=True, cwd="/",
+                           stdout=subprocess.DEVNULL, **user)
+        if user:
+            shutil.chown(folder, **user)
+        control("initdb", "--no-sync", "--no-locale", "-E", "UTF8", "-A", "trust", "-U", "test")
+        control("pg_ctl", "start", "-l", f"{folder}/log", "-o", f"-F -h '' -k {folder}")
+        try:
+            yield f"host={folder} user=test dbname=postgres"
+        finally:
+            control("pg_ctl", "stop", "-m", "fast")
 
 
 class Desk:

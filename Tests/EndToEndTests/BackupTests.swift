@@ -123,9 +123,11 @@ extension ValidatorNetwork {
   /// - Returns: The newest block in the node's backup.
   @discardableResult
   func backUp(_ node: Int) async throws -> (height: Int, block: String) {
-    let outcome = try await Programs.yilian(
-      "node", "backup", "--home", folder.home(node).path, "--to", backupFolder(node), "--key",
-      backupKey, "--json")
+    let new = FileManager.default.fileExists(atPath: backupFolder(node)) ? [] : ["--new"]
+    let outcome = try await Programs.run(
+      Programs.yilian,
+      ["node", "backup", "--home", folder.home(node).path, "--to", backupFolder(node)]
+        + ["--key", backupKey, "--json"] + new)
     try #require(outcome.status == 0, "\(outcome)")
     let index = try outcome.json()
     return (try #require(index["height"].number), try #require(index["block"].text))

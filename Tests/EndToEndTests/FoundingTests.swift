@@ -88,7 +88,7 @@ extension EndToEnd {
         """
     }
 
-    @Test("A part that somebody altered is refused")
+    @Test("A part that somebody altered is refused, and so is a chain on which nobody can vote")
     func altered() async throws {
       let folder = FileManager.default.temporaryDirectory
         .appending(path: "yilian-part-\(UUID().uuidString)", directoryHint: .isDirectory)
@@ -110,6 +110,15 @@ extension EndToEnd {
 
       #expect(merged.status == 1)
       #expect(merged.error.contains("differs from what its founder signed"), "\(merged)")
+
+      let misspelt = self.participants("finance").replacing("\"governor\"", with: "\"governer\"")
+      try Files.write(Array(misspelt.utf8), to: participants)
+      try await Programs.succeed(
+        "found", "part", "--dir", home + "2", "--participants", participants.path, "--out",
+        part.path + "2", "--host", "127.0.0.1", "--suite", "intl")
+      let mute = try await Programs.yilian(
+        "found", "merge", part.path + "2", "--name", "joint", "--dir", home + "2")
+      #expect(mute.error.contains("only 0 of 1 organisations"), "\(mute)")
     }
 
     @Test("Founding overwrites neither another founder's part nor a chain that is there")

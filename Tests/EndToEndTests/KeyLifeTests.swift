@@ -43,6 +43,8 @@ extension EndToEnd {
       try FileManager.default.moveItem(at: key, to: old)
       try await Programs.succeed(
         "key", "create", member, "--suite", "intl", "--out", key.path, passphrase[0], passphrase[1])
+      let early = try await retire("destroy", key.path, "--confirm", member)
+      #expect(early.error.contains("has never registered"), "\(early)")
       try await network.decide("rotate", "--replace-member-key", member, key.path, begins: 1)
       let listed = try await network.yilian("key", "list", "--json").json().all
       func registered(_ name: String) throws -> String {
@@ -89,11 +91,43 @@ extension EndToEnd {
         #expect(mixed.error.contains("second/node-0-2.share are not of one split"), "\(mixed)")
         #expect(try await join("first/node-0-1", "first/node-0-1").status == 1)
 
+        let typed = URL(filePath: "\(network.path)/first/node-0-3.share")
+        try Files.write(Files.read(typed).replacing([0x0a], with: " \r\n".utf8), to: typed)
         #expect(try await join("first/node-0-3", "first/node-0-1").status == 0)
 
         try await Programs.succeed("key", "check", key, "--passphrase-file", passphrase)
+        let same = try await Programs.yilian(
+          "node", "key", "--home", network.home.path, "--key", key, "--passphrase-file", passphrase,
+          "--never-voted")
+        #expect(same.error.contains("already has this key"), "\(same)")
         try await network.start()
       }
+    }
+
+    @Test(
+      "A new passphrase is not empty, and reaches the file behind a link, which keeps its owner")
+    func passphrase() async throws {
+      let folder = FileManager.default.temporaryDirectory.appending(path: "yilian-test-\(UUID())")
+      defer { try? FileManager.default.removeItem(at: folder) }
+      func path(_ name: String) -> String { folder.appending(path: name).path }
+      func change(to new: String) async throws -> Outcome {
+        try await Programs.yilian(
+          "key", "change-passphrase", path("link"), "--passphrase-file", path("old"),
+          "--new-passphrase-file", path(new))
+      }
+      try await Programs.succeed(
+        "key", "create", "a", "--out", path("key"), "--passphrase-file", path("old"))
+      try FileManager.default.createSymbolicLink(atPath: path("link"), withDestinationPath: "key")
+      let owner = geteuid() == 0 ? 65_534 : Int(geteuid())
+      try FileManager.default.setAttributes([.ownerAccountID: owner], ofItemAtPath: path("key"))
+      try Files.write([0x0a], to: URL(filePath: path("empty")))
+
+      #expect(try await change(to: "empty").error.contains("is empty"))
+      #expect(try await change(to: "new").status == 0)
+
+      try await Programs.succeed("key", "check", path("key"), "--passphrase-file", path("new"))
+      let facts = try FileManager.default.attributesOfItem(atPath: path("key"))
+      #expect((facts[.ownerAccountID] as? NSNumber)?.intValue == owner)
     }
 
     @Test("A validator and a member whose keys are in SoftHSM make blocks, record and read")

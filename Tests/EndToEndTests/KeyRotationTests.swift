@@ -63,7 +63,7 @@ extension EndToEnd {
       await network.stop(Self.node)
       let changed = try await Programs.run(Programs.yilian, arguments)
       try #require(changed.status == 0, "\(changed)")
-      #expect(try Files.read(home.appending(path: "node.key")) == oldKey)
+      #expect(try Files.read(home.appending(path: "node.key.former")) == oldKey)
       let again = try await Programs.run(Programs.yilian, arguments)
       #expect(again.status == 1, "\(again)")
       #expect(again.error.contains("already has this key"), "\(again)")

@@ -88,7 +88,7 @@ extension EndToEnd {
         "node", "key", "--home", home.path, "--key", newKey.path,
         "--passphrase-file", node.passphrase.path)
       try #require(changed.status == 0, "\(changed)")
-      #expect(try Files.read(home.appending(path: "node.key")) == Files.read(node.key))
+      #expect(try Files.read(home.appending(path: "node.key.former")) == Files.read(node.key))
       try network.launch(NewNode.number)
       try await network.eventually("the node votes with its new key") {
         let status = try await node.connection.status()

@@ -171,7 +171,7 @@ extension EndToEnd {
           """
           {"name": "460000:\(number)", "facts": {"sort": "\(sort)", "recipient": "\(recipient)", \
           "date": 20251101, "period": \(period), "insurance": "310", \
-          "dueMs": \(nowMs() + 7 * 86_400_000), "lines": [\(lines.joined(separator: ", "))]}}
+          "dueMs": \(UInt64(Date().timeIntervalSince1970 * 1_000) + 7 * 86_400_000), "lines": [\(lines.joined(separator: ", "))]}}
           """
         ])
       try await office.done("statement import @statement.jsonl")

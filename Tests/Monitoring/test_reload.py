@@ -67,6 +67,10 @@ class Reload(Case):
         with HTTP.open(f"http://127.0.0.1:{self.base}/v1/events", timeout=30):
             self.assertIn("event streams", get(self.base, "/v1/events")[1])
 
+        first.configure(key="missing.key")
+        first.reload("configuration not reloaded")
+        first.configure(key="node.key")
+
         # The reload's own notice is the first line that the level keeps back, and then lets pass.
         notices = first.log.read_text().count("configuration reloaded")
         first.configure(logLevel="warning")

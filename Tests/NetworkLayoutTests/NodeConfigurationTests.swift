@@ -41,6 +41,7 @@ import Testing
       ("apiPort", "apiProt", "line 8: there is no field 'apiProt': write 'apiPort'"),
       (#""port""#, #""Port""#, "line 15: there is no field 'peers.Port': write 'port'"),
       ("logLevel", "colour", "line 18: there is no field 'colour': correct its name, or remove it"),
+      (#""logLevel": "info""#, #""colour": null"#, "line 18: there is no field 'colour'"),
       (#""logLevel": "info""#, #""apiPort": 7101"#, "line 18: 'apiPort' is given twice"),
       ("7100", #""7100""#, "line 8: the value of 'apiPort' has the wrong type"),
       ("7100", "null", "line 8: the value of 'apiPort' has the wrong type"),

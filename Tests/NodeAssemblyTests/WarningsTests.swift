@@ -37,6 +37,16 @@ struct WarningsTests {
       log.lines.withLock { $0 } == ["warning 20", "warning 19", "warning 0", "error -", "error -"])
   }
 
+  @Test("A wrong clock is logged when it begins and when it ends, and not while it wavers")
+  func clockInLog() {
+    let log = Log()
+    var warnings = Warnings(logger: Logger(label: "test") { _ in Handler(log: log) })
+    for behindMs: Int64 in [0, 1_999, 2_000, 1_900, 2_100, 30, .min] {
+      warnings.update(clockBehindMs: behindMs)
+    }
+    #expect(log.lines.withLock { $0 } == ["warning -", "notice -", "warning -"])
+  }
+
   @Test("Of three validators, only the one whose clock is wrong stops being ready")
   func clock() {
     #expect(Overview.isClockWrong(behindMs: 10_000, othersAheadMs: [10_000, 10_005]))

@@ -363,7 +363,7 @@ struct InvoiceActTests {
     #expect(try invoice.postings.isEmpty)
     #expect(try atFinance.postings.isEmpty)
     #expect(
-      try story.finance.operations(asset) == ["putBlue", "receive", "receive"])
+      try story.finance.operations(asset) == ["putBlue", "share", "receive", "receive"])
   }
 
   @Test("Only members who may do it here, and for their own unit, do it elsewhere")

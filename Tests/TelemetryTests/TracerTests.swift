@@ -12,7 +12,7 @@ import Testing
     "A ratio chooses transactions by their ids alone",
     arguments: [(0.0, 0), (0.25, 64), (1.0, 256)])
   func ratio(_ ratio: Double, _ expected: Int) throws {
-    let tracer = try #require(Tracer(ratio: ratio))
+    let tracer = try #require(Tracer(ratio: ratio) { 7 })
     for byte in UInt8.min...UInt8.max {
       tracer.record(TraceSpan("step", of: try id(byte), startNs: 0))
     }
@@ -20,14 +20,23 @@ import Testing
   }
 
   @Test("No tracer has a ratio that is none", arguments: [-0.1, 1.1, .nan, .infinity])
-  func wrongRatio(_ ratio: Double) { #expect(Tracer(ratio: ratio) == nil) }
+  func wrongRatio(_ ratio: Double) { #expect(Tracer(ratio: ratio) { 7 } == nil) }
 
   @Test("Spans that nobody exports take bounded memory, and the rest is counted")
   func bounded() throws {
-    let tracer = try #require(Tracer(ratio: 1))
+    let tracer = try #require(Tracer(ratio: 1) { 7 })
     let span = TraceSpan("step", of: try id(1), startNs: 0)
     for _ in 0..<10_000 { tracer.record(span) }
     #expect(tracer.take().count == 8_192 && tracer.dropped == 1_808)
     #expect(tracer.take().isEmpty)
+  }
+
+  @Test("A span ends by the tracer's clock, and never before it began")
+  func end() throws {
+    let tracer = try #require(Tracer(ratio: 1) { 7 })
+    for startNs: UInt64 in [3, 9] {
+      tracer.record(TraceSpan("step", of: try id(1), startNs: startNs))
+    }
+    #expect(tracer.take().map(\.endNs) == [7, 9])
   }
 }

@@ -12,7 +12,7 @@ import Testing
   private static let programs = [
     "Sources/yilian", "Sources/node/yilian-node", "Sources/relay/yilian-router",
     "Sources/client/yilian-desk", "Sources/client/Importing",
-    "Sources/node/Console/TraceExport.swift",
+    "Sources/node/Console/TraceExport.swift", "Sources/node/Console/HomeOwner.swift",
     "Sources/node/Console/LogOptions.swift", "Sources/foundation/Wording/Language.swift",
   ]
   /// Where libraries and nodes say what is wrong, and what to do.

@@ -46,6 +46,8 @@ public struct AuditExporter {
   }
 
   private mutating func collect() async throws {
+    try await collectValues(of: body.scope.namedMembers)
+    for member in body.scope.namedMembers { try evidence.requireValue(of: member) }
     if body.scope.isOfLog {
       body.log = try await segment()
     } else {

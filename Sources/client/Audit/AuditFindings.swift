@@ -86,6 +86,7 @@ extension Evidence {
   /// The entries that an export's scope asks for, in the order of the log.
   mutating func timeLine(of body: AuditBody) throws(AuditFault) -> [AuditEntry] {
     let scope = body.scope
+    for member in scope.namedMembers { try requireValue(of: member) }
     if scope.isOfLog { return try entries(of: body.log, covering: scope).filter(scope.includes) }
     var entries: [AuditEntry] = []
     for record in try records(of: scope) { entries += try history(of: record) }

@@ -37,6 +37,12 @@ extension AuditScope {
 
   var namedRecords: [AssetID] { records.compactMap { AssetID(named: $0) } }
 
+  /// The member to whom the time line is narrowed. Its value is part of the export: a name that
+  /// only looks like a member's would be proven to have done nothing.
+  var namedMembers: [AssetID] {
+    member.isEmpty || member.hasBytes(of: Governance.actor) ? [] : [Member.asset(member)]
+  }
+
   /// The lists of the person, each with the kind of its records. The scope must be checked.
   var lists: [(list: AssetID, kind: String)] {
     tags.flatMap { tag in

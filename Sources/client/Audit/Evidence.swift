@@ -76,6 +76,11 @@ struct Evidence {
   /// Whether the asset's whole trail or its absence is proven.
   func hasHistory(of asset: AssetID) -> Bool { trails[asset] != nil || absent.contains(asset) }
 
+  /// Refuses unless the asset is proven to exist.
+  func requireValue(of asset: AssetID) throws(AuditFault) {
+    guard values[asset] != nil else { throw .missing(asset) }
+  }
+
   /// All events of an asset up to the exported state; none if it did not exist.
   func history(of asset: AssetID) throws(AuditFault) -> [AuditEntry] {
     guard hasHistory(of: asset) else { throw .missing(asset) }

@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Documents
 public import Foundation
 internal import Importing
 internal import Layout
@@ -30,6 +31,10 @@ public final class Desk: Service {
   let renderer: LayoutRenderer
   let attempts: Attempts
   let logger: Logger
+  /// Milliseconds since 1970.
+  let nowMs: @Sendable () -> UInt64
+  /// Knows the dialects of the configuration.
+  let invoices: InvoiceParser
   let started = ContinuousClock.now
   let sessions = Mutex(Sessions())
   let health = Mutex(Health())
@@ -39,16 +44,20 @@ public final class Desk: Service {
   let readers = Slots(32)
 
   /// Opens the key and the projection of a home. No node need be up.
+  /// - Parameter nowMs: The wall clock, milliseconds since 1970.
   /// - Throws: What is wrong with a file, or with the database.
-  public init(home: URL, logger: Logger) throws {
+  public init(home: URL, logger: Logger, nowMs: @escaping @Sendable () -> UInt64) throws {
     let configuration = try DeskConfiguration(home: home)
     (self.home, self.configuration, self.logger) = (home, configuration, logger)
+    self.nowMs = nowMs
+    invoices = InvoiceParser(
+      dialects: try (configuration.dialects ?? []).map { try Dialect(file: home.resolving($0)) })
     for hook in configuration.webhooks ?? [] { try hook.check(home: home) }
     do { try configuration.rules.check() } catch {
       throw LayoutFault.malformed(path: "rules.\(error.field)", reason: error.remedy)
     }
     rules = Rulebook(configuration.rules, home: home)
-    todos = TodoList(folder: home.resolving("todos"))
+    todos = TodoList(folder: home.resolving("todos"), nowMs: nowMs)
     let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
     let identity = try Identity.open(
       home.resolving(configuration.key),
@@ -60,7 +69,8 @@ public final class Desk: Service {
         ?? .sqlite(path: home.resolving("projection.sqlite").path),
       source: "\(genesis.chainID.hex):\(identity.member)",
       tables: Kind.all.map(\.table) + Packets.both.map(\.table) + [Changes.table])
-    renderer = LayoutRenderer(styles: configuration.styles.map { home.resolving($0).path })
+    renderer = LayoutRenderer(
+      styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
     attempts = Attempts(folder: home.resolving("attempts"))
     let first = try NodeConnection(
       url: configuration.nodes[0],
@@ -94,6 +104,8 @@ public final class Desk: Service {
     await ledger.connection.close()
     try outcome.get()
   }
+
+  var today: CalendarDate { CalendarDate(atMs: nowMs()) }
 
   /// Where files are while they are read.
   var incoming: URL { home.resolving("incoming") }

@@ -144,33 +144,33 @@ package struct RecordImport<Kind: RecordDomain> {
       defer { rest = rest.dropFirst(1 + record.further.count) }
       return rest.first ?? nil
     }
+    // Whether the ledger has each record already, be it from another file.
+    var agreed = verdicts.map { $0?.isDoneAlready == true }
+    for (index, (_, record)) in batch.enumerated() where verdicts[index]?.code == "record.conflict"
+    {
+      let known = try await ledger.record(Kind.asset(submitter.name(of: record))).record
+      agreed[index] = known.map { Kind.agrees(record.call, with: $0) } ?? false
+    }
     let ofOthers = try await submitter.concernOthers(
-      zip(batch, verdicts).map { $1?.isDoneAlready == true ? $0.record : nil })
-    for ((place, record), (verdict, isOfOther)) in zip(batch, zip(verdicts, ofOthers)) {
+      zip(batch, agreed).map { $1 ? $0.record : nil })
+    for (index, (place, record)) in batch.enumerated() {
       let name = submitter.name(of: record)
-      switch verdict {
+      switch verdicts[index] {
       case nil:
         judged(place, name, .recorded)
         outcome.recorded += 1
         if submitter.index == nil, !record.persons.isEmpty { outcome.withoutSubjects += 1 }
-      case _? where isOfOther:
+      case _? where ofOthers[index]:
         let fault = FileFault(
           code: "record.other_person", place: "person", value: "",
           remedy: "the ledger has this record for another person: check the identity number")
         refuse(place, fault, record: name)
-      case let refused? where refused.isDoneAlready:
+      case let refused? where agreed[index]:
         outcome.known += 1
         judged(place, name, .known)
+        guard !refused.isDoneAlready else { break }
+        show("agree", "\(place): the ledger has \(name) from another file")
       case let refused?:
-        if refused.code == "record.conflict",
-          let known = try await ledger.record(Kind.asset(record.call.draft.name)).record,
-          Kind.agrees(record.call, with: known)
-        {
-          outcome.known += 1
-          judged(place, name, .known)
-          show("agree", "\(place): the ledger has \(record.call.draft.name) from another file")
-          break
-        }
         refuse(place, FileFault(refused), record: record.call.draft.name)
       }
       for note in record.notes { show("note", note) }

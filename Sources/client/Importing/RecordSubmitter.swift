@@ -16,15 +16,16 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
   let person: String
   /// Whether records that are there get a new version.
   let updates: Bool
-  let rehearses: Bool
+  /// The time at which calls are only rehearsed, in milliseconds since 1970; `nil` to submit them.
+  let rehearsalMs: UInt64?
 
   /// - Parameter owner: Of the records; without it the member who submits them.
   package init(
     _ ledger: RemoteLedger, as identity: Identity, owner: String?, person: String, updates: Bool,
-    rehearses: Bool
+    rehearsalMs: UInt64? = nil
   ) async throws(LedgerClientFault) {
     (self.ledger, self.identity, self.person) = (ledger, identity, person)
-    (self.updates, self.rehearses) = (updates, rehearses)
+    (self.updates, self.rehearsalMs) = (updates, rehearsalMs)
     self.owner = try await ledger.member(owner ?? identity.member)
     index = try await ledger.newestIndex(for: identity)
   }
@@ -96,12 +97,12 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
   private func refusals(
     of calls: [Transaction.Call], _ attachments: [[UInt8]]
   ) async throws -> [Receipt.Refused?] {
-    guard rehearses else {
+    guard let rehearsalMs else {
       return try await ledger.submit(calls, attachments: attachments, by: identity).map {
         if case .refused(let refused) = $0.outcome { refused } else { nil }
       }
     }
-    var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: nowMs())
+    var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: rehearsalMs)
     var refusals: [Receipt.Refused?] = []
     for call in calls { refusals.append(try await rehearsal.run(call)) }
     return refusals

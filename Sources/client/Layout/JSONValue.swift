@@ -7,9 +7,12 @@ enum JSONValue: Decodable {
   case list([JSONValue])
   case object([String: JSONValue])
 
-  /// - Returns: `nil` for what is no JSON, or is nested too deeply.
-  init?(_ bytes: some Sequence<UInt8>) {
-    guard let value = try? JSONDecoder().decode(Self.self, from: Data(bytes)) else { return nil }
+  /// - Returns: `nil` for what is no JSON, or has too many values or levels.
+  init?(_ bytes: some Collection<UInt8>) {
+    // Each value but the first follows one of these marks.
+    guard bytes.count(where: ",[{".utf8.contains) < RenderingLimits.values,
+      let value = try? JSONDecoder().decode(Self.self, from: Data(bytes))
+    else { return nil }
     self = value
   }
 

@@ -1,4 +1,4 @@
-internal import Documents
+public import Documents
 
 /// Creates layout files (版式文件): a record as pages, with its originals and a font embedded.
 /// - Source: docs/spec/33-layout-files.md.
@@ -7,11 +7,14 @@ public struct LayoutRenderer: Sendable {
   public enum Format: String, CaseIterable, Sendable { case pdf, ofd }
 
   private let styles: String?
+  private let invoices: InvoiceParser
 
   /// Reads nothing yet: style and font are read for each layout file.
-  /// - Parameter styles: A folder whose files `KIND.json` replace the built-in styles.
-  public init(styles: String? = nil) {
-    self.styles = styles
+  /// - Parameters:
+  ///   - styles: A folder whose files `KIND.json` replace the built-in styles.
+  ///   - invoices: Reads the originals of invoices.
+  public init(styles: String? = nil, invoices: InvoiceParser = InvoiceParser()) {
+    (self.styles, self.invoices) = (styles, invoices)
   }
 
   /// Creates a layout file. The same arguments give the same bytes. It blocks its thread.
@@ -29,7 +32,7 @@ public struct LayoutRenderer: Sendable {
       originals.reduce(0, { $0 + $1.count }) <= RenderingLimits.originalBytes
     else { throw .tooLarge }
     let style = try StyleReader.style(of: kind, in: styles, builtIn: form.style)
-    guard let content = originals.first.flatMap(form.content) else {
+    guard let content = originals.first.flatMap({ form.content(of: $0, invoices) }) else {
       throw .unreadableOriginal(kind: kind)
     }
     let files = zip(originals, 1...).map { NamedFile(original: $0, number: $1) }

@@ -11,6 +11,8 @@ enum RenderingLimits {
   static let originalBytes = 32 << 20
   /// More than ten times a built-in style.
   static let styleBytes = 64 << 10
+  /// Values of JSON in an original: more than fit the pages.
+  static let values = 32_768
   /// Levels of JSON in a style or an original, which are read by recursion.
   static let depth = 12
 }

@@ -70,7 +70,7 @@ public struct Rehearsal: Sendable {
 
   private mutating func load(_ wanted: [AssetID]) async throws(LedgerClientFault) {
     // Malformed arguments name assets that cannot be: the contract says what is wrong with them.
-    let missing = wanted.filter { assets[$0] == nil && 1...AssetID.byteLimit ~= $0.key.utf8.count }
+    let missing = wanted.filter { assets[$0] == nil && AssetID(named: "\($0)") == $0 }
     for (asset, value) in zip(missing, try await ledger.allValues(of: missing)) {
       assets[asset] = .some(
         value.map {

@@ -60,23 +60,34 @@ extension RemoteLedger {
   public func registrationTimes(
     of holders: [KeyHolder]
   ) async throws(LedgerClientFault) -> [UInt64] {
-    let nodes = genesis.validators.validators + genesis.observers.nodes
-    let first =
-      nodes.map(\.publicKey.encoded) + genesis.members.flatMap { [$0.signingKey, $0.sealingKey] }
-    var times = Dictionary(first.map { ($0, genesis.timeMs) }, uniquingKeysWith: min)
-    var found: [UInt64] = []
-    for holder in holders {
-      if holder.keys.contains(where: { times[$0] == nil }) {
-        for event in try await trail(of: holder.asset).fact?.events ?? [] {
-          // The other events of these trails bring no key.
-          let applied = try? WireAppliedChange(strict: event.details, limit: event.details.count)
-          times.merge(
-            (applied?.change.keys ?? []).map { ($0, event.timeMs) }, uniquingKeysWith: min)
-        }
+    let first = genesis.keys
+    let times = try await keys(
+      everRegisteredFor: holders.filter { !$0.keys.allSatisfy(first.contains) })
+    return holders.map { $0.keys.map { times[$0] ?? genesis.timeMs }.min() ?? genesis.timeMs }
+  }
+
+  /// The keys of the genesis document and all that these holders' trails register, proven, each
+  /// with its first time in milliseconds since 1970.
+  public func keys(
+    everRegisteredFor holders: [KeyHolder]
+  ) async throws(LedgerClientFault) -> [[UInt8]: UInt64] {
+    var times = Dictionary(uniqueKeysWithValues: genesis.keys.map { ($0, genesis.timeMs) })
+    var read: Set<AssetID> = []
+    for holder in holders where read.insert(holder.asset).inserted {
+      for event in try await trail(of: holder.asset).fact?.events ?? [] {
+        // The other events of these trails bring no key.
+        let applied = try? WireAppliedChange(strict: event.details, limit: event.details.count)
+        times.merge((applied?.change.keys ?? []).map { ($0, event.timeMs) }, uniquingKeysWith: min)
       }
-      found.append(holder.keys.map { times[$0] ?? genesis.timeMs }.min() ?? genesis.timeMs)
     }
-    return found
+    return times
+  }
+}
+
+extension Genesis {
+  fileprivate var keys: Set<[UInt8]> {
+    Set((validators.validators + observers.nodes).map(\.publicKey.encoded))
+      .union(members.flatMap { [$0.signingKey, $0.sealingKey] })
   }
 }
 

@@ -277,7 +277,7 @@ public struct RemoteLedger: Sendable {
   /// receipts: it is executed at most once.
   public func submit(_ transaction: Transaction) async throws(LedgerClientFault) -> [Receipt] {
     guard let tracer = Tracer.shared else { return try await submitAndProve(transaction) }
-    let startNs = Tracer.nowNs
+    let startNs = tracer.nowNs()
     var failure: String? = "no proven outcome"
     defer {
       tracer.record(

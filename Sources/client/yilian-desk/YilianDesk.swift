@@ -21,6 +21,9 @@ struct YilianDesk: AsyncParsableCommand {
   static func main() async { await runProgram() }
 }
 
+/// The program's clock, which it hands to libraries: milliseconds since 1970.
+@Sendable private func nowMs() -> UInt64 { UInt64(Date().timeIntervalSince1970 * 1_000) }
+
 struct Home: ParsableArguments {
   @Option(help: "The desk's home: the folder with its desk.json.")
   var home: String
@@ -79,12 +82,13 @@ struct Run: AsyncParsableCommand {
     let logger = log.start("yilian-desk", nowMs: nowMs)
     let rotation = await LogRotation(logger)
     do {
+      try HomeOwner(ofForeign: home.url)?.refuseRoot()
       // Two desks in one home would each take a step under the same idempotency key.
       guard flock(open(try home.existing().path, O_RDONLY | O_CLOEXEC), LOCK_EX | LOCK_NB) == 0
       else {
         throw LayoutFault.unwritable(path: home.url.path, reason: "another desk runs there")
       }
-      let desk = try Desk(home: home.url, logger: logger)
+      let desk = try Desk(home: home.url, logger: logger, nowMs: nowMs)
       let pidFile = home.url.appending(path: "desk.pid")
       try Data("\(getpid())\n".utf8).write(to: pidFile)
       defer { try? FileManager.default.removeItem(at: pidFile) }
@@ -110,20 +114,16 @@ struct Operator: ParsableCommand {
     @Argument(help: "A staff number or a post, not a person's name.")
     var name: String
     @OptionGroup var home: Home
-    @Option(
-      help: """
-        With commas: clerk, opener, keeper, manager, and roles of the chain. Without any: \
-        facts only.
-        """)
-    var roles = ""
+    @Option(help: "With commas: reader, clerk, opener, keeper, manager, and roles of the chain.")
+    var roles: String
     @Flag(help: "It is a program, which sends a token and does not log in.")
     var program = false
 
     func run() throws {
       let roles = roles.split(separator: ",").map(String.init)
       let known = Set(BuiltinContracts.all.flatMap(\.methods).flatMap(\.roles))
-        .union(DeskOperator.Role.allCases.map(\.rawValue))
-      guard known.isSuperset(of: roles) else {
+        .union(DeskOperator.Role.allCases.map(\.rawValue) + ["auditor"])
+      guard !roles.isEmpty, known.isSuperset(of: roles) else {
         throw ValidationError("--roles takes \(known.sorted().joined(separator: ", ")).")
       }
       print(try DeskOperator.add(name, roles: roles, isProgram: program, home: home.existing()))

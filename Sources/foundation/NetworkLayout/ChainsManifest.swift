@@ -13,6 +13,8 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
     public var participants: Participants?
     /// Its path, relative to the manifest's folder unless absolute.
     public var participantsFile: String?
+    /// Members who get a desk.
+    public var desks: [String]?
   }
 
   public struct Router: Codable, Hashable, Sendable {

@@ -64,6 +64,8 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
   public var postgresql: String?
   /// A folder with styles for layout files that replace the built-in ones.
   public var styles: String?
+  /// Files that say how provinces write e-invoices; the national form is always known.
+  public var dialects: [String]?
   public var rules = Rules()
   public var webhooks: [Webhook]?
 

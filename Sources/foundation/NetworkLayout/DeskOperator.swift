@@ -3,8 +3,10 @@ public import Foundation
 
 /// An employee or a program of a member that may use its desk: `operators/NAME.json` in the home.
 public struct DeskOperator: Codable, Hashable, Sendable {
-  /// Roles that the chain does not know. Every operator may read facts.
+  /// Roles that the chain does not know.
   public enum Role: String, CaseIterable, Sendable {
+    /// Reads facts and trails, as every other role does too.
+    case reader
     /// Takes steps that need no role on the chain.
     case clerk
     /// Opens sealed contents.

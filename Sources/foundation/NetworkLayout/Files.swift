@@ -51,18 +51,12 @@ public enum Files {
   public static func write(
     _ bytes: [UInt8], to file: URL, isSecret: Bool = false
   ) throws(LayoutFault) {
+    // Foundation would set the permissions only after it has written the bytes.
+    if isSecret { return try replace(key: bytes, at: file) }
     do {
       try FileManager.default.createDirectory(
         at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-      if isSecret {
-        // Made with its final permissions, so that it is never readable by others.
-        guard
-          FileManager.default.createFile(
-            atPath: file.path, contents: Data(bytes), attributes: [.posixPermissions: 0o600])
-        else { throw CocoaError(.fileWriteUnknown) }
-      } else {
-        try Data(bytes).write(to: file, options: .atomic)
-      }
+      try Data(bytes).write(to: file, options: .atomic)
     } catch {
       throw .unwritable(path: file.path, reason: error.localizedDescription)
     }
@@ -92,12 +86,14 @@ public enum Files {
 
   /// Replaces a key's file at once: whatever happens, the old one or the new one is there.
   public static func replace(key bytes: [UInt8], at file: URL) throws(LayoutFault) {
-    let new = file.appendingPathExtension("new")
+    let new = unfinished(file)
     // Left by one that was broken off.
     unsafe unlink(new.path)
     try create(key: bytes, at: new)
     guard unsafe rename(new.path, file.path) == 0 else {
-      throw .unwritable(path: file.path, reason: unsafe String(cString: strerror(errno)))
+      let reason = unsafe String(cString: strerror(errno))
+      unsafe unlink(new.path)
+      throw .unwritable(path: file.path, reason: reason)
     }
     // The new name is durable once its folder is.
     let folder = unsafe open(file.deletingLastPathComponent().path, O_RDONLY | O_CLOEXEC)
@@ -106,6 +102,11 @@ public enum Files {
     guard fsync(folder) == 0 else {
       throw .unwritable(path: file.path, reason: unsafe String(cString: strerror(errno)))
     }
+  }
+
+  /// Where `replace` writes first. People do not give their own files such a name.
+  public static func unfinished(_ file: URL) -> URL {
+    file.deletingLastPathComponent().appending(path: ".\(file.lastPathComponent).unfinished")
   }
 
   /// Reads a value from a file of JSON, which has no other fields than the value.

@@ -46,8 +46,11 @@ extension JSONOutline {
     var seen: Set<[String]> = []
     for field in outline.fields {
       guard seen.insert(field.path).inserted else { throw .repeated(field) }
-      if field.literal != "null", !has(known, field.path[...]) {
-        throw .unknown(field, meant: names(in: value).first(where: field.isMisspelling))
+      guard !has(known, field.path[...]) else { continue }
+      // What is `nil` is not encoded.
+      let names = names(in: value)
+      guard field.literal == "null", names.contains(field.path.last ?? "") else {
+        throw .unknown(field, meant: names.first(where: field.isMisspelling))
       }
     }
     return value

@@ -18,7 +18,7 @@ public struct TraceSpan: Sendable {
   let kind: Kind
   let transaction: Digest
   let startNs: UInt64
-  let endNs: UInt64
+  var endNs: UInt64
   let attributes: KeyValuePairs<String, String>
   let failure: String?
 
@@ -28,14 +28,13 @@ public struct TraceSpan: Sendable {
   ///   - failure: The code of what went wrong.
   public init(
     _ name: String, _ kind: Kind = .inner, of transaction: Digest, startNs: UInt64,
-    endNs: UInt64 = Tracer.nowNs, attributes: KeyValuePairs<String, String> = [:],
-    failure: String? = nil
+    attributes: KeyValuePairs<String, String> = [:], failure: String? = nil
   ) {
     self.name = name
     self.kind = kind
     self.transaction = transaction
     self.startNs = startNs
-    self.endNs = max(startNs, endNs)
+    endNs = startNs
     self.attributes = attributes
     self.failure = failure
   }

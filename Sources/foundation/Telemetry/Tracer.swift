@@ -1,5 +1,4 @@
 public import Cryptography
-internal import Foundation
 internal import Synchronization
 
 /// Keeps the spans of a process until they are exported. Recording never waits: beyond a bound
@@ -11,9 +10,8 @@ public final class Tracer: Sendable {
   /// The tracer of the process; `nil` while tracing is off.
   public static var shared: Tracer? { installed.load() }
 
-  /// Nanoseconds since 1970.
-  public static var nowNs: UInt64 { UInt64(max(0, Date().timeIntervalSince1970) * 1e9) }
-
+  /// The clock of its spans: nanoseconds since 1970.
+  public let nowNs: @Sendable () -> UInt64
   /// Transactions are traced whose ids begin with a 32-bit number below this one.
   private let threshold: UInt64
   private let state = Mutex<(spans: [TraceSpan], dropped: UInt64)>(([], 0))
@@ -21,8 +19,9 @@ public final class Tracer: Sendable {
   /// - Parameter ratio: The share of transactions to trace, 0 to 1. Programs with the same ratio
   ///   choose the same ones.
   /// - Returns: `nil` for any other ratio.
-  public init?(ratio: Double) {
+  public init?(ratio: Double, nowNs: @escaping @Sendable () -> UInt64) {
     guard 0...1 ~= ratio else { return nil }
+    self.nowNs = nowNs
     threshold = UInt64(ratio * 0x1p32)
   }
 
@@ -34,9 +33,11 @@ public final class Tracer: Sendable {
     transaction.bytes.prefix(4).reduce(0) { $0 << 8 | UInt64($1) } < threshold
   }
 
-  /// Keeps a span, if its transaction is traced.
+  /// Keeps a span that ends now, if its transaction is traced.
   public func record(_ span: TraceSpan) {
     guard traces(span.transaction) else { return }
+    var span = span
+    span.endNs = max(span.startNs, nowNs())
     state.withLock { state in
       if state.spans.count < Self.spansMax { state.spans.append(span) } else { state.dropped += 1 }
     }

@@ -37,7 +37,8 @@ extension BackupFault: CustomStringConvertible {
     switch self {
     case .layout(let fault): "\(fault)"
     case .ledger(let fault): "\(fault)"
-    case .damaged(let file, let reason): "the backup is damaged in \(file): \(reason)"
+    case .damaged(let file, let reason):
+      "the backup is damaged in \(file): \(reason); --files N checks or restores its first N files"
     case .refused(let reason): reason
     }
   }

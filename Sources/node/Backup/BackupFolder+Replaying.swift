@@ -22,18 +22,18 @@ extension BackupFolder {
     progress: (UInt64) -> Void = { _ in }
   ) throws(BackupFault) -> Index {
     try BackupFault.catching(in: url) {
-      let index = try index(of: genesis, key: key.publicKey)
-      guard index.files > 0 else {
+      let index = try firstFiles == nil ? index(of: genesis, key: key.publicKey) : nil
+      guard let files = firstFiles ?? index?.files, files > 0 else {
         throw BackupFault.refused(reason: "\(url.path) holds no block yet")
       }
-      guard try Files.read(genesisFile) == genesis.document else {
+      guard try index == nil || Files.read(genesisFile) == genesis.document else {
         throw BackupFault.damaged(
           file: genesisFile.path, reason: "it is not the genesis document of this chain")
       }
       let ledger = try Ledger(
         store: store, genesis: genesis, genesisState: BlockExecutor.genesisState(genesis))
       var found = Index(of: genesis, key: key.publicKey)
-      for number in 1...index.files {
+      for number in 1...files {
         var replay = Replay(ledger: ledger, executor: executor, file: file(number))
         var frames = try FrameReader(file(number), number: number, of: genesis, with: key)
         while let frame = try frames.next() {
@@ -46,12 +46,12 @@ extension BackupFolder {
         found.add(fileOf: try frames.byteCount, upTo: tip.header)
       }
       found.firstHeight = ledger.heldFrom
-      guard found == index else {
+      guard index == nil || found == index else {
         throw BackupFault.damaged(
           file: indexFile.path, reason: "it does not describe the blocks in the files")
       }
       try ledger.beginForgetting()
-      return index
+      return found
     }
   }
 }

@@ -1,6 +1,6 @@
 public import Cryptography
 internal import Foundation
-internal import LedgerModel
+public import LedgerModel
 public import LedgerStore
 internal import Merkle
 internal import NetworkLayout
@@ -11,10 +11,37 @@ extension BackupFolder {
   /// Bytes after which a file ends, so that an interrupted run loses little.
   public static let fileBytes: UInt64 = 256 << 20
 
+  /// Begins an empty backup in a folder that is missing or empty.
+  ///
+  /// Adding never does that: an empty folder may be a disk that is not mounted.
+  /// - Parameter key: The sealing key that will open the backup.
+  public func create(for genesis: Genesis, key: PublicKey) throws(BackupFault) {
+    try BackupFault.catching(in: url) {
+      guard key.suite == genesis.suite.id else {
+        throw BackupFault.refused(
+          reason: "the backup key is of suite \(key.suite.name): create one with 'yilian key "
+            + "create --suite \(genesis.suite.id.name)'")
+      }
+      if !FileManager.default.fileExists(atPath: url.path) {
+        try FileManager.default.createDirectory(
+          at: url, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+      }
+      try FolderLock.holding(url) { _ in
+        let harmless = ["lost+found", Files.unfinished(indexFile).lastPathComponent]
+        guard
+          try FileManager.default.contentsOfDirectory(atPath: url.path)
+            .allSatisfy(harmless.contains)
+        else {
+          throw BackupFault.refused(
+            reason: "\(url.path) is not empty: name a new folder, or leave out --new")
+        }
+        try Files.replace(key: try Index(of: genesis, key: key).encoded(), at: indexFile)
+      }
+    }
+  }
+
   /// Adds the blocks of a ledger that the backup lacks, up to the newest with a certificate. Each
   /// is judged before it is written (K3).
-  ///
-  /// A missing folder is created, but not its parent, which may be a disk that is not mounted.
   /// - Parameters:
   ///   - key: The sealing key that will open the backup.
   ///   - progress: Gets the height of each block.
@@ -26,41 +53,19 @@ extension BackupFolder {
     progress: (UInt64) -> Void = { _ in }
   ) throws(BackupFault) -> (before: Index, after: Index) {
     try BackupFault.catching(in: url) {
-      guard key.suite == ledger.suite.id else {
+      guard FileManager.default.fileExists(atPath: indexFile.path) else {
         throw BackupFault.refused(
-          reason: "the backup key is of suite \(key.suite.name): create one with 'yilian key "
-            + "create --suite \(ledger.suite.id.name)'")
-      }
-      if !FileManager.default.fileExists(atPath: url.path) {
-        try FileManager.default.createDirectory(
-          at: url, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+          reason: "\(url.path) has no backup.json: mount its disk, or begin a backup with --new")
       }
       return try FolderLock.holding(url) { _ in
-        let before = try begin(ledger.genesis, key: key)
+        let before = try index(of: ledger.genesis, key: key)
+        if before.files == 0 { try Files.replace(key: ledger.genesis.document, at: genesisFile) }
         var run = Run(
           folder: self, ledger: ledger, key: key, fileBytes: fileBytes, index: before)
         try run.addAll(progress)
         return (before, run.index)
       }
     }
-  }
-
-  /// The index of the backup that is there, or of a new one.
-  private func begin(_ genesis: Genesis, key: PublicKey) throws -> Index {
-    if !FileManager.default.fileExists(atPath: indexFile.path) {
-      let harmless = ["lost+found", indexFile.lastPathComponent + ".new"]
-      guard
-        try FileManager.default.contentsOfDirectory(atPath: url.path)
-          .allSatisfy(harmless.contains)
-      else {
-        throw BackupFault.refused(
-          reason: "\(url.path) has files and no backup.json: name a backup, or a new folder")
-      }
-      try Files.replace(key: try Index(of: genesis, key: key).encoded(), at: indexFile)
-    }
-    let index = try index(of: genesis, key: key)
-    if index.files == 0 { try Files.replace(key: genesis.document, at: genesisFile) }
-    return index
   }
 }
 

@@ -34,9 +34,15 @@ public struct BackupFolder: Sendable {
   /// The folder.
   public let url: URL
 
+  /// How many files a replay reads, whatever the index says; `nil` to follow the index.
+  let firstFiles: Int?
+
   /// Names the folder, which need not exist.
-  public init(_ path: String) {
+  /// - Parameter firstFiles: Saves what is sound of a damaged backup: a replay reads so many files,
+  ///   at least one, and no index.
+  public init(_ path: String, firstFiles: Int? = nil) {
     url = URL(filePath: path, directoryHint: .isDirectory)
+    self.firstFiles = firstFiles
   }
 
   var indexFile: URL { url.appending(path: "backup.json") }
@@ -65,6 +71,10 @@ public struct BackupFolder: Sendable {
       throw BackupFault.refused(
         reason: "\(url.path) is encrypted for another key: use the key file whose sealing key is "
           + "\(index.key)")
+    }
+    // A run that is killed leaves one file beyond the index, and never two.
+    guard !FileManager.default.fileExists(atPath: file(min(index.files, .max - 2) + 2).path) else {
+      throw BackupFault.damaged(file: indexFile.path, reason: "it is older than the other files")
     }
     var found: UInt64 = 0
     for number in (0..<index.files).lazy.map({ $0 + 1 }) {

@@ -27,7 +27,8 @@ struct TraceExport: Sendable {
       throw ValidationError("OTEL_EXPORTER_OTLP_ENDPOINT is '\(endpoint)': use http://HOST:4318.")
     }
     let ratio = environment["OTEL_TRACES_SAMPLER_ARG"] ?? "1"
-    guard let tracer = Double(ratio).flatMap(Tracer.init) else {
+    let nowNs: @Sendable () -> UInt64 = { UInt64(max(0, Date().timeIntervalSince1970) * 1e9) }
+    guard let share = Double(ratio), let tracer = Tracer(ratio: share, nowNs: nowNs) else {
       throw ValidationError("OTEL_TRACES_SAMPLER_ARG is '\(ratio)': use a number from 0 to 1.")
     }
     url = endpoint + (endpoint.hasSuffix("/") ? "" : "/") + "v1/traces"

@@ -1,3 +1,4 @@
+internal import Foundation
 internal import HummingbirdCore
 internal import Logging
 internal import NIOCore
@@ -13,6 +14,11 @@ public struct ServedCertificate: Sendable {
   /// Reads both files; this blocks.
   /// - Throws: `APIFault.certificate` if one cannot be read, or they do not belong together.
   public init(_ files: APIConfiguration.TLSFiles) throws(APIFault) {
+    for path in [files.certificateChain, files.privateKey]
+    where !FileManager.default.isReadableFile(atPath: path) {
+      throw .certificate(
+        path: path, reason: "the node's user may not read it, or it does not exist")
+    }
     let chain: [NIOSSLCertificate]
     let key: NIOSSLPrivateKey
     do { chain = try NIOSSLCertificate.fromPEMFile(files.certificateChain) } catch {

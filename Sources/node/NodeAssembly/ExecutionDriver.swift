@@ -65,7 +65,7 @@ final class ExecutionDriver: Sendable {
       for work in toExecute.receive(waitMs: 60_000) {
         guard let work else { return }
         do {
-          let startNs = Tracer.shared.map { _ in Tracer.nowNs }
+          let startNs = Tracer.shared?.nowNs()
           try pass(Executed(work: work, startNs: startNs, result: try result(of: work)))
         } catch {
           return failed(error)

@@ -24,6 +24,10 @@ struct Reloader: Sendable {
     let new: Reloadable
     do {
       new = try Reloadable(home: home, suite: suite)
+      // What waits for the next start must not make that fail.
+      if !new.configuration.fieldsNeedingRestart(since: started).isEmpty {
+        _ = try NodeParts.read(home)
+      }
     } catch {
       watch.configuration.isValid = false
       return logger.error("configuration not reloaded", metadata: ["reason": "\(error)"])

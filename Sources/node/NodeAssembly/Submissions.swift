@@ -107,16 +107,13 @@ final class Submissions: Sendable {
     let reply = answer.map { $0.response(to: id) }
     for waiter in waiters { waiter.tell(reply) }
     if let tracer = Tracer.shared, tracer.traces(id), let first = waiters.first {
-      tracer.record(Self.span(id, answer, waitedMs: Clock.now().steadyMs - first.sinceMs))
+      let (nowNs, waitedNs) = (tracer.nowNs(), (Clock.now().steadyMs - first.sinceMs) * 1_000_000)
+      let failure: String? = if case .failure(let problem) = answer { problem.code } else { nil }
+      tracer.record(
+        TraceSpan(
+          "order and answer", .server, of: id, startNs: nowNs - min(nowNs, waitedNs),
+          failure: failure))
     }
-  }
-
-  private static func span(_ id: Digest, _ answer: Answer, waitedMs: UInt64) -> TraceSpan {
-    let nowNs = Tracer.nowNs
-    let failure: String? = if case .failure(let problem) = answer { problem.code } else { nil }
-    return TraceSpan(
-      "order and answer", .server, of: id, startNs: nowNs - min(nowNs, waitedMs * 1_000_000),
-      endNs: nowNs, failure: failure)
   }
 
   /// Answers those who have waited for too long. Called at least once a second.

@@ -2,7 +2,7 @@ internal import Logging
 internal import NodeCore
 
 /// Logs what needs an operator soon, for those who have no monitor: a certificate that expires,
-/// and peers of another version.
+/// peers of another version, and a wrong clock.
 struct Warnings {
   private static let interval = Duration.seconds(5)
 
@@ -10,6 +10,7 @@ struct Warnings {
   /// The days left of the newest warning, which is repeated when they change.
   private var warnedDays: Int?
   private var warnedVersions: [String] = []
+  private var warnedOfClock = false
 
   init(logger: Logger) { self.logger = logger }
 
@@ -19,6 +20,7 @@ struct Warnings {
     repeat {
       warnings.update(certificateDaysLeft: service.certificateDaysLeft)
       warnings.update(otherVersions: service.otherVersions)
+      warnings.update(clockBehindMs: service.watch.overview?.clockBehindMs ?? 0)
     } while (try? await Task.sleep(for: interval)) != nil
   }
 
@@ -32,6 +34,17 @@ struct Warnings {
       logger.warning(
         "certificate expires soon: replace it and send SIGHUP", metadata: ["days": "\(days)"])
     }
+  }
+
+  /// A warning ends only well below its limit, so a clock near the limit does not fill the log.
+  mutating func update(clockBehindMs: Int64) {
+    let isWrong = clockBehindMs.magnitude >= (warnedOfClock ? 1_000 : 2_000)
+    guard isWrong != warnedOfClock else { return }
+    warnedOfClock = isWrong
+    guard isWrong else { return logger.notice("this node's clock agrees with the validators'") }
+    logger.warning(
+      "this node's clock differs from the validators': check its time service (NTP)",
+      metadata: ["behind in ms": "\(clockBehindMs)"])
   }
 
   mutating func update(otherVersions: [String]) {

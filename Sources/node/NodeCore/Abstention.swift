@@ -96,7 +96,8 @@ struct Abstention {
       + "quorum remembers its votes. Do that only if "
       + (isRemembered
         ? "all other validators have all their data"
-        : "no newer data of a validator is left anywhere: what only lost data had is gone then")
+        : "no newer data of a validator is left anywhere: what only lost data had is gone then. "
+          + "After a restore, 'yilian node resume' checks that and writes the file")
   }
 }
 

@@ -30,6 +30,7 @@ struct Run: AsyncParsableCommand {
     var rotation = await LogRotation(logger)
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     do {
+      try HomeOwner(ofForeign: folder)?.refuseRoot()
       let node = try Node(home: folder, logger: logger) { [log] in log.setLevel($0) }
       rotation.reload = { await node.reload() }
       let pidFile = folder.appending(path: "node.pid")
@@ -55,5 +56,9 @@ struct Check: ParsableCommand {
   @Option(help: "The node's home: the folder with its node.json.")
   var home: String
 
-  func run() throws { try Node.check(home: URL(filePath: home, directoryHint: .isDirectory)) }
+  func run() throws {
+    let folder = URL(filePath: home, directoryHint: .isDirectory)
+    try HomeOwner(ofForeign: folder)?.become()
+    try Node.check(home: folder)
+  }
 }

@@ -111,9 +111,10 @@ actor ForwardingDriver {
       switch outcome {
       case .done:
         queue.finish(change.position)
-        Tracer.shared?.record(
+        guard let tracer = Tracer.shared else { break }
+        tracer.record(
           TraceSpan(
-            "forward", of: change.transaction, startNs: Tracer.pastNs(change.timeMs),
+            "forward", of: change.transaction, startNs: tracer.pastNs(change.timeMs),
             attributes: ["yilian.channel": channel]))
       case .waiting: break
       case .failed(let reason):

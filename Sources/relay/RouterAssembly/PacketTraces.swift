@@ -18,7 +18,7 @@ struct PacketTraces {
     guard ["relay.sent", "relay.received"].contains(event.namespace), event.operation != "giveUp",
       let transaction = Digest(event.transactionID.octets)
     else { return }
-    let (packet, timeNs) = (event.key, Tracer.pastNs(event.timeMs))
+    let (packet, timeNs) = (event.key, tracer.pastNs(event.timeMs))
     tracer.record(
       TraceSpan(
         "packet \(event.operation)", of: transaction, startNs: timeNs,
@@ -38,5 +38,5 @@ struct PacketTraces {
 
 extension Tracer {
   /// A block's time in nanoseconds, and no later than now: it is only the node's word.
-  static func pastNs(_ timeMs: UInt64) -> UInt64 { min(timeMs, nowNs / 1_000_000) * 1_000_000 }
+  func pastNs(_ timeMs: UInt64) -> UInt64 { min(timeMs, nowNs() / 1_000_000) * 1_000_000 }
 }

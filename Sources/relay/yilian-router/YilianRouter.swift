@@ -30,6 +30,7 @@ struct Run: AsyncParsableCommand {
     let rotation = await LogRotation(logger)
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     do {
+      try HomeOwner(ofForeign: folder)?.refuseRoot()
       let router = try Router(home: folder, logger: logger)
       let pidFile = folder.appending(path: "router.pid")
       try Data("\(ProcessInfo.processInfo.processIdentifier)\n".utf8).write(to: pidFile)

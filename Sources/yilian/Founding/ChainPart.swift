@@ -121,6 +121,13 @@ extension ChainPart {
       genesis.validators += part.nodeRecords
       genesis.members += try part.participants.members.map(part.record)
     }
+    // Nothing could mend that later: every change needs a decision.
+    let voters = Set(genesis.members.filter { $0.roles.contains("governor") }.map(\.organisation))
+    guard 3 * voters.count > 2 * genesis.organisations.count else {
+      throw Failure.refused(
+        "only \(voters.count) of \(genesis.organisations.count) organisations have a member with "
+          + "the role governor, and a decision needs more than two thirds: make their parts again")
+    }
     let document = Genesis.document(genesis)
     _ = try Genesis(document: document)
     return document

@@ -96,7 +96,7 @@ extension FoundCommand {
         }
         Terminal.print("chain id \(genesis.chainID.hex)")
         Terminal.print(
-          "compare it with the other founders, then: yilian network start --dir \(dir)")
+          "compare it with the other founders, then: \(StartHint.command(dir: dir))")
       } catch {
         throw Failure(error)
       }
@@ -128,7 +128,7 @@ extension FoundCommand {
         try NetworkFolder(dir).adopt(document, named: chain.name, nodes: nodes)
         Terminal.print("chain id \(chain.chainID.hex)")
         Terminal.print(
-          "compare it with the other founders, then: yilian network start --dir \(dir)")
+          "compare it with the other founders, then: \(StartHint.command(dir: dir))")
       } catch {
         throw Failure(error)
       }

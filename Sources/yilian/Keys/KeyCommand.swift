@@ -132,7 +132,7 @@ extension KeyCommand {
       let keys = try files.map { try KeyFile.open($0, passphraseFile: passphraseFile) }
       let new = try SecretBytes(newPassphraseFile: newPassphraseFile)
       for (file, bytes) in zip(files, try keys.map { try $0.encoded(passphrase: new) }) {
-        try Files.replace(key: bytes, at: URL(filePath: file))
+        try KeyFile.replace(file, by: bytes)
         Terminal.print("\(file) opens with the new passphrase")
       }
     }

@@ -1,5 +1,6 @@
 internal import Cryptography
 internal import Foundation
+internal import Glibc
 internal import NetworkLayout
 internal import Wording
 
@@ -25,6 +26,16 @@ extension KeyFile {
     do { return try parse(text) } catch { throw Failure.refused("\(path) does not open: \(error)") }
   }
 
+  /// Replaces the file that a path leads to. It keeps its owner, so that a service still reads it
+  /// after root has changed it.
+  static func replace(_ path: String, by bytes: [UInt8]) throws {
+    let file = URL(filePath: path).resolvingSymlinksInPath()
+    var old = stat()
+    let hasOwner = unsafe stat(file.path, &old) == 0
+    try Files.replace(key: bytes, at: file)
+    if hasOwner, geteuid() == 0 { unsafe lchown(file.path, old.st_uid, old.st_gid) }
+  }
+
   /// These keys as a file under a passphrase.
   func encoded(passphrase: SecretBytes) throws -> [UInt8] {
     let text = try Self.encode(
@@ -45,6 +56,10 @@ extension SecretBytes {
     if !FileManager.default.fileExists(atPath: path) {
       try Files.create(key: Array((randomBytes(24).hex + "\n").utf8), at: URL(filePath: path))
     }
-    try self.init(passphraseFile: path)
+    let passphrase = try Files.passphrase(in: URL(filePath: path))
+    guard !passphrase.isEmpty else {
+      throw Failure.refused("\(path) is empty: write a passphrase into it, or name a new file")
+    }
+    self.init(copying: passphrase)
   }
 }

@@ -16,9 +16,9 @@ extension KeyCommand {
 
     func run() async throws {
       let keys = try former.open()
-      try await former.requireUnused([keys.identity.signing])
+      try await former.requireFormer(keys.identity, destroying: [keys.identity.signing])
       let text = try keys.archived(passphrase: SecretBytes(passphraseFile: former.passphraseFile))
-      try former.overwrite { try Files.replace(key: Array(text.utf8), at: $0) }
+      try former.overwrite { try KeyFile.replace($0.path, by: Array(text.utf8)) }
       try keys.signing.device?.destroy(keys.identity.signing)
       Terminal.print("destroyed the signing key \(keys.identity.signing.encoded.hex)")
       Terminal.print("\(former.file) still opens what was sealed to it")
@@ -42,7 +42,7 @@ extension KeyCommand {
         throw Failure.refused(
           "\(former.file) has the keys of \(keys.identity.name), not of \(confirm)")
       }
-      try await former.requireUnused([signing, sealing])
+      try await former.requireFormer(keys.identity, destroying: [signing, sealing])
       // The sealing key goes last: until then the file opens, and the command can be repeated.
       for key in [signing, sealing] { try keys.signing.device?.destroy(key) }
       try former.overwrite { try FileManager.default.removeItem(at: $0) }
@@ -86,16 +86,26 @@ struct FormerKey: ParsableArguments {
 
   func open() throws -> KeyFile { try KeyFile.open(file, passphraseFile: passphraseFile) }
 
-  /// Refuses keys with which a node, member or router acts now.
-  func requireUnused(_ keys: [PublicKey]) async throws {
+  /// Refuses keys with which a node, member or router acts now. It also refuses a file that the
+  /// chain has never known: that may be another chain's, or wait for a decision.
+  func requireFormer(_ identity: PublicIdentity, destroying keys: [PublicKey]) async throws {
     guard !unregistered else { return }
     let chain = [("--dir", dir), ("--node", node), ("--genesis", genesis)]
       .compactMap { option, value in value.map { "\(option)=\($0)" } }
     try await withLedger(try ConnectionOptions.parse(chain)) { ledger in
-      for holder in try await ledger.keyHolders(channels: channel)
+      let holders = try await ledger.keyHolders(channels: channel)
+      for holder in holders
       where !holder.isSuspended && keys.contains(where: { holder.keys.contains($0.encoded) }) {
         throw Failure.refused(
           "the chain has this key for \(holder.name): rotate or suspend it first")
+      }
+      let registered = try await ledger.keys(
+        everRegisteredFor: holders.filter { $0.role != .member || $0.name == identity.name })
+      guard [identity.signing, identity.sealing].contains(where: { registered[$0.encoded] != nil })
+      else {
+        throw Failure.refused(
+          "this chain has never registered the keys in \(file): name their chain, or pass "
+            + "--unregistered if no chain has them and no open decision names them")
       }
     }
   }

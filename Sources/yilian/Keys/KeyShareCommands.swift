@@ -58,7 +58,11 @@ extension KeyCommand {
 
     func run() throws {
       let shares = try files.map { file in
-        try KeyFile.read(file) { (text) throws(CryptographyFault) in try KeyShare(text) }
+        try KeyFile.read(file) { (text) throws(CryptographyFault) in
+          // A share is typed from paper, with any editor's ends of lines.
+          let lines = text.split(whereSeparator: \.isNewline)
+          return try KeyShare(lines.map { $0.trimmingCharacters(in: .whitespaces) + "\n" }.joined())
+        }
       }
       for (file, share) in zip(files, shares) where !share.belongs(with: shares[0]) {
         throw Failure.refused("\(files[0]) and \(file) are not of one split, or one is forged")

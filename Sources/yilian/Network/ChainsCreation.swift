@@ -35,13 +35,14 @@ struct ChainsCreation {
 
   /// One after the other, each on the ports after those of the chain before.
   private var networks: [NetworkCreation] {
-    var port = basePort
+    var (port, deskPort) = (basePort, basePort + DeskProcess.portOffset)
     return manifest.chains.map { chain in
-      defer { port += chain.nodeCount }
+      defer { (port, deskPort) = (port + chain.nodeCount, deskPort + (chain.desks?.count ?? 0)) }
       return NetworkCreation(
         folder: folder.chain(chain.name), name: chain.name, suite: chain.suite, nodes: chain.nodes,
         observers: chain.observers ?? 0, basePort: port,
         participants: chain.participants ?? Participants(organisations: [], members: []),
+        desks: chain.desks ?? [], deskPort: deskPort,
         called: { $0 == "base-port" ? "--\($0)" : "\($0) of chain \(chain.name)" })
     }
   }

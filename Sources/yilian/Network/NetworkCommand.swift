@@ -87,7 +87,7 @@ extension NetworkCommand {
           ).create()
         }
         Terminal.print("created \(dir)")
-        Terminal.print("start it with: yilian network start --dir \(dir)")
+        Terminal.print("start it with: \(StartHint.command(dir: dir))")
       } catch {
         throw Failure(error)
       }

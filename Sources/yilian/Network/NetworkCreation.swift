@@ -18,6 +18,8 @@ struct NetworkCreation {
   let participants: Participants
   /// Members who get a desk.
   var desks: [String] = []
+  /// The port of the first desk, if it does not follow from `basePort`.
+  var deskPort: Int?
   /// What messages call a choice of the caller.
   var called: (String) -> Words = { "--\($0)" }
 
@@ -42,7 +44,7 @@ struct NetworkCreation {
       throw Failure.usage("\(called("base-port")) is \(basePort): use 1 to \(lastPort)")
     }
     let members = participants.members.map(\.id)
-    for desk in desks { _ = try choice(desk, "--desks", of: members) }
+    for desk in desks { _ = try choice(desk, "desks", of: members) }
     return suiteID
   }
 
@@ -107,7 +109,7 @@ struct NetworkCreation {
       try DeskProcess(of: member.id, in: folder).create(
         for: member, governor: governor?.id,
         nodes: (0..<nodes).map { configuration(of: $0).apiURL },
-        port: basePort + DeskProcess.portOffset + index)
+        port: (deskPort ?? basePort + DeskProcess.portOffset) + index)
     }
     let document = Genesis.document(genesis)
     _ = try Genesis(document: document)

@@ -55,7 +55,7 @@ extension NetworkCommand {
     }
 
     private func noneIsUp(_ dir: String) -> Words {
-      "no node is up: start them with 'yilian network start --dir \(dir)'"
+      "no node is up: start them with '\(StartHint.command(dir: dir))'"
     }
 
     private func show(_ rows: [NodeStatus], _ noneIsUp: Words) throws {

@@ -58,7 +58,7 @@ struct ImportRecords<Kind: RecordDomain>: AsyncParsableCommand {
       }
       let submitter = try await RecordSubmitter<Kind>(
         ledger, as: identity, owner: owner, person: person ?? "",
-        updates: update, rehearses: options.rehearse)
+        updates: update, rehearsalMs: options.rehearse ? nowMs() : nil)
       var records = RecordImport(submitter)
       if !json { records.show = { Terminal.print($0, $1) } }
       records.progress = { Terminal.progress("\($0)") }

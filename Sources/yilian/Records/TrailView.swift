@@ -105,7 +105,7 @@ struct TrailView: Encodable {
   }
 
   private static func message(of event: AssetEvent) -> String? {
-    guard ["send", "receive", "acknowledge", "compensate"].contains(event.operation),
+    guard ["send", "share", "receive", "acknowledge", "compensate"].contains(event.operation),
       let step = try? RelayStep(strict: event.details, limit: Limits.valueBytes)
     else { return nil }
     return step.messageType.isEmpty ? nil : step.messageType

@@ -71,6 +71,12 @@ enum ShareMessage: PlainMessage {
     }
   }
 
+  /// An auditor of the invoice sees that it left the chain. Its use has not changed, so this is no
+  /// `send`, after which its copies get a status.
+  static func trace(_ packet: RelayPacket, _ share: InvoiceShare, _ scope: inout CallScope) {
+    scope.note(in: asset(share.facts), "share", details: packet.step)
+  }
+
   static func received(
     _ packet: RelayPacket, _ sealed: RelaySealed, _ share: InvoiceShare,
     _ before: InvoiceState?, _ scope: inout CallScope

@@ -34,17 +34,20 @@ extension Desk {
     roles: [["registrar"]], body: .fields(["person": .string, "unit": .string]),
     answer: .shape(["code": .string, "expiresMs": .whole])
   ) { desk, call in
-    let end = nowMs() + AuthorisationContract.Limit.codeMs
+    let end = desk.nowMs() + AuthorisationContract.Limit.codeMs
     let account = try await call.owner().name(for: desk.identity, on: desk.ledger)
-    let code = try await desk.ledger.issueCode(for: account, by: desk.identity)
+    let code = try await withoutPseudonym {
+      try await desk.ledger.issueCode(for: account, by: desk.identity)
+    }
     desk.logger.info("issued a code", metadata: ["operator": "\(call.user.name)"])
     return WebResponse(["code": .text(code), "expiresMs": .number(end)])
   }
 
   private func find(_ call: Call) async throws -> WebResponse {
     let owner = try call.owner()
+    logger.info("looks a person up", metadata: ["operator": "\(call.user.name)"])
     let tags = try await owner.tags(for: identity, on: ledger)
-    let now = today().number / 10_000
+    let now = today.number / 10_000
     var lists: [(kind: String, year: UInt32, asset: AssetID)] = []
     for kind in Kind.all where kind.lists.contains(where: \.isOfPersons) {
       // Consents are listed by the year in which they end.
@@ -115,7 +118,7 @@ extension Desk {
         let job = Job(
           .answerUses, own.compactMap { AssetID(named: $0.0) },
           details: [
-            "use": use.asset.key, "member": state.member, "purpose": state.use.reason.purpose,
+            "use": use.asset.key, Job.asker: state.member, "purpose": state.use.reason.purpose,
             "authorisation": state.use.authorisation, "registrar": state.registrar,
           ])
         if state.status == .asked { try await follow(job) } else { try await todos.remove(job) }
@@ -139,9 +142,16 @@ extension Rule {
         _ = try await desk.ledger.answer(
           job.use, trusting: desk.rules.current.registrars, by: desk.identity)
       } catch {
-        // A consent that has ended never comes back.
-        guard case .refused("authorisation.expired", _, _, _) = error else { throw error }
-        try await desk.deny(job.use, because: "expired")
+        // No retry mends these, and a rival could fill the to-do list with them.
+        switch error {
+        case .refused("authorisation.expired", _, _, _):
+          try await desk.deny(job.use, because: "expired")
+        case .refused("authorisation.not_asked", _, _, _),
+          .refused("authorisation.outside_scope", _, _, _):
+          try await desk.deny(job.use, because: "changed")
+        case .sealing: try await desk.deny(job.use, because: "unreadable")
+        default: throw error
+        }
       }
     },
     decline: { desk, job in try await desk.deny(job.use, because: "owner") })
@@ -212,18 +222,33 @@ extension Step {
     try call.user.need(facts.deciders)
     guard facts.custodian.isEmpty else { return ["records": call.fields["records"] ?? []] }
     let owner = try call.owner()
-    var json: JSON = ["account": .text(try await owner.name(for: identity, on: ledger))]
+    let account = try await owner.name(for: identity, on: ledger)
+    // Only a person whose identity was checked for this request is looked up: otherwise a registrar
+    // could learn of anybody's records by trying days.
+    try await withoutPseudonym {
+      let accept = AuthorisationAccept.with { ($0.name, $0.account) = (asset.key, account) }
+      _ = try await desk.rehearse(ledger.prepare(AuthorisationContract.name, "accept", accept).call)
+    }
+    var json: JSON = ["account": .text(account)]
     json["records"] = call.fields["records"]
     guard json["records"] == nil, facts.records.isEmpty else { return json }
     let records = try await ledger.records(
       coveredBy: facts, concerning: owner.tags(for: identity, on: ledger),
-      untilYear: today().number / 10_000)
+      untilYear: desk.today.number / 10_000)
     guard 1...AuthorisationContract.Limit.records ~= records.count else {
       throw Problem.invalid(
         "records", .number(records.count),
         remedy: "a consent names 1 to 64 records of the person: ask for other days, or give a list")
     }
     return json + ["records": .texts(records)]
+  }
+}
+
+/// A refusal names the account, which only keepers may look up.
+private func withoutPseudonym<Value>(_ work: () async throws -> Value) async throws -> Value {
+  do { return try await work() } catch LedgerClientFault.refused(let code, let field, _, let remedy)
+  {
+    throw LedgerClientFault.refused(code: code, field: field, value: "", remedy: remedy)
   }
 }
 

@@ -8,17 +8,22 @@ extension Kind {
   /// Records that the methods of another kind make and change.
   static let further = [Payments.contract, Budgets.contract]
 
+  /// Those who work with money. A claim's facts say why a person was treated.
+  private static let money = [["clerk", "handler", "reviewer", "treasurer", "bank", "auditor"]]
+
   var withDomain: Kind {
     var kind = self
     switch name {
     case Accounts.name: (kind.importer, kind.roles) = (Importer(Accounts.self), .only(.keeper))
     case Archives.name: (kind.importer, kind.hasLayout) = (Importer(Archives.self), true)
     case Publications.name:
-      (kind.importer, kind.furtherRoutes) = (Importer(Publications.self), [Desk.catalogueRoute])
+      kind.importer = Importer(Publications.self)
+      kind.furtherRoutes = [Desk.publishingRoute, Desk.catalogueRoute]
     case Settlements.name: (kind.importer, kind.hasLayout) = (Importer(Settlements.self), true)
-    case Claims.name: kind.importer = Importer(Claims.self)
-    case Funds.name: kind.importer = Importer(Funds.self)
-    case Statements.name: kind.importer = Importer(Statements.self)
+    case Claims.name: (kind.importer, kind.roles) = (Importer(Claims.self), Self.money)
+    case Funds.name: (kind.importer, kind.roles) = (Importer(Funds.self), Self.money)
+    case Statements.name: (kind.importer, kind.roles) = (Importer(Statements.self), Self.money)
+    case Payments.name, Budgets.name: kind.roles = Self.money
     case InvoiceContract.name:
       (kind.importer, kind.hasLayout) = (.invoices, true)
       // These are about questions to a keeper, not about an invoice.

@@ -15,11 +15,10 @@ internal import Wire
 
 extension Importer {
   static let invoices = Importer(roles: InvoiceContract.contract.method("putBlue")?.roles ?? []) {
-    list, ledger, identity, call in
+    list, ledger, desk, call in
     let recorder = try await InvoiceRecorder(
-      ledger, as: identity, owner: call.query["owner"]?.text, person: call.user.name,
-      parser: InvoiceParser(),
-      signers: ledger.invoiceSigners())
+      ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.name,
+      parser: desk.invoices, signers: ledger.invoiceSigners(), nowMs: desk.nowMs)
     var rows: [ImportRow] = []
     try await recorder.record(list.files) { rows += $0 }
     return rows.map { row in
@@ -37,14 +36,12 @@ extension Desk {
     body: .file,
     answer: .shape(["kind": .string, "key": .string, "facts": .shape([:]), "blinding": .digits])
   ) { desk, call in
-    try await desk.readers.use(by: call.user) {
-      var found = try await blocking { try desk.recognise(call.body) }
-      // It confirms a guess at what is sealed.
-      if call.user.has(.only(.opener)) {
-        found["blinding"] = try await desk.blinding(of: call.body, as: found).map { .text($0.hex) }
-      }
-      return WebResponse(found)
+    var found = try await blocking { try desk.recognise(call.body) }
+    // It confirms a guess at what is sealed.
+    if call.user.has(.only(.opener)) {
+      found["blinding"] = try await desk.blinding(of: call.body, as: found).map { .text($0.hex) }
     }
+    return WebResponse(found)
   }
 
   /// Shows that a file is the original, without an opening. Only the member that sealed it can.
@@ -67,7 +64,7 @@ extension Desk {
         "kind": .text(InvoiceContract.name), "key": "\(name.code):\(name.number)", "facts": facts,
       ]
     }
-    switch try FileReader().read(ByteSource(file)).content {
+    switch try FileReader(invoices: invoices).read(ByteSource(file)).content {
     case .invoice(let found): return invoice(found.reference, found.totalAmount, found.issueDate)
     case .print(let found): return invoice(found.reference, found.totalAmount, found.issueDate)
     case let content:

@@ -61,18 +61,32 @@ extension Desk {
       guard let key = route.key(in: segments) else { continue }
       try user.need(route.roles)
       if !key.isEmpty { try Problem.check(name: key, of: "key") }
-      let limit = if case .file = route.body { Self.bodyBytes.file } else { Self.bodyBytes.json }
-      return try await request.withBody(limit: limit) { body in
-        guard request.header("content-type")?.hasPrefix("multipart/") != true else {
-          throw Problem.invalid(
-            "content-type", "", remedy: "send the file itself as the body, not a form")
-        }
-        let call = try Call(request, to: route, by: user, key: key, body: body)
-        guard let once = route.once else { return try await route.handler(self, call) }
-        return try await attempts.once(call, keeping: once) { try await route.handler(self, $0) }
+      guard case .file = route.body else {
+        return try await handle(request, by: route, key: key, limit: Self.bodyBytes.json)
+      }
+      // Before the body, whose memory one operator could otherwise take from all.
+      return try await readers.use(by: user) {
+        try await handle(request, by: route, key: key, limit: Self.bodyBytes.file)
       }
     }
     throw unknown
+  }
+
+  private func handle(
+    _ request: WebRequest, by route: Route, key: String, limit: Int
+  ) async throws -> WebResponse {
+    try await request.withBody(limit: limit) { body in
+      // A body can take an hour, in which its sender may be removed.
+      let user = try admit(request, isActivity: false)
+      try user.need(route.roles)
+      guard request.header("content-type")?.hasPrefix("multipart/") != true else {
+        throw Problem.invalid(
+          "content-type", "", remedy: "send the file itself as the body, not a form")
+      }
+      let call = try Call(request, to: route, by: user, key: key, body: body)
+      guard let once = route.once else { return try await route.handler(self, call) }
+      return try await attempts.once(call, keeping: once) { try await route.handler(self, $0) }
+    }
   }
 
   func admit(_ request: WebRequest, isActivity: Bool) throws -> DeskOperator {

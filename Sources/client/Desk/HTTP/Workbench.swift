@@ -9,7 +9,7 @@ enum Workbench {
       + "img-src 'self' blob:; connect-src 'self'; form-action 'self'; base-uri 'none'; "
       + "frame-ancestors 'none'; require-trusted-types-for 'script'",
     "referrer-policy": "no-referrer", "cache-control": "no-store",
-    "x-content-type-options": "nosniff",
+    "x-content-type-options": "nosniff", "cross-origin-opener-policy": "same-origin",
   ]
 
   private static let types = [

@@ -53,10 +53,10 @@ extension Desk {
       files = opened.files
       answer = ["use": .text(use.key), "proof": proof(opened.bundle, for: call)]
     }
-    answer["files"] = await onThread {
+    answer["files"] = await onThread { [reader = FileReader(invoices: invoices)] in
       .list(
         files.map { bytes, blinding in
-          let outline = (try? FileReader().read(ByteSource(bytes)))?.content.outline ?? Outline()
+          let outline = (try? reader.read(ByteSource(bytes)))?.content.outline ?? Outline()
           var json: JSON = [
             "type": .text(FileForm(bytes).nameExtension), "content": .base64(bytes),
             "fields": outline.json,

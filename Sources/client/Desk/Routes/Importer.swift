@@ -26,7 +26,7 @@ struct Importer: Sendable {
   let roles: [String]
   /// For what files leave out, each with its JSON Schema.
   var parameters: JSON = [:]
-  let record: @Sendable (FileList, RemoteLedger, Identity, Call) async throws -> [Row]
+  let record: @Sendable (FileList, RemoteLedger, Desk, Call) async throws -> [Row]
 
   func route(of kind: Kind) -> Route {
     let row = JSON.shape([
@@ -39,7 +39,7 @@ struct Importer: Sendable {
       roles: [roles], parameters: parameters + ["name": .string, "owner": .string], body: .file,
       answer: .shape(["records": .array(row), "receipts": .array(.shape(Desk.receiptFields))]),
       once: .answer
-    ) { desk, call in try await desk.readers.use(by: call.user) { try await answer(call, desk) } }
+    ) { desk, call in try await answer(call, desk) }
   }
 
   private func answer(_ call: Call, _ desk: Desk) async throws -> WebResponse {
@@ -49,7 +49,7 @@ struct Importer: Sendable {
       try Problem.check(name: owner, of: "owner")
     }
     let ((rows, folder), receipts) = try await desk.importing(call) { list, ledger, folder in
-      (try await record(list, ledger, desk.identity, call), folder)
+      (try await record(list, ledger, desk, call), folder)
     }
     let records = rows.map { row in
       var json: JSON = [
@@ -142,10 +142,16 @@ extension Importer {
     let options = Mirror(reflecting: Domain.Reading()).children.map { child in
       (name: String((child.label ?? "").dropFirst()), isFlag: child.value is Flag<Bool>)
     }
+    let help = JSON.read(Array(Domain.Reading._dumpHelp().utf8))?["command"]?["arguments"]
     var parameters = JSON(options.map { ($0.name, $0.isFlag ? .boolean : .string) })
+    if case .list(let arguments) = help {
+      for (option, argument) in zip(options, arguments) {
+        parameters[option.name]?["description"] = argument["abstract"]
+      }
+    }
     if Domain.contract.method("update") != nil { parameters["update"] = .boolean }
     self.init(roles: Domain.beginning?.roles ?? [], parameters: parameters) {
-      list, ledger, identity, call in
+      list, ledger, desk, call in
       let arguments = try options.compactMap { name, isFlag in
         let option = "--" + name.map { $0.isUppercase ? "-\($0.lowercased())" : "\($0)" }.joined()
         if isFlag { return try call.flag(name) ? option : nil }
@@ -154,8 +160,8 @@ extension Importer {
       var rows: [Row] = []
       var records = RecordImport(
         try await RecordSubmitter<Domain>(
-          ledger, as: identity, owner: call.query["owner"]?.text, person: call.user.name,
-          updates: call.flag("update"), rehearses: false))
+          ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.name,
+          updates: call.flag("update")))
       records.judged = { file, key, verdict in
         switch verdict {
         case .recorded, .known, .other:

@@ -68,6 +68,18 @@ enum OpenAPI {
       .joined()
   }
 
+  /// Of parameters that mean the same in every route.
+  private static let meanings = [
+    "key": "The record's key, as imports and searches give it.",
+    "limit": "Most hits of the page.", "cursor": "That of the page before.",
+    "rehearse": "Only try the step: nothing is signed.",
+    "name": "The file's name. Lines of JSON need one that ends with .jsonl.",
+    "owner": "The member who owns the records, if it is not the desk's own.",
+    "update": "Give records that are there a new version.",
+    "Idempotency-Key": "A request that repeats it within seven days gets the first outcome.",
+    "Yilian-Text": "Words that the contents must have, percent-encoded.",
+  ]
+
   private static func operation(_ route: Route) -> JSON {
     var parameters = route.parameters.fields.sorted { $0.key < $1.key }.map {
       name, schema -> JSON in
@@ -82,6 +94,11 @@ enum OpenAPI {
     }
     if route.once != nil {
       parameters.append(["name": "Idempotency-Key", "in": "header", "schema": .string])
+    }
+    for place in parameters.indices {
+      let name = parameters[place]["name"]?.text ?? ""
+      parameters[place]["description"] =
+        meanings[name].map(JSON.text) ?? parameters[place]["schema"]?["description"]
     }
     var operation: JSON = [
       "operationId": .text(route.name), "summary": .text(route.summary),

@@ -133,7 +133,10 @@ extension Desk {
   ) async throws -> (records: [ProvenValue], bundles: [WireProofBundle], cursor: String?) {
     let (filters, text) = (try kind.filters(of: call), call.query["text"])
     let cursor = try call.number("cursor").map { UInt64($0) }
-    if text != nil { try call.user.need(.only(.opener)) }
+    if text != nil {
+      try call.user.need(.only(.opener))
+      logger.info("searches texts", metadata: ["operator": "\(call.user.name)"])
+    }
     guard text == nil || rules.current.index.contains(kind.name) else {
       throw Problem.invalid(
         "text", "", remedy: "this desk keeps no texts of this kind: see rules.index")
@@ -152,6 +155,9 @@ extension Desk {
   fileprivate func list(_ list: AssetKind, of kind: Kind, _ call: Call) async throws -> WebResponse
   {
     try list.check(call.key)
+    if list.isOfPersons {
+      logger.info("reads a person's list", metadata: ["operator": "\(call.user.name)"])
+    }
     let answer = try await ledger.trail(
       of: AssetID(namespace: list.namespace, key: call.key), most: Self.eventsMax)
     guard answer.fact?.earlierPosition == nil else {

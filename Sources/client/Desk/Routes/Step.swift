@@ -65,11 +65,8 @@ struct Step: Sendable {
   }
 
   private func rehearse(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
-    let prepared = try await contractCall(call, kind, desk)
-    var rehearsal = try await Rehearsal(on: desk.ledger, as: desk.identity.member, timeMs: nowMs())
-    let refused = try await rehearsal.run(prepared)
-    if let refused, !refused.isDoneAlready { throw LedgerClientFault(refused) }
-    return WebResponse(["accepted": true, "already": .flag(refused != nil)])
+    let isDone = try await desk.rehearse(contractCall(call, kind, desk))
+    return WebResponse(["accepted": true, "already": .flag(isDone)])
   }
 
   private func take(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
@@ -137,14 +134,27 @@ extension RemoteLedger {
     ]
   }
 
-  func sign(_ call: Transaction.Call, by identity: Identity) async throws -> Transaction {
+  func sign(
+    _ call: Transaction.Call, attachments: [[UInt8]] = [], by identity: Identity
+  ) async throws -> Transaction {
     let height = min(try await status().height, .max / 2)
-    return try sign([call], validUntil: height + Self.validBlocks, by: identity)
+    return try sign(
+      [call], attachments: attachments, validUntil: height + Self.validBlocks, by: identity)
   }
 }
 
 extension Desk {
   static let receiptFields: JSON = ["transaction": .string, "height": .whole, "proof": .file]
+
+  /// Tries a call without signing it.
+  /// - Returns: Whether the ledger has the same from before.
+  /// - Throws: Why the contract would refuse it.
+  func rehearse(_ call: Transaction.Call) async throws -> Bool {
+    var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: nowMs())
+    guard let refused = try await rehearsal.run(call) else { return false }
+    guard refused.isDoneAlready else { throw LedgerClientFault(refused) }
+    return true
+  }
 
   /// The chain knows the member; who acted for it is in this log.
   func log(_ transaction: Transaction, by call: Call) {

@@ -15,7 +15,7 @@ extension Rule {
       for (asset, head) in try await desk.arrivals(among: job.assets) {
         let use = try await ledger.openUnlessPublic([asset], for: "adopt", at: "desk", by: identity)
         try await ledger.submitOne(
-          ledger.prepareAdoption(of: asset, head, under: use, by: identity, timeMs: nowMs()),
+          ledger.prepareAdoption(of: asset, head, under: use, by: identity, timeMs: desk.nowMs()),
           by: identity)
       }
     })

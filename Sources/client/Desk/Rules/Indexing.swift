@@ -86,17 +86,17 @@ extension Desk {
       if let use, !version.isEmpty {
         files = try await ledger.files(of: asset, under: use, by: identity, timeMs: nowMs())
       }
-      try await blocking { [projection, files] in
+      try await blocking { [self, files] in
         try projection.index(
-          text: files.flatMap(Self.words).joined(separator: "\n"), table: kind, key: asset.key,
+          text: files.flatMap(words).joined(separator: "\n"), table: kind, key: asset.key,
           version: version)
       }
     }
   }
 
   /// The values in a file of the field; all of any other text; nothing of a picture.
-  private static func words(in file: [UInt8]) -> [String] {
-    (try? FileReader().read(ByteSource(file)))?.content.outline?.texts
+  private func words(in file: [UInt8]) -> [String] {
+    (try? FileReader(invoices: invoices).read(ByteSource(file)))?.content.outline?.texts
       ?? [String(validating: file, as: UTF8.self) ?? ""]
   }
 }

@@ -6,6 +6,9 @@ internal import NodeAPI
 
 /// One thing that a rule has to do.
 struct Job: Codable, Hashable, Sendable {
+  /// The detail that names the member who waits for a job.
+  static let asker = "member"
+
   /// The name of its `Rule`.
   let rule: String
   /// The records that it is about, each as `NAMESPACE/KEY`.
@@ -35,8 +38,8 @@ struct Rule: Sendable {
   /// Whether a job still needs doing.
   let isDue: @Sendable (Desk, Job) async throws -> Bool
   let perform: @Sendable (Desk, Job) async throws -> Void
-  /// Tells those who wait for a job that a person has declined it.
-  var decline: @Sendable (Desk, Job) async throws -> Void = { _, _ in }
+  /// Tells the member who waits for a job that it is declined; `nil` if nobody waits.
+  var decline: (@Sendable (Desk, Job) async throws -> Void)?
 
   static func of(_ job: Job) -> Rule? { all.first { $0.name == job.rule } }
 }
@@ -59,6 +62,7 @@ extension Desk {
         problem = Problem(fault: fault)
       }
     }
+    if let decline = rule.decline, todos.exceedsShare(job) { return try await decline(self, job) }
     guard try await !todos.add(job, problem) else { return }
     // The follower waits for room, unless a rival could stop it that way with jobs nobody wants.
     if rule.retries { throw Problem.todosFull }

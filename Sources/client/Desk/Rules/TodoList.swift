@@ -35,11 +35,12 @@ final class TodoList: Sendable {
   private static let pauses = Duration.seconds(2)...Duration.seconds(600)
 
   private let folder: URL
+  private let nowMs: @Sendable () -> UInt64
   private let entries: Mutex<[String: Entry]>
 
   /// Reads the folder. Blocks.
-  init(folder: URL) {
-    self.folder = folder
+  init(folder: URL, nowMs: @escaping @Sendable () -> UInt64) {
+    (self.folder, self.nowMs) = (folder, nowMs)
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     let todos = names.compactMap { name in
       (try? Files.decode(Todo.self, from: folder.appending(path: name)))
@@ -55,6 +56,16 @@ final class TodoList: Sendable {
   }
 
   subscript(id: String) -> Todo? { entries.withLock { $0[id]?.todo } }
+
+  /// Whether the member who asked for a new job has a quarter of the rule's room already.
+  func exceedsShare(_ job: Job) -> Bool {
+    guard let asker = job.details[Job.asker], self[job.id] == nil else { return false }
+    return entries.withLock { entries in
+      entries.values.count {
+        ($0.todo.job.rule, $0.todo.job.details[Job.asker]) == (job.rule, asker)
+      }
+    } >= Self.jobsMax / 4
+  }
 
   /// Adds a job, or notes why it failed again.
   /// - Returns: Whether there was room for it.
@@ -148,7 +159,7 @@ extension Desk {
       return WebResponse(["todos": .list(shown.map(\.json))])
     },
     decision("perform", "Does what a rule left to people, or tries it again.") { $0.perform },
-    decision("decline", "Drops it from the list. A use is denied.") { $0.decline },
+    decision("decline", "Drops it from the list. A use is denied.") { $0.decline ?? { _, _ in } },
   ]
 
   private static func decision(

@@ -44,15 +44,16 @@ package struct InvoiceRecorder: Sendable {
   package let index: BlindIndex?
   let parser: InvoiceParser
   let signers: InvoiceSigners
+  /// Milliseconds since 1970.
+  let nowMs: @Sendable () -> UInt64
 
   /// - Parameter owner: Of the invoices; without it the member who records them.
   package init(
     _ ledger: RemoteLedger, as identity: Identity, owner: String?, person: String,
-    parser: InvoiceParser,
-    signers: InvoiceSigners
+    parser: InvoiceParser, signers: InvoiceSigners, nowMs: @escaping @Sendable () -> UInt64
   ) async throws(LedgerClientFault) {
     (self.ledger, self.identity, self.parser, self.signers) = (ledger, identity, parser, signers)
-    self.person = person
+    (self.person, self.nowMs) = (person, nowMs)
     self.owner = try await ledger.member(owner ?? identity.member)
     index = try await ledger.newestIndex(for: identity)
   }

@@ -6,17 +6,17 @@ enum PrintedForm: String {
   case invoice, settlement, archive
 
   /// The values in a record's main file; `nil` if it is of another kind.
-  func content(of file: [UInt8]) -> Outline? {
+  func content(of file: [UInt8], _ invoices: InvoiceParser) -> Outline? {
     switch self {
-    case .invoice: Self.invoice(file)
+    case .invoice: Self.invoice(file, invoices)
     case .settlement: Self.settlement(file)
     case .archive: ArchiveCover.content(of: file)
     }
   }
 
-  private static func invoice(_ file: [UInt8]) -> Outline? {
+  private static func invoice(_ file: [UInt8], _ parser: InvoiceParser) -> Outline? {
     let invoice: Invoice? =
-      switch try? InvoiceParser().read(file) {
+      switch try? parser.read(file) {
       case .invoice(let invoice, _): invoice
       case .named(let named): named.bareInvoice
       case nil: nil

@@ -142,9 +142,14 @@ extension Chinese {
     Reads and changes on other chains are recorded there.
     其他链上的调阅和变更记录在相应的链上。
 
-    Refused calls, and packets that share an invoice with another chain, are not in a record's \
-    trail. An export of a period shows them.
-    被拒绝的调用，以及向其他链共享票据的跨链报文，不在记录的轨迹中。按时段导出可显示它们。
+    Refused calls are not in a record's trail. An export of a period shows them.
+    被拒绝的调用不在记录的轨迹中。按时段导出可显示它们。
+
+    The file holds the whole trails, with the entries that are not shown here.
+    文件含有完整轨迹，包括此处未显示的条目。
+
+    --report would replace the export: name another file.
+    --report 会覆盖导出文件：请指定其他文件。
 
     That the tags are this person's is the signer's word. A member with the index key can check \
     it.

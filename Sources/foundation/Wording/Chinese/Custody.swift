@@ -80,8 +80,17 @@ extension Chinese {
     older blocks are not in this backup: it begins with the state after them
     更早的区块不在此备份中：备份从它们之后的状态开始
 
-    the backup is damaged in {1}: {2}
-    备份的 {1} 已损坏：{2}
+    the backup is damaged in {1}: {2}; --files N checks or restores its first N files
+    备份的 {1} 已损坏：{2}；可用 --files N 检查或恢复其前 N 个文件
+
+    it is older than the other files
+    它比其他文件旧
+
+    Of a damaged backup: use only its first so many files, and not backup.json.
+    用于已损坏的备份：只使用其前若干个文件，不使用 backup.json
+
+    Begin a backup. Without it the folder must hold one.
+    新建备份。不加此项时，目录中须已有备份
 
     {1} is a backup of chain {2}, not of {3}
     {1} 是链 {2} 的备份，不是链 {3} 的
@@ -113,8 +122,11 @@ extension Chinese {
     the backup key is of suite {1}: create one with 'yilian key create --suite {2}'
     备份密钥属于密码套件 {1}：请用“yilian key create --suite {2}”创建
 
-    {1} has files and no backup.json: name a backup, or a new folder
-    {1} 中有文件但没有 backup.json：请指定一个备份或新目录
+    {1} has no backup.json: mount its disk, or begin a backup with --new
+    {1} 中没有 backup.json：请挂载其磁盘，或用 --new 新建备份
+
+    {1} is not empty: name a new folder, or leave out --new
+    {1} 不是空目录：请指定新目录，或去掉 --new
 
     the backup has {1} blocks, and the node only {2}: let the node catch up, or name a new folder
     备份有 {1} 个区块，节点只有 {2} 个：请等节点追上，或指定新目录
@@ -278,6 +290,13 @@ extension Chinese {
     Name the chain with --dir DIR or --node URL --genesis FILE, or pass --unregistered.
     请用 --dir DIR 或 --node URL --genesis FILE 指定链，或给出 --unregiste\
     red。
+
+    this chain has never registered the keys in {1}: name their chain, or pass --unregistered if \
+    no chain has them and no open decision names them
+    本链从未登记 {1} 中的密钥：请指定其所属的链；若无任何链或未决提案用到它，请加 --unregistered
+
+    {1} is empty: write a passphrase into it, or name a new file
+    {1} 为空：请写入口令，或指定一个新文件
 
     the chain has this key for {1}: rotate or suspend it first
     该密钥是 {1} 在链上的现用密钥：请先更换或暂停

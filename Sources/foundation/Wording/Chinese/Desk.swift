@@ -40,8 +40,8 @@ extension Chinese {
     A staff number or a post, not a person's name.
     工号或岗位，不要写姓名。
 
-    With commas: clerk, opener, keeper, manager, and roles of the chain. Without any: facts only.
-    以逗号分隔：clerk、opener、keeper、manager 及链上角色。不指定则只能查看要素。
+    With commas: reader, clerk, opener, keeper, manager, and roles of the chain.
+    以逗号分隔：reader、clerk、opener、keeper、manager 及链上角色。
 
     It is a program, which sends a token and does not log in.
     这是程序：发送令牌，无需登录。

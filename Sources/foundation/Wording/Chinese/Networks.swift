@@ -49,8 +49,8 @@ extension Chinese {
     created {1}
     已创建 {1}
 
-    start it with: yilian network start --dir {1}
-    启动命令：yilian network start --dir {1}
+    start it with: {1}
+    启动命令：{1}
 
     {1} is '{2}': use sm, intl or nist
     {1} 为“{2}”：请使用 sm、intl 或 nist
@@ -85,8 +85,8 @@ extension Chinese {
     no node answers
     没有节点应答
 
-    no node is up: start them with 'yilian network start --dir {1}'
-    没有运行中的节点：请用“yilian network start --dir {1}”启动
+    no node is up: start them with '{1}'
+    没有运行中的节点：请用“{1}”启动
 
     NODE
     节点
@@ -234,8 +234,12 @@ extension Chinese {
     chain id {1}
     链标识 {1}
 
-    compare it with the other founders, then: yilian network start --dir {1}
-    请与其他创始方核对该标识，然后运行：yilian network start --dir {1}
+    only {1} of {2} organisations have a member with the role governor, and a decision needs \
+    more than two thirds: make their parts again
+    {2} 个机构中只有 {1} 个有 governor 角色的成员，而决议须超过三分之二同意：请重新生成这些机构的创始文件
+
+    compare it with the other founders, then: {1}
+    请与其他创始方核对该标识，然后运行：{1}
 
     --suite is '{1}': use sm, intl or nist
     --suite 为“{1}”：请使用 sm、intl 或 nist
@@ -258,9 +262,6 @@ extension Chinese {
     {1} is {2}: use 1 to 65535
     {1} 为 {2}：请使用 1 至 65535
 
-    start it with: yilian-node run --home {1}
-    启动命令：yilian-node run --home {1}
-
     --peer is '{1}': use NAME=HOST:PORT or NAME=HOST:PORT=KEY
     --peer 为“{1}”：请使用 NAME=HOST:PORT 或 NAME=HOST:PORT=KEY
 
@@ -270,8 +271,8 @@ extension Chinese {
     {1} already has this key, in {2}
     {1} 已在使用该密钥，位于 {2}
 
-    {1} has the key {2}; the old one is still in {3}
-    {1} 的新密钥为 {2}；旧密钥仍在 {3}
+    {1} has the key {2}; the old one is now {3}
+    {1} 的新密钥为 {2}；旧密钥现为 {3}
 
     {1} has an archive in {2}: stop the node, move that folder, and change 'archive' in \
     node.json

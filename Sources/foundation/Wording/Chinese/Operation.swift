@@ -23,6 +23,12 @@ extension Chinese {
     it is no readable PEM certificate
     它不是可读取的 PEM 证书
 
+    {1} belongs to user {2}: start its service, or run as that user.
+    {1} 属于用户 {2}：请启动其服务，或以该用户身份运行。
+
+    the node's user may not read it, or it does not exist
+    节点的用户无权读取它，或它不存在
+
     it is no readable PEM key without a passphrase
     它不是可读取且无口令的 PEM 私钥
 

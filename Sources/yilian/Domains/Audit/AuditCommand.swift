@@ -167,6 +167,8 @@ struct ExportOptions: ParsableArguments {
   @OptionGroup var connection: ConnectionOptions
 
   func validate() throws {
+    guard output.report.map({ URL(filePath: $0).standardized }) != URL(filePath: out).standardized
+    else { throw ValidationError("--report would replace the export: name another file.") }
     guard let until, until.endMs <= from?.startMs ?? 0 else { return }
     throw ValidationError("--until must be later than --from.")
   }
@@ -199,7 +201,7 @@ struct ExportOptions: ParsableArguments {
   }
 
   private func check(_ question: AuditBody, on ledger: RemoteLedger) async throws {
-    // A misspelt member would be proven to have done nothing.
+    // The verifier refuses a misspelt member too, but cannot name the remedy.
     if let actor, actor != Governance.actor { _ = try await ledger.member(actor) }
     guard question.scope.isOfLog,
       try await !ledger.member(question.signer).roles.contains(Self.auditor)

@@ -93,8 +93,8 @@ struct AuditLine: Encodable {
     } else if event.operation == "use", let use = event.details(AuthorisationUse.self) {
       action = .access
       take(use.reason)
-    } else if event.operation == "send", let step = event.details(RelayStep.self),
-      !step.messageType.isEmpty
+    } else if ["send", "share"].contains(event.operation),
+      let step = event.details(RelayStep.self), !step.messageType.isEmpty
     {
       action = .export
       reason = "\(step.messageType) \(step.channel)/\(step.sequence)"

@@ -81,8 +81,10 @@ extension AuditView {
       let cut = stated.unicodeScalars.count > Self.reasonMax
       let reason = String(stated.unicodeScalars.prefix(Self.reasonMax)) + (cut ? "…" : "")
       return [
-        "\(line.time)", "\(who)", line.action.words, "\(line.asset ?? "")", "\(line.operation)",
-        line.authorisation.map { "\(reason), authorisation \($0)" } ?? "\(reason)",
+        "\(line.time)", "\(who)", line.action.words, "\(line.asset ?? "")",
+        // Not beside the reason, whose author could write the same words.
+        line.authorisation.map { "\(line.operation), authorisation \($0)" } ?? "\(line.operation)",
+        "\(reason)",
       ]
     }
     return Report.Section(

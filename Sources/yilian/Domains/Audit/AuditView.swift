@@ -97,9 +97,10 @@ struct AuditView: Encodable {
       "Reads and changes on other chains are recorded there.",
     ]
     if !scope.isOfLog {
-      caveats.append(
-        "Refused calls, and packets that share an invoice with another chain, are not in a "
-          + "record's trail. An export of a period shows them.")
+      caveats.append("Refused calls are not in a record's trail. An export of a period shows them.")
+      if !scope.member.isEmpty || scope.fromMs != 0 || scope.untilMs != 0 {
+        caveats.append("The file holds the whole trails, with the entries that are not shown here.")
+      }
     }
     if !scope.tags.isEmpty {
       caveats += [

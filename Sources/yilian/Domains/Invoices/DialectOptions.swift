@@ -15,21 +15,11 @@ struct DialectOptions: ParsableArguments {
 
   /// A parser that tries these dialects before the national one.
   func parser() throws -> InvoiceParser {
-    var dialects: [Dialect] = []
-    for file in dialect {
-      let text = String(decoding: try Files.read(URL(filePath: file)), as: UTF8.self)
-      do {
-        dialects.append(try Dialect.load(json: text))
-      } catch {
-        throw Failure.usage("\(file) is not a dialect: \(error) \(Words(finished: error.remedy))")
-      }
+    do {
+      return InvoiceParser(
+        dialects: try dialect.map { try Dialect(file: URL(filePath: $0)) }, today: today())
+    } catch let objection as Objection {
+      throw Failure.usage(objection.reason)
     }
-    return InvoiceParser(dialects: dialects, today: Self.today())
-  }
-
-  /// The day in China.
-  private static func today() -> CalendarDate {
-    let hour: UInt64 = 3_600_000
-    return CalendarDate(daysSince1970: Int((nowMs() + 8 * hour) / (24 * hour)))
   }
 }

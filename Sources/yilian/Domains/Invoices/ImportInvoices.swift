@@ -50,7 +50,7 @@ struct ImportInvoices: AsyncParsableCommand {
       let recorder = try await InvoiceRecorder(
         ledger, as: identity, owner: owner, person: identity.member, parser: try dialects.parser(),
         signers: try await ledger.invoiceSigners(
-          and: certificate.flatMap { try CertificateFile.read($0) }))
+          and: certificate.flatMap { try CertificateFile.read($0) }), nowMs: nowMs)
       saysSubjects = recorder.index != nil
       let start = ContinuousClock.now
       Terminal.progress(progress(0, of: files.count, after: .zero))
