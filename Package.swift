@@ -395,7 +395,7 @@ let package = Package(
     .testTarget(
       name: "NodeAssemblyTests",
       dependencies: [
-        "NodeAssembly", "NodeCore",
+        "NodeAssembly", "NodeCore", "Cryptography", "LedgerStore", "TestLedger", "Transport",
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),

@@ -23,11 +23,13 @@ final class AllowedPeers: Sendable {
   init(_ ledger: Ledger, configured: [PeerAddress]) throws(LedgerFault) {
     self.ledger = ledger
     let registered = try Self.keys(of: ledger)
-    keys = Mutex(
-      Keys(
-        registered: registered,
-        named: Set(configured.compactMap(\.key)).subtracting(registered.values),
-        configured: configured))
+    var named = Set(configured.compactMap(\.key)).subtracting(registered.values)
+    // A validator's key that the chain has withdrawn may be in a thief's hands.
+    for number in 0..<ledger.epoch.number where !named.isEmpty {
+      let former = try ledger.epoch(number)?.validators.validators ?? []
+      named.subtract(former.map { PeerKey($0.publicKey.encoded) })
+    }
+    keys = Mutex(Keys(registered: registered, named: named, configured: configured))
   }
 
   func contains(_ peer: PeerKey) -> Bool {
