@@ -32,6 +32,15 @@ enum Dialect {
   /// The expression by which a key is indexed; PostgreSQL cannot index a long one as it is.
   func indexed(_ key: String) -> String { self == .sqlite ? key : "sha256(\(key))" }
 
+  /// The query for the positions that meet all conditions, each of which has an index. SQLite has
+  /// the positions in its indexes and merges them; PostgreSQL chooses among its indexes itself.
+  func positions(from rows: String, meeting conditions: [String]) -> String {
+    let select = "SELECT position FROM \(rows) AND "
+    return self == .sqlite
+      ? conditions.map { select + $0 }.joined(separator: " INTERSECT ") + " ORDER BY position"
+      : select + conditions.joined(separator: " AND ")
+  }
+
   /// The condition that the column `body` contains all terms of a text.
   func bodyContains(_ text: FullText) -> String {
     text.terms.map { literal($0) }

@@ -81,6 +81,13 @@ struct Search {
         """)
       if found.count < limit { candidates = found.filter(segment.contains) }
     }
+    // Each is common, but together they may be rare: finding that out must not read every row.
+    if candidates == nil, facts.count > 1 {
+      let meeting = connection.dialect.positions(
+        from: "\(table.rows) WHERE _segment = \(segment.lowerBound)", meeting: facts)
+      let found = try integers("\(meeting) LIMIT \(limits.commonValueRows)")
+      if found.count < limits.commonValueRows { candidates = found.filter(segment.contains) }
+    }
     guard let candidates else {
       return "position >= \(segment.lowerBound) AND position < \(segment.upperBound)"
     }

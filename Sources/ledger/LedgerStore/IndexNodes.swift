@@ -19,8 +19,8 @@ struct IndexNodes: IndexNodeSource {
   }
 }
 
-/// The same with the upper levels of the newest state kept in memory: updates read them again and
-/// again, while a deeper node or one of an older state is hardly ever read twice.
+/// The same with the upper levels of the newest state kept in memory: updates and proofs read them
+/// again and again, while a deeper node or one of an older state is hardly ever read twice.
 final class RecentNodes: IndexNodeSource, Sendable {
   /// Half-bytes that lead to the deepest nodes kept. These are at most 69,905 of 1.2 KB each.
   private static let depthMax = 4

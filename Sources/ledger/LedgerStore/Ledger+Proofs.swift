@@ -154,7 +154,8 @@ extension Ledger {
     let key = asset.indexKey(suite)
     let proof: IndexProof
     do {
-      proof = try IndexTree(suite: suite, source: nodes).proof(of: key, at: anchor.indexVersion)
+      let tree = IndexTree(suite: suite, source: recentNodes)
+      proof = try tree.proof(of: key, at: anchor.indexVersion)
     } catch {
       throw LedgerFault(error)
     }

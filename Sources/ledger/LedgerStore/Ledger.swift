@@ -17,7 +17,7 @@ public final class Ledger: Sendable {
   public let suite: any CryptoSuite
   let store: any KeyValueStore
   let nodes: IndexNodes
-  private let recentNodes: RecentNodes
+  let recentNodes: RecentNodes
   private let current: Mutex<Current>
   /// The newest journal record, and where its number is kept apart from the store (L10).
   let votes = Mutex<(newest: UInt64, watermark: (any Watermark)?)>((0, nil))

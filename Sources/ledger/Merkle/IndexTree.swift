@@ -132,7 +132,8 @@ extension IndexNode {
       width /= 2
       let (left, right) = (first, first + width)
       first = nibble & width == 0 ? left : right
-      siblings.append(hash(of: first == left ? right : left, width: width, suite))
+      let other = first == left ? right : left
+      siblings.append(known.hash(of: other, width: width) ?? hash(of: other, width: width, suite))
     }
   }
 }

@@ -9,6 +9,12 @@ struct InnerHashes: Sendable {
   fileprivate var valid: UInt32 = 0
   fileprivate var digests: [Digest] = []
 
+  /// The hash over half-bytes `first ..< first + width`, if it holds.
+  func hash(of first: Int, width: Int) -> Digest? {
+    let subtree = (IndexNode.width + first) / width
+    return valid & 1 << subtree == 0 ? nil : digests[subtree]
+  }
+
   /// Forgets the hashes that depend on a child.
   mutating func forget(above nibble: Int) {
     for level in 0...4 { valid &= ~(1 << ((IndexNode.width + nibble) >> level)) }

@@ -68,7 +68,10 @@ extension Desk {
       health.withLock { $0.projected = position }
       return position
     } handle: { [self] events, next in
-      let values = try await visible(events.assets).values
+      // In halves, so that the node proves one while the desk checks the other.
+      let assets = events.assets
+      async let later = visible(Array(assets.dropFirst(assets.count / 2))).values
+      let values = try await visible(Array(assets.prefix(assets.count / 2))).values + later
       try await blocking {
         let rows = values.compactMap { Kind.of($0.asset)?.row($0) ?? Packets.row($0) }
         try self.projection.apply(

@@ -72,9 +72,11 @@ struct BenchWorkload: Sendable {
   private func record() throws -> (Transaction.Call, [UInt8]) {
     var put = InvoicePutBlue()
     put.facts.code = "BENCH\(run)"
-    put.facts.number = "\(Self.numbers.next())"
-    put.facts.amountFen = 94_860
-    put.facts.issueDate = 20_250_810
+    let number = Self.numbers.next()
+    put.facts.number = "\(number)"
+    // Four amounts, each with a day of its own: searches have common values that never meet.
+    put.facts.amountFen = 94_860 + Int64(number % 4)
+    put.facts.issueDate = 20_250_810 + UInt32(number % 4)
     put.facts.institution = "H46010000012"
     put.facts.region = owner.region.code.isEmpty ? "460000" : owner.region.code
     var payer = RecordSubject()
