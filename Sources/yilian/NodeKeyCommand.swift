@@ -50,17 +50,22 @@ extension NodeCommand {
         configuration.passphrase = "\(name).passphrase"
         // By its key, not its name: with a copy, --never-voted would let the key vote twice.
         let present = try? KeyFile.readPublic(at: oldFile.path)
-        guard present?.signing.encoded != keys.identity.signing.encoded else {
+        let newFile = folder.appending(path: configuration.key)
+        // A copy may replace a damaged file of the same key, which has voted.
+        let isRepair = newFile.standardized.path == oldFile.standardized.path
+        guard present?.signing.encoded != keys.identity.signing.encoded, !(isRepair && neverVoted)
+        else {
           throw Failure.refused("\(configuration.name) already has this key, in \(oldFile.path)")
         }
-        try Files.write(keyFile, to: folder.appending(path: configuration.key), isSecret: true)
+        try Files.write(keyFile, to: newFile, isSecret: true)
         try Files.write(
           passphrase, to: folder.appending(path: configuration.passphrase), isSecret: true)
         try configuration.write(home: folder)
         if neverVoted { try NeverVoted(home: folder).write() }
         // Under its usual name it would be taken for the node's key, and split or copied.
         let former = oldFile.appendingPathExtension("former")
-        let isMoved = (try? FileManager.default.moveItem(at: oldFile, to: former)) != nil
+        let isMoved =
+          !isRepair && (try? FileManager.default.moveItem(at: oldFile, to: former)) != nil
         Terminal.print(
           "\(configuration.name) has the key \(keys.identity.signing.encoded.hex); the old one is "
             + "now \((isMoved ? former : oldFile).path)")

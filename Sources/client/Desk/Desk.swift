@@ -42,6 +42,8 @@ public final class Desk: Service {
   let streams = Slots(16)
   /// Reading a file may take a core and some memory for seconds.
   let readers = Slots(32)
+  /// Apart from those, because a file may take an hour to arrive.
+  let uploads = Slots(32)
 
   /// Opens the key and the projection of a home. No node need be up.
   /// - Parameter nowMs: The wall clock, milliseconds since 1970.

@@ -22,8 +22,9 @@ public struct HomeOwner {
 
   /// Gives up root for good, so that this process reads what the service can read.
   public func become() throws {
-    guard setgroups(0, nil) == 0, setgid(facts.st_gid) == 0, setuid(facts.st_uid) == 0 else {
-      return try refuseRoot()
-    }
+    guard let user = unsafe getpwuid(facts.st_uid)?.pointee,
+      unsafe initgroups(user.pw_name, user.pw_gid) == 0, unsafe setgid(user.pw_gid) == 0,
+      setuid(facts.st_uid) == 0
+    else { return try refuseRoot() }
   }
 }

@@ -13,6 +13,9 @@ final class AllowedPeers: Sendable {
     /// Those that the operator names and this node's ledger has never registered: it may know them
     /// from the chain only once it has caught up. From then on the chain alone decides.
     var named: Set<PeerKey>
+    /// Those of earlier epochs: one that is withdrawn may be in a thief's hands. Of the time before the
+    /// start, only validators' keys are known.
+    var former: Set<PeerKey>
     /// Whom to dial, as the operator says.
     var configured: [PeerAddress]
   }
@@ -23,13 +26,13 @@ final class AllowedPeers: Sendable {
   init(_ ledger: Ledger, configured: [PeerAddress]) throws(LedgerFault) {
     self.ledger = ledger
     let registered = try Self.keys(of: ledger)
-    var named = Set(configured.compactMap(\.key)).subtracting(registered.values)
-    // A validator's key that the chain has withdrawn may be in a thief's hands.
-    for number in 0..<ledger.epoch.number where !named.isEmpty {
-      let former = try ledger.epoch(number)?.validators.validators ?? []
-      named.subtract(former.map { PeerKey($0.publicKey.encoded) })
+    var former: Set<PeerKey> = []
+    for number in 0..<ledger.epoch.number {
+      let validators = try ledger.epoch(number)?.validators.validators ?? []
+      former.formUnion(validators.map { PeerKey($0.publicKey.encoded) })
     }
-    keys = Mutex(Keys(registered: registered, named: named, configured: configured))
+    let named = Set(configured.compactMap(\.key)).subtracting(former.union(registered.values))
+    keys = Mutex(Keys(registered: registered, named: named, former: former, configured: configured))
   }
 
   func contains(_ peer: PeerKey) -> Bool {
@@ -63,7 +66,7 @@ final class AllowedPeers: Sendable {
   func replace(configured: [PeerAddress]) {
     let listed = Set(configured.compactMap(\.key))
     keys.withLock { keys in
-      let added = listed.subtracting(keys.configured.compactMap(\.key))
+      let added = listed.subtracting(keys.former.union(keys.configured.compactMap(\.key)))
       keys.named = keys.named.intersection(listed).union(added).subtracting(keys.registered.values)
       keys.configured = configured
     }
@@ -73,6 +76,7 @@ final class AllowedPeers: Sendable {
   func refresh() throws(LedgerFault) {
     let newest = try Self.keys(of: ledger)
     keys.withLock { keys in
+      keys.former.formUnion(keys.registered.values)
       keys.registered = newest
       keys.named.subtract(newest.values)
     }

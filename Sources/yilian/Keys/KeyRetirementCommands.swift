@@ -99,14 +99,17 @@ struct FormerKey: ParsableArguments {
         throw Failure.refused(
           "the chain has this key for \(holder.name): rotate or suspend it first")
       }
-      let registered = try await ledger.keys(
-        everRegisteredFor: holders.filter { $0.role != .member || $0.name == identity.name })
-      guard [identity.signing, identity.sealing].contains(where: { registered[$0.encoded] != nil })
-      else {
-        throw Failure.refused(
-          "this chain has never registered the keys in \(file): name their chain, or pass "
-            + "--unregistered if no chain has them and no open decision names them")
+      // A file is usually named after its holder, which spares reading every member's trail.
+      let likely = holders.filter { $0.role != .member || $0.name == identity.name }
+      for candidates in [likely, holders] {
+        let registered = try await ledger.keys(everRegisteredFor: candidates)
+        if [identity.signing, identity.sealing].contains(where: { registered[$0.encoded] != nil }) {
+          return
+        }
       }
+      throw Failure.refused(
+        "this chain has never registered the keys in \(file): name their chain, or pass "
+          + "--unregistered if no chain has them and no open decision names them")
     }
   }
 

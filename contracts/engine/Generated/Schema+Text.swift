@@ -613,7 +613,7 @@ extension Schema {
       13 revoked *yilian.invoices.v1.Posting postings that ended here, and that their place still holds
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
-      1 REVERSED - 红冲: a red invoice ended it
+      1 REVERSED - 已冲红: a red invoice ended it
       2 ANNULLED - a joint decision ended it: its name is free
     message yilian.invoices.v1.Link
       1 settlement string

@@ -520,7 +520,7 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
     public typealias RawValue = Int
     case recorded // = 0
 
-    /// 红冲: a red invoice ended it
+    /// 已冲红: a red invoice ended it
     case reversed // = 1
 
     /// a joint decision ended it: its name is free

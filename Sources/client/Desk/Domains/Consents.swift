@@ -49,7 +49,8 @@ extension Desk {
     let tags = try await owner.tags(for: identity, on: ledger)
     let now = today.number / 10_000
     var lists: [(kind: String, year: UInt32, asset: AssetID)] = []
-    for kind in Kind.all where kind.lists.contains(where: \.isOfPersons) {
+    for kind in Kind.all
+    where kind.lists.contains(where: \.isOfPersons) && call.user.has(kind.roles) {
       // Consents are listed by the year in which they end.
       for year in (now - 29)...(now + 2) {
         lists += tags.map {
@@ -149,7 +150,6 @@ extension Rule {
         case .refused("authorisation.not_asked", _, _, _),
           .refused("authorisation.outside_scope", _, _, _):
           try await desk.deny(job.use, because: "changed")
-        case .sealing: try await desk.deny(job.use, because: "unreadable")
         default: throw error
         }
       }

@@ -65,7 +65,7 @@ extension Desk {
         return try await handle(request, by: route, key: key, limit: Self.bodyBytes.json)
       }
       // Before the body, whose memory one operator could otherwise take from all.
-      return try await readers.use(by: user) {
+      return try await uploads.use(by: user) {
         try await handle(request, by: route, key: key, limit: Self.bodyBytes.file)
       }
     }

@@ -127,7 +127,7 @@ extension Chinese {
     {1} 列明了该票据，但本链没有
 
     it is reversed, and {1} is in force
-    已红冲，而 {1} 仍然有效
+    已冲红，而 {1} 仍然有效
 
     {1} approved: the month's claims ask for {2} yuan, and all are granted {3}
     已终审 {1} 笔：月结申请 {2} 元，全部核定 {3} 元
