@@ -13,8 +13,8 @@ final class AllowedPeers: Sendable {
     /// Those that the operator names and this node's ledger has never registered: it may know them
     /// from the chain only once it has caught up. From then on the chain alone decides.
     var named: Set<PeerKey>
-    /// Those of earlier epochs: one that is withdrawn may be in a thief's hands. Of the time before the
-    /// start, only validators' keys are known.
+    /// Those of earlier epochs: one that is withdrawn may be in a thief's hands. Of the time before
+    /// the start, only validators' keys are known.
     var former: Set<PeerKey>
     /// Whom to dial, as the operator says.
     var configured: [PeerAddress]
