@@ -50,11 +50,14 @@ class Peers(Case):
         stuck = ["QuorumLost", "ValidatorNotVoting", "NoProgress", "NotReady"]
         prometheus.expect(*stuck)
 
+        # Until the shared key is noticed, the standby may get the link for a moment, and lie then.
+        prometheus.ignored.add("YilianValidatorLied")
         standby.start()
         alerts = prometheus.expect(*stuck, "KeyShared")
         self.assertEqual([labels["instance"] for labels in alerts["KeyShared"]], [f"127.0.0.1:{leader.port}"])
 
         # The standby gets the link, and has another block for the view.
+        prometheus.ignored.remove("YilianValidatorLied")
         leader.kill()
         alerts = prometheus.expect(*stuck, "Down", "ValidatorLied")
         self.assertEqual([labels["instance"] for labels in alerts["ValidatorLied"]], [f"127.0.0.1:{witness.port}"])
