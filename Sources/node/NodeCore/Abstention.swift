@@ -97,7 +97,7 @@ struct Abstention {
       + (isRemembered
         ? "all other validators have all their data"
         : "no newer data of a validator is left anywhere: what only lost data had is gone then. "
-          + "After a restore, 'yilian node resume' checks that and writes the file")
+          + "After a restore, write the file with 'yilian node resume'")
   }
 }
 

@@ -322,8 +322,8 @@ extension Chinese {
     所有其他验证节点的数据都完整
 
     no newer data of a validator is left anywhere: what only lost data had is gone then. After a \
-    restore, 'yilian node resume' checks that and writes the file
-    任何地方都没有验证节点更新的数据：仅存在于丢失数据中的内容将无法恢复。从备份恢复后，由“yilian node resume”核对并写入该文件
+    restore, write the file with 'yilian node resume'
+    任何地方都没有验证节点更新的数据：仅存在于丢失数据中的内容将无法恢复。从备份恢复后，请用“yilian node resume”写入该文件
 
     unreachable: {1}
     无法连接：{1}
