@@ -44,6 +44,20 @@ struct SM2VerifierTests {
     #expect(verifier.signerCount == tables)
   }
 
+  @Test("A node makes a large table for a key that signs much, and its answers stay the same")
+  func busy() throws {
+    let verifier = SM2Verifier()
+    verifier.adopt(.tables)
+    let (key, other) = (try suite.generateSigningKey(), try suite.generateSigningKey())
+    for checks in stride(from: 0, to: SM2Verifier.busyChecks + 200, by: 2) {
+      try #require(verifier.busyCount == (checks < SM2Verifier.busyChecks ? 0 : 1))
+      try #require(try accepts(verifier, signedBy: key, as: key.publicKey))
+      try #require(try !accepts(verifier, signedBy: other, as: key.publicKey))
+    }
+    #expect(try accepts(verifier, signedBy: other, as: other.publicKey))
+    #expect(try !accepts(verifier, signedBy: key, as: other.publicKey))
+  }
+
   @Test("Threads that displace each other's tables still get right answers")
   func threads() async throws {
     let verifier = SM2Verifier(signerCountMax: 3)

@@ -9,12 +9,18 @@ extension SignedDigest {
     case disputed
   }
 
-  /// Asks OpenSSL, and our arithmetic with each table of the generator.
+  /// Asks OpenSSL, and our arithmetic with each table of the generator; for a quarter of all
+  /// cases also with the large table of the key.
   package var verdict: Verdict {
     let expected = isValidForOpenSSL
     let table = CombTable(validatedKey: key.encoded)
-    let isAgreed = [CombTable.smallGenerator, .largeGenerator].allSatisfy {
-      table.isValid(r.bytes + s.bytes, ofDigest: e.bytes, generator: $0) == expected
+    var tables = [(table, CombTable.smallGenerator), (table, .largeGenerator)]
+    // A large table takes milliseconds to make.
+    if (key.encoded + r.bytes + s.bytes).reduce(0, &+).isMultiple(of: 4) {
+      tables.append((CombTable(validatedKey: key.encoded, .large), .largeGenerator))
+    }
+    let isAgreed = tables.allSatisfy {
+      $0.isValid(r.bytes + s.bytes, ofDigest: e.bytes, generator: $1) == expected
     }
     guard isAgreed else { return .disputed }
     return expected ? .valid : .invalid

@@ -52,14 +52,16 @@ final class BoundedCache<Value: Sendable>: Sendable {
   /// The number of values kept.
   var count: Int { ring.withLock { $0.entries.count } }
 
+  /// The value kept for `key`, if there is one.
+  subscript(key: [UInt8]) -> Value? { ring.withLock { $0.use(Key(bytes: key)) } }
+
   /// The value kept for `key`, or else a new one.
   ///
   /// No thread waits while another makes a value, so two may make the same one.
-  func value(for key: [UInt8], make: () -> Value) -> Value {
-    let key = Key(bytes: key)
-    if let kept = ring.withLock({ $0.use(key) }) { return kept }
-    let made = make()
-    ring.withLock { $0.keep(made, for: key) }
+  func value<Fault>(for key: [UInt8], make: () throws(Fault) -> Value) throws(Fault) -> Value {
+    if let kept = self[key] { return kept }
+    let made = try make()
+    ring.withLock { $0.keep(made, for: Key(bytes: key)) }
     return made
   }
 }

@@ -10,8 +10,15 @@ final class SM2Verifier: Sendable {
   /// Most signers whose tables are kept: 32 MiB.
   static let signerCountMax = 4_096
 
+  /// Most signers who have a large table besides: 8 MiB.
+  static let busyCountMax = 32
+  /// Signatures of one key for which a large table is made. However signers displace each other,
+  /// making tables then costs a twentieth of their checks at most.
+  static let busyChecks = 2_048
+
   /// Everything that depends on a public key alone.
-  private struct Signer {
+  private final class Signer: Sendable {
+    let checks = Atomic(0)
     let table: CombTable
     let identityDigest: [UInt8]
 
@@ -33,10 +40,14 @@ final class SM2Verifier: Sendable {
   /// Signers by their encoded key, so that a key that is parsed again finds its table.
   private let signers: BoundedCache<Signer>
 
+  private let busy = BoundedCache<CombTable>(capacity: busyCountMax)
+
   init(signerCountMax: Int = signerCountMax) { signers = BoundedCache(capacity: signerCountMax) }
 
   /// The number of tables kept.
   var signerCount: Int { signers.count }
+  /// The number of large ones.
+  var busyCount: Int { busy.count }
 
   /// The verification for callers that choose none.
   var verification: SM2Verification { adopted.withLock { $0 } ?? .tables }
@@ -69,9 +80,19 @@ final class SM2Verifier: Sendable {
     case .tables:
       let signer = signers.value(for: key.encoded) { Signer(key) }
       let digest = HashFunction.sm3.hash(prefix: signer.identityDigest, message)
-      return signer.table.isValid(
-        signature.bytes, ofDigest: digest.bytes,
-        generator: adopted == .tables ? .largeGenerator : .smallGenerator)
+      guard adopted == .tables else {
+        return signer.table.isValid(
+          signature.bytes, ofDigest: digest.bytes, generator: .smallGenerator)
+      }
+      return table(of: signer, key).isValid(
+        signature.bytes, ofDigest: digest.bytes, generator: .largeGenerator)
     }
+  }
+
+  /// A few gateways and the validators sign most of what a node checks.
+  private func table(of signer: Signer, _ key: PublicKey) -> CombTable {
+    let checks = signer.checks.wrappingAdd(1, ordering: .relaxed).newValue
+    guard checks.isMultiple(of: Self.busyChecks) else { return busy[key.encoded] ?? signer.table }
+    return busy.value(for: key.encoded) { CombTable(validatedKey: key.encoded, .large) }
   }
 }

@@ -13,12 +13,22 @@ struct SM2Wrapper: Sendable {
   /// Tables by their encoded key, so that a key that is parsed again finds its own.
   private let tables: BoundedCache<SecretComb>
 
+  private let keys: BoundedCache<PublicKey>
+
   init(recipientCountMax: Int = recipientCountMax) {
     tables = BoundedCache(capacity: recipientCountMax)
+    keys = BoundedCache(capacity: recipientCountMax)
   }
 
   /// The number of tables kept.
   var recipientCount: Int { tables.count }
+
+  /// A sealing key, parsed once: that takes half as long as a wrapping.
+  func recipient(_ encoded: [UInt8]) throws(CryptographyFault) -> PublicKey {
+    try keys.value(for: encoded) { () throws(CryptographyFault) in
+      try EllipticCurve.sm2.publicKey(encoded, .sm, .sealing)
+    }
+  }
 
   /// C1 ‖ C3 ‖ C2 of a secret within `WrapLimits`, with a new nonce.
   func wrap(_ secret: SecretBytes, to recipient: PublicKey) throws(CryptographyFault) -> [UInt8] {

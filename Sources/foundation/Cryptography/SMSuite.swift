@@ -56,7 +56,8 @@ public struct SMSuite: CryptoSuite {
   }
 
   public func publicKey(_ encoded: [UInt8], use: KeyUse) throws(CryptographyFault) -> PublicKey {
-    try EllipticCurve.sm2.publicKey(encoded, id, use)
+    guard use == .sealing else { return try EllipticCurve.sm2.publicKey(encoded, id, use) }
+    return try SM2Wrapper.shared.recipient(encoded)
   }
 
   public func sign(

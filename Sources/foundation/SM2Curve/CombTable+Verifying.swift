@@ -5,7 +5,7 @@ extension CombTable {
   /// - Parameters:
   ///   - signature: The 64 bytes `r ‖ s`.
   ///   - digest: The 32 bytes of e, which covers the signer and the message.
-  ///   - generator: Either table of the generator.
+  ///   - generator: A table of the generator, at least as large as this one.
   /// - Source: GB/T 32918.2, section 7.
   package func isValid(_ signature: [UInt8], ofDigest digest: [UInt8], generator: Self) -> Bool {
     let n = AffinePoint.order
@@ -14,11 +14,13 @@ extension CombTable {
     let t = r.adding(s, modulo: n)
     guard !t.isZero else { return false }
 
-    // The two products of s · G + t · P share their doublings. No table has more columns than P's.
+    // The two products of s · G + t · P share their doublings.
+    precondition(generator.columns <= columns, "the generator's table is the smaller one")
+    let (ofKey, ofGenerator) = (terms(of: t), generator.terms(of: s))
     var sum = JacobianPoint.infinity
     for column in (0..<columns).reversed() {
-      sum = sum.doubled + point(of: t, column: column)
-      if column < generator.columns { sum = sum + generator.point(of: s, column: column) }
+      sum = sum.doubled + ofKey[column]
+      if column < generator.columns { sum = sum + ofGenerator[column] }
     }
 
     // The signature tells x modulo n only, and a coordinate may lie between n and p.

@@ -6,10 +6,18 @@
 ///
 /// Time and memory accesses depend on the scalar, so it must never be a secret.
 package struct CombTable: Sendable {
-  /// The generator's table for programs that check few signatures: 8 KiB, like that of a key.
-  package static let smallGenerator = CombTable(.generator, rows: 8)
-  /// The generator's table for nodes: 256 KiB, which save 12 of 64 additions.
-  package static let largeGenerator = CombTable(.generator, rows: 13)
+  /// The number of rows.
+  package enum Size: Int, Sendable {
+    /// 8 KiB, made in the time of six verifications.
+    case small = 8
+    /// 256 KiB, which save 12 of 32 additions and as many doublings; made in the time of a hundred.
+    case large = 13
+  }
+
+  /// The generator's table for programs that check few signatures.
+  package static let smallGenerator = CombTable(.generator, .small)
+  /// The generator's table for nodes.
+  package static let largeGenerator = CombTable(.generator, .large)
 
   let columns: Int
   private let rows: Int
@@ -17,12 +25,13 @@ package struct CombTable: Sendable {
   private let points: [AffinePoint]
 
   /// Makes the table of a public key, `0x04 ‖ x ‖ y`, which must be known to lie on the curve.
-  package init(validatedKey key: [UInt8]) {
-    self.init(AffinePoint(validatedKey: key), rows: 8)
+  package init(validatedKey key: [UInt8], _ size: Size = .small) {
+    self.init(AffinePoint(validatedKey: key), size)
   }
 
   // No point here is infinity: each is P times a number between 0 and n.
-  private init(_ point: AffinePoint, rows: Int) {
+  private init(_ point: AffinePoint, _ size: Size) {
+    let rows = size.rawValue
     self.rows = rows
     columns = (256 + rows - 1) / rows
     var weight = JacobianPoint.infinity + point
@@ -38,16 +47,28 @@ package struct CombTable: Sendable {
     points = AffinePoint.normalizing(sums)
   }
 
-  /// The point of one column, such that `scalar` · P = Σ 2^column · point; 0 < `scalar` < n.
-  func point(of scalar: UInt256, column: Int) -> AffinePoint {
+  /// The point of each column, such that `scalar` · P = Σ 2^column · point; 0 < `scalar` < n.
+  ///
+  /// A large table is seldom in the processor's cache. Its points are read in a loop of their own,
+  /// where the processor waits for all of them at once.
+  func terms(of scalar: UInt256) -> [AffinePoint] {
     // An even k is taken as −(n − k), and n − k is odd.
     let isOdd = scalar.bit(0) == 1
     let odd = isOdd ? scalar : AffinePoint.order.subtracting(scalar).value
-    // The highest digit is +1; any other is +1 if the bit above it is set.
-    var digits = column == columns - 1 ? points.count : 0
-    for row in 0..<rows { digits |= odd.bit(row * columns + column + 1) &<< row }
-    let isHeld = digits >= points.count
-    let point = points[(isHeld ? digits : ~digits) & (points.count - 1)]
-    return isHeld == isOdd ? point : point.negated
+    let limbs: InlineArray = [odd.limb0, odd.limb1, odd.limb2, odd.limb3, 0]
+    let digits = (0..<columns).map { column in
+      // The highest digit is +1; any other is +1 if the bit above it is set.
+      var digits = column == columns - 1 ? points.count : 0
+      for row in 0..<rows {
+        let above = row * columns + column + 1
+        digits |= Int(limbs[above >> 6] &>> (above & 63) & 1) &<< row
+      }
+      return digits
+    }
+    var terms = digits.map { points[($0 >= points.count ? $0 : ~$0) & (points.count - 1)] }
+    for column in 0..<columns where (digits[column] >= points.count) != isOdd {
+      terms[column] = terms[column].negated
+    }
+    return terms
   }
 }
