@@ -1,4 +1,5 @@
 internal import Foundation
+internal import Glibc
 
 /// A file as somebody has it: alone, or in a ZIP archive.
 public struct OriginalFile: Sendable, Hashable {
@@ -88,12 +89,10 @@ public final class OriginalFiles {
   /// The file, or what is in it if it is an archive and no OFD document. One that cannot be opened
   /// is listed by itself: whoever reads it is told why.
   private static func files(at path: String) -> [OriginalFile] {
-    let target = URL(filePath: path).resolvingSymlinksInPath().path
-    guard let attributes = try? FileManager.default.attributesOfItem(atPath: target),
-      attributes[.type] as? FileAttributeType == .typeRegular
-    else { return [] }
-    let size = (attributes[.size] as? NSNumber)?.intValue ?? 0
-    let itself = OriginalFile(name: path, bytesCount: size, path: path, entry: nil)
+    // Foundation would resolve the path part by part, and look up the owner's name.
+    var status = stat()
+    guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return [] }
+    let itself = OriginalFile(name: path, bytesCount: Int(status.st_size), path: path, entry: nil)
     guard case .zip = FileForm(beginning(of: path)), let archive = try? ZIPArchive(path: path),
       let entries = try? archive.entries(),
       !entries.contains(where: { $0.name.lowercased() == "ofd.xml" })
@@ -106,9 +105,12 @@ public final class OriginalFiles {
   }
 
   private static func beginning(of path: String) -> [UInt8] {
-    guard let handle = FileHandle(forReadingAtPath: path) else { return [] }
-    defer { try? handle.close() }
-    return (try? handle.read(upToCount: 1_024)).map { Array($0) } ?? []
+    let descriptor = open(path, O_RDONLY | O_CLOEXEC)
+    guard descriptor >= 0 else { return [] }
+    defer { close(descriptor) }
+    return [UInt8](unsafeUninitializedCapacity: 1_024) { bytes, count in
+      count = max(0, Glibc.read(descriptor, bytes.baseAddress, 1_024))
+    }
   }
 }
 

@@ -37,7 +37,14 @@ struct Document {
   /// For each key its first and last node.
   private var ends: [(first: Int, last: Int)?] = []
 
-  fileprivate init() {}
+  /// About as many names as an invoice has: with room for them, no table grows while it is read.
+  static let usualNames = 96
+
+  fileprivate init() {
+    nodes.reserveCapacity(Self.usualNames)
+    keys.reserveCapacity(Self.usualNames)
+    ends.reserveCapacity(Self.usualNames)
+  }
 
   /// Reads a text of XML or JSON, which its first character tells.
   init(_ text: [UInt8], limits: DocumentLimits) throws(DocumentFault) {
@@ -131,7 +138,11 @@ struct Document {
   /// Lower case for ASCII letters only, so that names never depend on a locale.
   static func folded(_ name: String) -> String {
     guard name.utf8.contains(where: { 0x41...0x5A ~= $0 }) else { return name }
-    return String(decoding: name.utf8.map { 0x41...0x5A ~= $0 ? $0 | 0x20 : $0 }, as: UTF8.self)
+    return String(unsafeUninitializedCapacity: name.utf8.count) { folded in
+      let count = folded.initialize(fromContentsOf: name.utf8)
+      for index in 0..<count where 0x41...0x5A ~= folded[index] { folded[index] |= 0x20 }
+      return count
+    }
   }
 
   // Building.

@@ -13,7 +13,7 @@ struct XMLReader: ~Copyable {
   private let errors: ErrorLog
   private let bytesCount: Int
   private let lastByte: UInt8?
-  private var elementNames: Names = [:]
+  private var elementNames = Names(minimumCapacity: Document.usualNames)
   private var attributeNames: Names = [:]
   /// The namespace of the element before, which was found harmless.
   private var lastNamespace: UnsafePointer<xmlChar>?
