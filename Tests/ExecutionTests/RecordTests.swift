@@ -119,7 +119,7 @@ struct RecordTests {
       #expect((asset.indexKey(suite).bytes[0] < 0x80) == kind.isPublic)
     }
     #expect(Member.asset("m").indexKey(suite).bytes[0] < 0x80)
-    #expect(Submission(member: "m", idempotencyKey: [1]).indexKey(suite).bytes[0] >= 0x80)
+    #expect(Submission(member: "m", idempotencyKey: [1], suite: suite).indexKey.bytes[0] >= 0x80)
   }
 
   @Test("Neither values nor details of events have a person's tag")

@@ -196,6 +196,13 @@ struct BlockSoundnessTests {
     }
   }
 
+  @Test("A checkpoint's state that names the index of a later block is malformed")
+  func laterIndex() throws {
+    try ledger.expectFault(
+      .malformed(what: "state", place: "height 0", reason: "its index is of block 9")
+    ) { try $0.change("states", height(0)) { $0[7] = 9 } }
+  }
+
   @Test("An altered record of an older state is not the one its header commits to")
   func olderState() throws {
     let found = try state(2)

@@ -12,7 +12,7 @@ import Wire
 struct JoiningTests {
   /// A ledger with `blocks` blocks of random notes, some without certificate, in three epochs.
   private func source(_ blocks: Int, seed: UInt64) throws -> TestLedger {
-    var ledger = try TestLedger(try TestWorld(validators: 4))
+    var ledger = try TestLedger(try TestWorld(validators: 4), bounds: .tiny)
     var random = SeededGenerator(seed: seed)
     for number in 1...blocks {
       let notes = (0..<Int(random.next() % 6)).map { index in
@@ -49,7 +49,7 @@ struct JoiningTests {
   private func joined(
     _ source: TestLedger, _ store: any KeyValueStore = MemoryStore()
   ) throws -> TestLedger {
-    let joined = try TestLedger(source.world, store: store)
+    let joined = try TestLedger(source.world, store: store, bounds: .tiny)
     let snapshot = try snapshot(of: source.ledger)
     try joined.ledger.begin(snapshot)
     try take(snapshot, from: source.ledger, into: joined.ledger)

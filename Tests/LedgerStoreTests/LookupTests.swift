@@ -63,7 +63,8 @@ struct LookupTests {
     let member = TestWorld.member
     let key: [UInt8] = [7, 7]
     func holder(_ member: String, _ key: [UInt8]) throws -> Digest? {
-      try sample.ledger.transaction(Submission(member: member, idempotencyKey: key))
+      try sample.ledger.transaction(
+        Submission(member: member, idempotencyKey: key, suite: sample.world.suite))
     }
     let first = try sample.world.transaction([Notes.put("a", "1")], key: key)
     let second = try sample.world.transaction([Notes.put("a", "2")], key: key)

@@ -74,11 +74,12 @@ struct TreeSoundnessTests {
 
   // MARK: Index
 
-  @Test("The index's root node must be there, whole and unaltered")
+  @Test("The root node of the index's checkpoint must be there, whole and unaltered")
   func rootNode() throws {
-    let key = NodeKey(rootOf: IndexVersion(4)).encoded
+    let key = NodeKey(rootOf: IndexVersion(0)).encoded
+    // A key of the first child: the blocks since did not touch all that it stands for.
     try ledger.expectContradiction(of: "index root", at: "height 4", expected: "\(tip.indexRoot)") {
-      try $0.change("nodes", key) { $0[$0.count - 1] ^= 1 }
+      try $0.change("nodes", key) { $0[30] ^= 1 }
     }
     try ledger.expectFault(.missing(what: "index node", place: key.hex)) {
       try $0.remove("nodes", key)
@@ -86,6 +87,23 @@ struct TreeSoundnessTests {
     try ledger.expectFault(
       .malformed(what: "index node", place: key.hex, reason: "truncated")
     ) { try $0.change("nodes", key) { $0.removeLast() } }
+  }
+
+  @Test("The leaves of each block since the checkpoint must be there, whole and unaltered")
+  func leaves() throws {
+    try ledger.expectContradiction(of: "index root", at: "height 4", expected: "\(tip.indexRoot)") {
+      try $0.change("leaves", height(4)) { $0[$0.count - 1] ^= 1 }
+    }
+    for lost in [1, 4] as [UInt64] {
+      let root = NodeKey(rootOf: IndexVersion(lost)).encoded
+      try ledger.expectFault(.missing(what: "index node", place: root.hex)) {
+        try $0.remove("leaves", height(lost))
+      }
+    }
+    try ledger.expectFault(.malformed(what: "index leaves", place: "height 4", reason: "63 bytes"))
+    {
+      try $0.change("leaves", height(4)) { $0 = Array($0.prefix(63)) }
+    }
   }
 
   @Test("An asset's damaged value is named when it is read")

@@ -80,7 +80,9 @@ package struct SimulatedWorld: Sendable {
 
   /// The ledger that a store holds; in an empty one it begins.
   package func ledger(_ store: any KeyValueStore) throws(LedgerFault) -> Ledger {
-    try Ledger(store: store, genesis: genesis, genesisState: genesisState, suite: suite)
+    // So little of the index stays in memory that crashes meet its checkpoints.
+    try Ledger(
+      store: store, genesis: genesis, genesisState: genesisState, suite: suite, bounds: .tiny)
   }
 
   /// Executes a final block that ends no epoch, and writes it.

@@ -17,19 +17,26 @@ package struct TestLedger {
   package private(set) var transactions: [[Transaction]] = [[]]
   /// Numbers of the validators in office, by epoch.
   package private(set) var office: [[Int]]
+  private let bounds: IndexBounds
 
-  package init(_ world: TestWorld, store: any KeyValueStore = MemoryStore()) throws {
+  package init(
+    _ world: TestWorld, store: any KeyValueStore = MemoryStore(),
+    bounds: IndexBounds = IndexBounds()
+  ) throws {
+    self.bounds = bounds
     let genesisState = BlockExecutor.genesisState(world.genesis)
     self.world = world
     self.store = store
     results = [genesisState]
     office = [Array(0..<world.genesis.validators.committee.count)]
-    ledger = try Ledger(store: store, genesis: world.genesis, genesisState: genesisState)
+    ledger = try Ledger(
+      store: store, genesis: world.genesis, genesisState: genesisState, suite: world.suite,
+      bounds: bounds)
   }
 
   /// The same after a restart, on this store or a copy of it.
   package func reopened(on store: (any KeyValueStore)? = nil) throws -> TestLedger {
-    var again = try TestLedger(world, store: store ?? self.store)
+    var again = try TestLedger(world, store: store ?? self.store, bounds: bounds)
     again.results = results
     again.office = office
     return again
@@ -135,5 +142,15 @@ package struct TestLedger {
     let certificate = try world.certificate(
       for: header, parentView: parentView, of: set, lateness: lateness)
     return StoredBlock(header: header, batches: batches, finalization: certificate)
+  }
+}
+
+extension IndexBounds {
+  /// Bounds that a few small blocks reach.
+  package static var tiny: IndexBounds {
+    var bounds = IndexBounds()
+    (bounds.spareNodes, bounds.neededNodes, bounds.unwrittenNodes) = (4, 12, 8)
+    (bounds.unwrittenLeaves, bounds.unwrittenBlocks) = (16, 6)
+    return bounds
   }
 }

@@ -33,6 +33,7 @@ final class RocksDatabase: @unchecked Sendable {
       case .compressible: settings.small.pointer
       case .digests: settings.digests.pointer
       case .large: settings.large.pointer
+      case .sealed: settings.sealed.pointer
       }
     }
     var opened = [OpaquePointer?](repeating: nil, count: names.count)

@@ -10,6 +10,8 @@ struct RocksSettings: ~Copyable {
   let digests: OwnedPointer
   /// Of tables with large values.
   let large: OwnedPointer
+  /// Of tables with sealed values.
+  let sealed: OwnedPointer
 
   init(_ options: RocksOptions) {
     cache = OwnedPointer(
@@ -22,17 +24,11 @@ struct RocksSettings: ~Copyable {
     rocksdb_options_set_compression(digests.pointer, Int32(rocksdb_no_compression))
     rocksdb_options_set_write_buffer_size(digests.pointer, options.writeBufferBytes)
 
-    large = Self.base(options, cache: cache.pointer)
-    rocksdb_options_set_write_buffer_size(large.pointer, options.writeBufferBytes / 2)
-    // The keys are digests.
-    rocksdb_options_set_compression(large.pointer, Int32(rocksdb_no_compression))
-    rocksdb_options_set_enable_blob_files(large.pointer, 1)
-    rocksdb_options_set_min_blob_size(large.pointer, Self.blobBytesMin)
-    // The calls of a transaction are much alike; LZ4 passes over ciphertext quickly.
+    large = Self.blobs(options, cache: cache.pointer)
+    // The calls of a transaction are much alike.
     rocksdb_options_set_blob_compression_type(large.pointer, Int32(rocksdb_lz4_compression))
-    // Nothing is gained by moving large values to newer files, for they are hardly ever replaced;
-    // and a damaged one would be met there, which ends all writing.
-    rocksdb_options_set_enable_blob_gc(large.pointer, 0)
+
+    sealed = Self.blobs(options, cache: cache.pointer)
   }
 
   /// Smaller values are cheaper inside the key tree than behind a pointer.
@@ -95,6 +91,21 @@ struct RocksSettings: ~Copyable {
 
     let blocks = blockLayout(cache: cache)
     rocksdb_options_set_block_based_table_factory(settings, blocks.pointer)
+    return owned
+  }
+
+  /// Keeps large values outside the key tree.
+  private static func blobs(_ options: RocksOptions, cache: OpaquePointer?) -> OwnedPointer {
+    let owned = base(options, cache: cache)
+    let settings = owned.pointer
+    rocksdb_options_set_write_buffer_size(settings, options.writeBufferBytes / 2)
+    // The keys are digests.
+    rocksdb_options_set_compression(settings, Int32(rocksdb_no_compression))
+    rocksdb_options_set_enable_blob_files(settings, 1)
+    rocksdb_options_set_min_blob_size(settings, blobBytesMin)
+    // Nothing is gained by moving large values to newer files, for they are hardly ever replaced;
+    // and a damaged one would be met there, which ends all writing.
+    rocksdb_options_set_enable_blob_gc(settings, 0)
     return owned
   }
 

@@ -8,6 +8,8 @@ public struct Table: Hashable, Sendable {
     case digests
     /// Large and rarely read, so that they are kept out of the key tree.
     case large
+    /// The same, and mostly encrypted, which compression cannot shorten.
+    case sealed
   }
 
   /// The name on disk.

@@ -9,29 +9,27 @@ public import Cryptography
 public struct Submission: Hashable, Sendable {
   public let member: String
   public let idempotencyKey: [UInt8]
-
-  public init(member: String, idempotencyKey: [UInt8]) {
-    self.member = member
-    self.idempotencyKey = idempotencyKey
-  }
-
   /// The place in the index: `H(0x14 ‖ length of member 1 ‖ member ‖ idempotency key)`, in the half
   /// of what not everybody may ask for.
-  public func indexKey(_ suite: any CryptoSuite) -> Digest {
-    let name = Array(member.utf8)
-    return suite.hash(
-      .submissionKey, [UInt8(truncatingIfNeeded: name.count)] + name + idempotencyKey
-    ).beginning(withBit: true)
+  public let indexKey: Digest
+
+  public init(member: String, idempotencyKey: [UInt8], suite: any CryptoSuite) {
+    self.member = member
+    self.idempotencyKey = idempotencyKey
+    var name = [UInt8](capacity: 1 + member.utf8.count + idempotencyKey.count)
+    name.append(UInt8(truncatingIfNeeded: member.utf8.count))
+    name += member.utf8
+    name += idempotencyKey
+    indexKey = suite.hash(.submissionKey, name).beginning(withBit: true)
   }
 
   /// What the leaf there commits to: `H(0x15 ‖ transaction id)`.
   public static func leafDigest(of transaction: Digest, _ suite: any CryptoSuite) -> Digest {
     suite.hash(.submission, transaction.bytes)
   }
-}
 
-extension Transaction {
-  public var submission: Submission {
-    Submission(member: member, idempotencyKey: idempotencyKey)
+  /// The same for many transactions.
+  public static func leafDigests(of transactions: [Digest], _ suite: any CryptoSuite) -> [Digest] {
+    suite.hashes(.submission, transactions.map(\.bytes))
   }
 }

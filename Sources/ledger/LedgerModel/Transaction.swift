@@ -4,7 +4,8 @@ internal import Wire
 /// Calls under one member's signature, decoded and within limits. The signature is not yet checked.
 ///
 /// - Source: docs/spec/02-transactions.md, rules T1 to T6.
-public struct Transaction: Sendable {
+// A class because it passes many hands, and each copy of a struct would count six references.
+public final class Transaction: Sendable {
   /// One call of a contract method.
   public struct Call: Hashable, Sendable {
     public let contract: String
@@ -24,8 +25,8 @@ public struct Transaction: Sendable {
   /// Covers the body, never the signature (D7).
   public let id: Digest
   public let chainID: Digest
-  public let member: String
-  public let idempotencyKey: [UInt8]
+  /// Whose it is, and under which key.
+  public let submission: Submission
   /// The last height at which it may be executed.
   public let validUntil: UInt64
   public let isAllOrNothing: Bool
@@ -36,6 +37,18 @@ public struct Transaction: Sendable {
   /// Contents of the calls' attachments, in the calls' order, each matching its digest.
   public let attachments: [[UInt8]]
 
+  private init(
+    id: Digest, chainID: Digest, submission: Submission, validUntil: UInt64, isAllOrNothing: Bool,
+    calls: [Call], body: [UInt8], signature: Signature, attachments: [[UInt8]]
+  ) {
+    (self.id, self.chainID, self.submission) = (id, chainID, submission)
+    (self.validUntil, self.isAllOrNothing, self.calls) = (validUntil, isAllOrNothing, calls)
+    (self.body, self.signature, self.attachments) = (body, signature, attachments)
+  }
+
+  public var member: String { submission.member }
+  public var idempotencyKey: [UInt8] { submission.idempotencyKey }
+
   /// Bytes that the transaction occupies in memory and on the wire, about.
   public var byteCount: Int {
     body.count + Signature.byteCount + attachments.reduce(0) { $0 + $1.count }
@@ -45,7 +58,7 @@ public struct Transaction: Sendable {
 extension Transaction {
   /// Builds and signs a transaction.
   /// - Parameter attachments: Contents for the digests of `calls`, in their order.
-  public init(
+  public convenience init(
     chainID: Digest, member: String, idempotencyKey: [UInt8], validUntil: UInt64,
     allOrNothing: Bool = false, calls: [Call], attachments: [[UInt8]] = [], key: PrivateKey,
     suite: any CryptoSuite
@@ -58,7 +71,7 @@ extension Transaction {
 
   /// Builds a transaction that another signs, who keeps the key.
   /// - Parameter sign: Signs the bytes of the transaction's id.
-  public init(
+  public convenience init(
     chainID: Digest, member: String, idempotencyKey: [UInt8], validUntil: UInt64,
     allOrNothing: Bool = false, calls: [Call], attachments: [[UInt8]] = [],
     suite: any CryptoSuite, sign: ([UInt8]) throws(CryptographyFault) -> Signature
@@ -81,7 +94,8 @@ extension Transaction {
     let body = wire.encoded
     let id = suite.hash(.transaction, body)
     self.init(
-      id: id, chainID: chainID, member: member, idempotencyKey: idempotencyKey,
+      id: id, chainID: chainID,
+      submission: Submission(member: member, idempotencyKey: idempotencyKey, suite: suite),
       validUntil: validUntil, isAllOrNothing: allOrNothing, calls: calls, body: body,
       signature: try sign(id.bytes), attachments: attachments)
   }
@@ -90,17 +104,17 @@ extension Transaction {
   /// more than once, and a batch commits to the signature that it carries.
   public func with(signature: Signature) -> Transaction {
     Transaction(
-      id: id, chainID: chainID, member: member, idempotencyKey: idempotencyKey,
-      validUntil: validUntil, isAllOrNothing: isAllOrNothing, calls: calls, body: body,
-      signature: signature, attachments: attachments)
+      id: id, chainID: chainID, submission: submission, validUntil: validUntil,
+      isAllOrNothing: isAllOrNothing, calls: calls, body: body, signature: signature,
+      attachments: attachments)
   }
 
   /// The same transaction with the contents that were stored beside it.
   public func with(attachments: [[UInt8]]) -> Transaction {
     Transaction(
-      id: id, chainID: chainID, member: member, idempotencyKey: idempotencyKey,
-      validUntil: validUntil, isAllOrNothing: isAllOrNothing, calls: calls, body: body,
-      signature: signature, attachments: attachments)
+      id: id, chainID: chainID, submission: submission, validUntil: validUntil,
+      isAllOrNothing: isAllOrNothing, calls: calls, body: body, signature: signature,
+      attachments: attachments)
   }
 
   /// The `SignedTransaction` message.
@@ -116,7 +130,7 @@ extension Transaction {
 
   /// Reads a `SignedTransaction` and checks everything that needs no state: sizes, counts, digests.
   /// - Parameter attachmentsIncluded: False for stored transactions.
-  public init(
+  public convenience init(
     decoding bytes: [UInt8], suite: any CryptoSuite, attachmentsIncluded: Bool = true
   ) throws(ModelFault) {
     try self.init(
@@ -125,40 +139,41 @@ extension Transaction {
 
   /// Decodes what an envelope holds and checks all the rest that needs no state.
   /// - Parameter attachmentsIncluded: False for stored transactions.
-  public init(
+  public convenience init(
     opening envelope: TransactionEnvelope, attachmentsIncluded: Bool = true
   ) throws(ModelFault) {
     try self.init(unchecked: envelope)
     if attachmentsIncluded { try Self.checkAttachments(of: [self], envelope.suite) }
   }
 
-  private init(unchecked envelope: TransactionEnvelope) throws(ModelFault) {
+  private convenience init(unchecked envelope: TransactionEnvelope) throws(ModelFault) {
     let wire = envelope.head
-    attachments = try envelope.attachments()
-    chainID = envelope.chainID
-    member = envelope.member
-    idempotencyKey = wire.idempotencyKey.octets
+    let attachments = try envelope.attachments()
+    let idempotencyKey = wire.idempotencyKey.octets
     guard 1...Limits.idempotencyKeyBytes ~= idempotencyKey.count else {
       throw .invalid(
         field: "idempotency_key", value: "\(idempotencyKey.count) bytes",
         remedy: "use 1 to \(Limits.idempotencyKeyBytes) bytes that name this submission")
     }
-    validUntil = wire.validUntilHeight
+    let isAllOrNothing: Bool
     switch wire.mode {
     case .independent: isAllOrNothing = false
     case .allOrNothing: isAllOrNothing = true
     case .UNRECOGNIZED(let mode):
       throw .invalid(field: "mode", value: "\(mode)", remedy: "use independent or all-or-nothing")
     }
-    calls = try envelope.calls()
+    let calls = try envelope.calls()
     guard 1...Limits.callsPerTransaction ~= calls.count else {
       throw .invalid(
         field: "calls", value: "\(calls.count)",
         remedy: "put 1 to \(Limits.callsPerTransaction) calls under one signature")
     }
-    signature = envelope.signature
-    body = envelope.body
-    id = envelope.id
+    self.init(
+      id: envelope.id, chainID: envelope.chainID,
+      submission: Submission(
+        member: envelope.member, idempotencyKey: idempotencyKey, suite: envelope.suite),
+      validUntil: wire.validUntilHeight, isAllOrNothing: isAllOrNothing, calls: calls,
+      body: envelope.body, signature: envelope.signature, attachments: attachments)
     if Member.isValidator(member) { try checkReport() }
   }
 

@@ -1,7 +1,6 @@
 internal import Cryptography
 internal import Merkle
 internal import Storage
-internal import Synchronization
 
 /// Reads index nodes from the store.
 struct IndexNodes: IndexNodeSource {
@@ -16,41 +15,6 @@ struct IndexNodes: IndexNodeSource {
     } catch {
       throw .malformed(what: "index node", place: key.encoded.hex, reason: "\(error)")
     }
-  }
-}
-
-/// The same with the upper levels of the newest state kept in memory: updates and proofs read them
-/// again and again, while a deeper node or one of an older state is hardly ever read twice.
-final class RecentNodes: IndexNodeSource, Sendable {
-  /// Half-bytes that lead to the deepest nodes kept. These are at most 69,905 of 1.2 KB each.
-  private static let depthMax = 4
-
-  private let source: IndexNodes
-  /// One node for each path.
-  private let recent = Mutex<[Int: (version: IndexVersion, node: IndexNode)]>([:])
-
-  init(_ source: IndexNodes) {
-    self.source = source
-  }
-
-  func node(_ key: NodeKey) throws(LedgerFault) -> IndexNode? {
-    let kept = Self.slot(of: key).flatMap { slot in recent.withLock { $0[slot] } }
-    return kept?.version == key.version ? kept?.node : try source.node(key)
-  }
-
-  /// Takes over the nodes of an update that was written.
-  func adopt(_ update: IndexUpdate) {
-    recent.withLock { recent in
-      for (key, node) in update.newNodes {
-        if let slot = Self.slot(of: key) { recent[slot] = (key.version, node) }
-      }
-    }
-  }
-
-  /// The path as a number that begins with the digit 1.
-  private static func slot(of key: NodeKey) -> Int? {
-    guard key.nibbleCount <= depthMax else { return nil }
-    return (0..<key.nibbleCount).reduce(1) { $0 << 4 | key.path.nibble($1) }
   }
 }
 

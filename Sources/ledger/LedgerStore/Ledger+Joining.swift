@@ -78,7 +78,7 @@ extension Ledger {
         try get(Tables.missing, name) == hash.bytes
       else { return true }
       if case .leaves(let leaves) = content, leaves.count == 1, growth.nodes.isEmpty {
-        let tree = IndexTree(suite: suite, source: nodes)
+        let tree = IndexTree(suite: suite, source: index.stored)
         do throws(IndexFault<LedgerFault>) {
           let parent = try tree.parent(
             of: place, in: IndexVersion(part.height), holding: leaves[0])

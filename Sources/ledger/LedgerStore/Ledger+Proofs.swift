@@ -8,11 +8,14 @@ public import Wire
 
 extension Ledger {
   /// A finalised header and the state it commits to: what proofs are made against.
+  ///
+  /// The ledger keeps that state, and all later ones, for as long as this value lives.
   public struct Anchor: Sendable {
     public let proven: ProvenHeader
     let indexVersion: IndexVersion?
     /// From the first epoch to the header's.
     let links: [WireEpochLink]
+    let hold: LedgerIndex.Hold
 
     /// The height of the state in which facts are proven.
     public var height: UInt64 { proven.header.executed.height }
@@ -31,6 +34,8 @@ extension Ledger {
   /// The newest header that has a certificate of its own; `nil` before the first block.
   /// - Parameter known: The newest epoch that the reader knows: no links lead up to it.
   public func anchor(knownEpoch known: UInt64 = 0) throws(LedgerFault) -> Anchor? {
+    // First: blocks are committed meanwhile.
+    let hold = LedgerIndex.Hold(index)
     guard let newest = tip?.header.height, let block = try certified(atOrBelow: newest),
       // Just after a snapshot was taken over, headers still commit to states before it.
       try ownState(of: block.header) != nil
@@ -39,7 +44,8 @@ extension Ledger {
     return Anchor(
       proven: ProvenHeader(header: block.header, finalization: block.finalization),
       indexVersion: state.indexVersion,
-      links: try epochLinks(from: known, to: block.header.epoch, limit: Limits.epochLinks))
+      links: try epochLinks(from: known, to: block.header.epoch, limit: Limits.epochLinks),
+      hold: hold)
   }
 
   /// Proof of an asset's value, or of its absence.
@@ -154,8 +160,8 @@ extension Ledger {
     let key = asset.indexKey(suite)
     let proof: IndexProof
     do {
-      let tree = IndexTree(suite: suite, source: recentNodes)
-      proof = try tree.proof(of: key, at: anchor.indexVersion)
+      defer { withExtendedLifetime(anchor.hold) {} }
+      proof = try index.tree.proof(of: key, at: anchor.indexVersion)
     } catch {
       throw LedgerFault(error)
     }

@@ -24,7 +24,7 @@ extension Ledger: StateView {
 
   public func transaction(_ submission: Submission) throws(StateFault) -> Digest? {
     do {
-      return try get(Tables.submissions, submission.indexKey(suite).bytes).flatMap { Digest($0) }
+      return try get(Tables.submissions, submission.indexKey.bytes).flatMap { Digest($0) }
     } catch {
       throw .unavailable(reason: "\(error)")
     }

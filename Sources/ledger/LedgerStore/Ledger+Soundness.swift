@@ -132,19 +132,14 @@ extension Ledger {
     }
   }
 
-  /// L5. The index's root follows from its root node.
+  /// L5. The index's root follows from its checkpoint and the leaves since.
   private func checkIndex(_ state: StateRecord) throws(LedgerFault) {
-    do {
-      let root = try IndexTree(suite: suite, source: nodes).root(at: state.indexVersion)
-      try expect(
-        root, state.executed.indexRoot, "index root", "height \(state.executed.height)")
-    } catch let fault as IndexFault<LedgerFault> {
-      throw LedgerFault(fault)
-    } catch let fault as LedgerFault {
-      throw fault
-    } catch {
-      throw .malformed(what: "index", place: "root", reason: "\(error)")
+    let height = state.executed.height
+    try index.replay(upTo: height) { (height) throws(LedgerFault) in
+      try stateRecord(at: height).indexVersion
     }
+    let root = try index.root(at: state.indexVersion)
+    try expect(root, state.executed.indexRoot, "index root", "height \(height)")
   }
 
   /// L6. The newest certificate was signed by a quorum of its block's epoch. The blocks above it

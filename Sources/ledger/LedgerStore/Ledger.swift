@@ -10,14 +10,13 @@ internal import Wire
 /// One thread writes (`commit`), any thread reads. Every executed block is one atomic batch, so a
 /// crash at any moment leaves the state after some block (docs/spec/09-storage.md, L1).
 public final class Ledger: Sendable {
-  /// Versions of the index that stay provable behind the newest: enough for any client in flight.
+  /// Blocks for which a state stays after it was offered to a node that joins.
   public static let versionsKept: UInt64 = 1_024
 
   public let genesis: Genesis
   public let suite: any CryptoSuite
   let store: any KeyValueStore
-  let nodes: IndexNodes
-  let recentNodes: RecentNodes
+  let index: LedgerIndex
   private let current: Mutex<Current>
   /// The newest journal record, and where its number is kept apart from the store (L10).
   let votes = Mutex<(newest: UInt64, watermark: (any Watermark)?)>((0, nil))
@@ -27,8 +26,6 @@ public final class Ledger: Sendable {
   /// The height of the snapshot that is taken over, if that began in this life of the process; held
   /// while a part is written.
   let joining = Mutex<UInt64?>(nil)
-  /// Heights whose states are being given to nodes that join: their index stays until then.
-  private let lent = Mutex<Set<UInt64>>([])
 
   /// What changes from block to block.
   struct Current: Sendable {
@@ -63,14 +60,13 @@ public final class Ledger: Sendable {
   /// - Parameter suite: The chain's suite, maybe one that is shared with others.
   package init(
     store: any KeyValueStore, genesis: Genesis, genesisState: BlockResult,
-    opensDamaged: Bool = false, suite: any CryptoSuite
+    opensDamaged: Bool = false, suite: any CryptoSuite, bounds: IndexBounds = IndexBounds()
   ) throws(LedgerFault) {
     precondition(suite.id == genesis.suiteID, "a chain has one suite")
     self.store = store
     self.genesis = genesis
     self.suite = suite
-    nodes = IndexNodes(store: store)
-    recentNodes = RecentNodes(nodes)
+    index = LedgerIndex(store: store, suite: suite, bounds: bounds)
     let empty = Current(
       tip: nil,
       state: StateRecord(
@@ -114,7 +110,10 @@ public final class Ledger: Sendable {
   func begin(from state: Current) { current.withLock { $0 = state } }
 
   /// Keeps the index of these states, however old they become, and no longer of those before.
-  public func lend(_ heights: Set<UInt64>) { lent.withLock { $0 = heights } }
+  public func lend(_ heights: Set<UInt64>) { index.lend(heights) }
+
+  /// Nodes of the index that are in memory now.
+  package var indexNodesInMemory: Int { index.nodesInMemory }
 
   func keptLink(_ epoch: UInt64) -> WireEpochLink? { links.withLock { $0[epoch] } }
 
@@ -140,25 +139,26 @@ public final class Ledger: Sendable {
     var next = now()
     next.epoch = try checkNext(result, block, after: next)
     var batch = WriteBatch()
-    var index: IndexUpdate?
+    var changed: (leaves: LedgerIndex.Leaves, update: IndexUpdate)?
     try timing(.merkle) { () throws(LedgerFault) in
       for page in next.log.append(result.leafHashes) {
         batch.put(Tables.pages, LogPage.key(level: page.level, index: page.index), page.encoded)
       }
-      let submitted = result.transactions.map { ($0.submission.indexKey(suite), $0.id) }
-      let update = try updateIndex(result, submitted, base: next.state.indexVersion)
-      for (key, id) in submitted { batch.put(Tables.submissions, key.bytes, id.bytes) }
-      index = update
+      let leaves = leaves(of: result)
+      let update = try index.update(leaves, base: next.state.indexVersion, height: result.height)
+      index.put(leaves, update, height: result.height, &batch)
+      changed = (leaves, update)
       next.state = StateRecord(
         executed: ExecutedState(
           height: result.height, indexRoot: update.root, logRoot: next.log.root,
           logSize: next.log.size),
         indexVersion: update.version)
     }
+    let proven = next.tip.flatMap { $0.finalization == nil ? nil : $0.header.executed.height }
     next.tip = block
     try timing(.store) { () throws(LedgerFault) in
+      try index.makeRoom(proven: proven)
       put(result, &batch)
-      if let index { try put(index, height: result.height, &batch) }
       batch.put(Tables.states, result.height.bigEndianBytes, next.state.encoded)
       if let block {
         batch.put(Tables.blocks, result.height.bigEndianBytes, block.encoded)
@@ -170,25 +170,17 @@ public final class Ledger: Sendable {
       batch.put(Tables.meta, Meta.tip, result.height.bigEndianBytes)
       try write(batch, sync: sync)
     }
-    if let index { recentNodes.adopt(index) }
+    if let changed, block != nil { index.adopt(changed.leaves, changed.update) }
     current.withLock { $0 = next }
     return next.state.executed
   }
 
-  private func updateIndex(
-    _ result: BlockResult, _ submitted: [(key: Digest, transaction: Digest)], base: IndexVersion?
-  ) throws(LedgerFault) -> IndexUpdate {
-    let leaves = suite.hashes(.indexLeaf, result.updates.map(\.after.leaf.encoded))
-    let assets = zip(result.updates, leaves).map { ($0.indexKey, $1) }
-    let submissions = submitted.map {
-      ($0.key, Submission.leafDigest(of: $0.transaction, suite))
-    }
-    do {
-      return try IndexTree(suite: suite, source: recentNodes).update(
-        assets + submissions, base: base, to: IndexVersion(result.height))
-    } catch {
-      throw LedgerFault(error)
-    }
+  /// The leaves of the index that a block sets: of assets, and of idempotency keys.
+  private func leaves(of result: BlockResult) -> LedgerIndex.Leaves {
+    let assets = suite.hashes(.indexLeaf, result.updates.map(\.after.leaf.encoded))
+    let submissions = Submission.leafDigests(of: result.transactions.map(\.id), suite)
+    return zip(result.updates.lazy.map(\.indexKey), assets).map { ($0, $1) }
+      + zip(result.transactions.lazy.map(\.submission.indexKey), submissions).map { ($0, $1) }
   }
 
   private func put(_ result: BlockResult, _ batch: inout WriteBatch) {
@@ -203,41 +195,13 @@ public final class Ledger: Sendable {
       }
     }
     for executed in result.transactions {
+      batch.put(Tables.submissions, executed.submission.indexKey.bytes, executed.id.bytes)
+    }
+    for executed in result.transactions {
       batch.put(
         Tables.receipts, executed.id.bytes,
         result.height.bigEndianBytes + executed.firstReceipt.bigEndianBytes
           + UInt32(executed.receipts.count).bigEndianBytes)
-    }
-  }
-
-  /// Writes new nodes, and deletes those that no proof within `versionsKept` needs any more.
-  private func put(
-    _ index: IndexUpdate, height: UInt64, _ batch: inout WriteBatch
-  ) throws(LedgerFault) {
-    for (key, node) in index.newNodes { batch.put(Tables.nodes, key.encoded, node.encoded) }
-    if !index.staleNodes.isEmpty {
-      var keys: [UInt8] = []
-      for key in index.staleNodes.lazy.map(\.encoded) {
-        keys.append(UInt8(key.count))
-        keys += key
-      }
-      batch.put(Tables.stale, height.bigEndianBytes, keys)
-    }
-    guard height > Self.versionsKept, height.isMultiple(of: 64) else { return }
-    // What a block replaced is needed by the states before it.
-    let oldest = min(height - Self.versionsKept, (lent.withLock { $0.min() } ?? .max - 1) + 1)
-    var old: [(height: [UInt8], keys: [UInt8])] = []
-    try scan(Tables.stale, in: KeyRange(to: oldest.bigEndianBytes)) { height, keys in
-      old.append((height, keys))
-      return true
-    }
-    for (height, keys) in old {
-      var rest = keys[...]
-      while let length = rest.popFirst() {
-        batch.delete(Tables.nodes, Array(rest.prefix(Int(length))))
-        rest = rest.dropFirst(Int(length))
-      }
-      batch.delete(Tables.stale, height)
     }
   }
 }

@@ -73,6 +73,7 @@ extension Ledger {
   /// The newest state that a header with a certificate commits to; `nil` if there is none yet.
   public func snapshot() throws(LedgerFault) -> WireSnapshotHead? {
     guard let anchor = try anchor(), anchor.height >= heldFrom else { return nil }
+    withExtendedLifetime(anchor) { index.offer(anchor.height) }
     let executed = anchor.proven.header.executed
     var head = WireSnapshotHead()
     head.epochs = anchor.links
@@ -108,8 +109,7 @@ extension Ledger {
     let state = try stateRecord(at: height)
     guard let version = state.indexVersion else { return part }
     do throws(IndexFault<LedgerFault>) {
-      let tree = IndexTree(suite: suite, source: nodes)
-      switch try tree.content(at: place, of: version) {
+      switch try index.tree.content(at: place, of: version) {
       case nil: break
       case .leaf(let leaf): part.entries = [try entry(leaf.key, asOf: state.executed)]
       case .node(let node, let leafCount):
@@ -124,6 +124,7 @@ extension Ledger {
       }
     } catch .missingNode {
       // The state is too old.
+      index.expectJoining()
     } catch {
       throw LedgerFault(error)
     }

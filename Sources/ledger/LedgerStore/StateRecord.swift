@@ -27,6 +27,10 @@ struct StateRecord: Hashable, Sendable {
       throw .malformed(
         what: "state", place: "height \(height)", reason: "\(bytes.count) bytes instead of 80")
     }
+    guard version == .max || version <= height else {
+      throw .malformed(
+        what: "state", place: "height \(height)", reason: "its index is of block \(version)")
+    }
     indexVersion = version == .max ? nil : IndexVersion(version)
     executed = ExecutedState(
       height: height, indexRoot: indexRoot, logRoot: logRoot, logSize: logSize)

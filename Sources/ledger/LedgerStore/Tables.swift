@@ -15,7 +15,7 @@ public enum Tables {
   /// Transaction id 32 → `SignedTransaction` without attachments.
   static let transactions = Table("transactions", values: .large)
   /// Digest 32 → content.
-  static let attachments = Table("attachments", values: .large)
+  static let attachments = Table("attachments", values: .sealed)
   /// Transaction id 32 → height 8, first receipt's position 8, number of receipts 4.
   static let receipts = Table("receipts", values: .digests)
   /// Index key 32 → id 32 of the transaction that was executed under an idempotency key.
@@ -28,9 +28,11 @@ public enum Tables {
   static let log = Table("log")
   /// Level 1, index 8 → a full page of the log's tree.
   static let pages = Table("pages", values: .digests)
-  /// Node key → node of the index.
+  /// Height 8 → key 32 and value 32 of each leaf that a block after the checkpoint set.
+  static let leaves = Table("leaves", values: .digests)
+  /// Node key → node of the index, as of a checkpoint.
   static let nodes = Table("nodes", values: .digests)
-  /// Height at which they became stale 8 → node keys, each with its length before it 1.
+  /// Height of the first checkpoint without them 8 → node keys, each with its length before it 1.
   static let stale = Table("stale")
   /// Height 8 → `StateRecord`.
   static let states = Table("states")
@@ -48,6 +50,6 @@ public enum Tables {
   /// Every table, as a store wants them when it is opened.
   public static let all = [
     meta, blocks, proposals, batches, transactions, attachments, receipts, submissions, assets,
-    history, log, pages, nodes, stale, states, epochs, missing, journal,
+    history, log, pages, leaves, nodes, stale, states, epochs, missing, journal,
   ]
 }

@@ -93,6 +93,25 @@ public struct IndexTree<Source: IndexNodeSource> {
     }
   }
 
+  /// The nodes of a state that were made after `older`, parents before their children.
+  /// - Throws: `IndexFault` if one of them cannot be read.
+  public func nodes(
+    of version: IndexVersion?, after older: IndexVersion
+  ) throws(IndexFault<Source.Fault>) -> [(key: NodeKey, node: IndexNode)] {
+    guard let version, version > older else { return [] }
+    var found: [(key: NodeKey, node: IndexNode)] = []
+    var open = [(place: IndexPlace.root, version: version)]
+    while let (place, version) = open.popLast() {
+      let node = try node(place.node(of: version))
+      found.append((place.node(of: version), node))
+      for nibble in 0..<IndexNode.width {
+        guard case .subtree(let version, _) = node[nibble], version > older else { continue }
+        open.append((place.child(nibble), version))
+      }
+    }
+    return found
+  }
+
   /// The node of a state at `key`, which must be there.
   func node(_ key: NodeKey) throws(IndexFault<Source.Fault>) -> IndexNode {
     let node: IndexNode?

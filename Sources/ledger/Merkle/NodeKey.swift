@@ -17,7 +17,7 @@ public struct IndexVersion: Hashable, Comparable, Sendable {
 }
 
 /// The name of a stored node: the version that wrote it and the half-bytes that lead to it.
-public struct NodeKey: Hashable, Sendable {
+public struct NodeKey: Hashable, Comparable, Sendable {
   /// Most half-bytes in a path: those of a whole key. A node with two leaves has fewer.
   public static let nibblesMax = 2 * Digest.byteCount
 
@@ -39,6 +39,11 @@ public struct NodeKey: Hashable, Sendable {
     self.version = version
     self.nibbleCount = nibbleCount
     path = key.prefix(nibbles: nibbleCount)
+  }
+
+  /// Orders as the storage keys do.
+  public static func < (left: NodeKey, right: NodeKey) -> Bool {
+    (left.version, left.nibbleCount, left.path) < (right.version, right.nibbleCount, right.path)
   }
 
   /// The storage key: `version` (8 bytes, big-endian) `‖ nibbleCount ‖ packed half-bytes`.

@@ -45,7 +45,9 @@ extension Replica {
   }
 
   private var highestCertificate: VoteSubject? {
-    let highest = rounds.keys.filter { !certificates(inView: $0).isEmpty }.max()
-    return highest.flatMap { certificates(inView: $0).first?.subject }
+    for view in rounds.keys.sorted(by: >) {
+      if let certificate = certificates(inView: view).first { return certificate.subject }
+    }
+    return nil
   }
 }

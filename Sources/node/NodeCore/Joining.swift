@@ -17,6 +17,10 @@ struct Joining {
   private var rests = Rests()
   /// Peers that had no such state when they were asked last.
   private(set) var without: Set<PeerID> = []
+  /// Whether each peer that answered has ever had this state.
+  private var hadState: [PeerID: Bool] = [:]
+  /// Who offered it, if that was in this life of the process.
+  private var offerer: PeerID?
   private(set) var partsTaken = 0
   /// When the last one was taken, or this began to wait for one.
   private var takenAtMs: UInt64?
@@ -72,6 +76,7 @@ struct Joining {
   mutating func begin(_ snapshot: Snapshot, from peer: PeerID, nowMs: UInt64) {
     self.snapshot = snapshot
     requests = [:]
+    (hadState, offerer) = ([:], peer)
     take(from: peer, nowMs: nowMs)
     partsTaken = 0
   }
@@ -83,12 +88,23 @@ struct Joining {
     return snapshot != nil && nowMs >= since + NodeCore.Bound.lendingRestMs
   }
 
+  /// Gives up a state that more than `most` of the validators never had. One of them is honest, so
+  /// those who do have it may all be liars, who would give it as slowly as they like. The others
+  /// keep their next states (09-storage.md, L13), and are asked first.
+  mutating func leaveIfRare(among validators: [PeerID], most: Int, nowMs: UInt64) {
+    let lacking = validators.filter { hadState[$0] == false }
+    guard snapshot != nil, !isJudging, lacking.count > most else { return }
+    for peer in lacking { rests.succeed(peer) }
+    if let offerer { rests.fail(offerer, .answer, nowMs: nowMs) }
+    beginAgain()
+  }
+
   /// Looks for another state: nobody has this one any more.
   mutating func beginAgain() {
     snapshot = nil
     requests = [:]
     without = []
-    takenAtMs = nil
+    (hadState, offerer, takenAtMs) = ([:], nil, nil)
   }
 
   mutating func take(from peer: PeerID, nowMs: UInt64) {
@@ -96,6 +112,7 @@ struct Joining {
     requests[peer] = nil
     rests.succeed(peer)
     without = []
+    hadState[peer] = true
     partsTaken += 1
   }
 
@@ -114,6 +131,7 @@ struct Joining {
   mutating func lacks(_ peer: PeerID, nowMs: UInt64) {
     fail(peer, nowMs: nowMs)
     without.insert(peer)
+    if hadState[peer] == nil { hadState[peer] = false }
   }
 
   /// When time alone may bring about another request.

@@ -23,6 +23,7 @@ extension NodeCore {
       }
       joining.beginAgain()
     }
+    joining.leaveIfRare(among: office, most: epoch.validators.maxFaulty, nowMs: now.steadyMs)
     if joining.isStuck(nowMs: now.steadyMs) { joining.beginAgain() }
     defer { if self.joining != nil { self.joining = joining } }
     let free = joining.free(Array(peers.keys), nowMs: now.steadyMs)
