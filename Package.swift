@@ -52,6 +52,7 @@ let package = Package(
       name: "CHarfBuzz", pkgConfig: "harfbuzz-subset", providers: [.apt(["libharfbuzz-dev"])]),
     .systemLibrary(
       name: "CQREncode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
+    .systemLibrary(name: "CMalloc"),
     // 1. Foundations
     .target(name: "Wording"),
     .target(name: "SM2Curve"),
@@ -236,6 +237,7 @@ let package = Package(
     .target(
       name: "NodeAssembly",
       dependencies: [
+        "CMalloc",
         "RocksStorage", "Storage", "LedgerStore", "BuiltinContracts",
         "Execution", "TransactionPool", "Consensus", "NodeCore", "Listening", "Transport",
         "NodeAPI", "LedgerModel", "NetworkLayout", "Telemetry", "Wire",
@@ -334,7 +336,8 @@ let package = Package(
     .testTarget(
       name: "ExecutionTests",
       dependencies: [
-        "Execution", "BuiltinContracts", "LedgerModel", "Wire", "Cryptography",
+        "Execution", "BuiltinContracts", "LedgerModel", "Wire", "Cryptography", "TestLedger",
+        "LedgerStore",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(
@@ -487,7 +490,7 @@ let areas: KeyValuePairs = [
     "CRocksDB", "COpenSSL", "CGcrypt", "CSodium", "CLibXML2", "CLibZip", "Wording", "Cryptography",
     "Storage", "RocksStorage", "Wire", "Documents", "Listening", "Transport", "NetworkLayout",
     "SM2Curve", "CSM3Lanes", "CSQLite", "CHarfBuzz", "CQREncode", "CPostgreSQL", "Telemetry",
-    "CP11Kit", "CGFShare",
+    "CP11Kit", "CGFShare", "CMalloc",
   ],
   "ledger": ["LedgerModel", "Merkle", "LedgerStore", "LightVerifier"],
   "node": [

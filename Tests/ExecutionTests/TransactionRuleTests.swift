@@ -227,6 +227,26 @@ struct TransactionRuleTests {
     #expect(try chain.operations(TestChain.asset("1")) == ["putBlue", "print"])
   }
 
+  @Test("Calls keep their outcomes however a large block is divided, also after skipped ones")
+  func portions() throws {
+    var chain = try TestChain()
+    func blues(_ numbers: Range<Int>, of chain: TestChain) throws -> [Request] {
+      try numbers.map { try chain.blue("\($0)") }
+    }
+    let first = try chain.transaction("hospital", blues(0..<200, of: chain))
+    let result = try chain.commit([
+      first, first,
+      chain.transaction("stranger", blues(200..<500, of: chain)),
+      chain.transaction("hospital", blues(199..<400, of: chain), allOrNothing: true),
+      chain.transaction("hospital", blues(150..<350, of: chain) + [chain.red("900", of: "3")]),
+    ])
+
+    let done = result.transactions.map { $0.receipts.filter(\.isDone).map(\.callIndex) }
+    #expect(done == [Array(0..<200), [], [], Array(50...200)])
+    #expect(try chain.invoice("3").status == .reversed)
+    #expect(chain.asset(TestChain.asset("350")) == nil)
+  }
+
   @Test("All or nothing: calls build on each other and take effect together")
   func allDone() throws {
     var chain = try TestChain()

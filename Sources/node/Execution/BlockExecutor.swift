@@ -46,19 +46,19 @@ public struct BlockExecutor: Sendable {
     let block = BlockPlace(
       height: height, timeMs: timeMs,
       contracts: rules.contracts(ofVersion: try settings(state).rulesVersion))
-    let prepared = transactions.map { $0.calls.map { Self.prepare($0, block.contracts) } }
+    let transactions = try new(transactions, state)
+    var calls = DecodedCalls(of: transactions, block.contracts)
     var assets = WorkingAssets(suite: suite, block: block, logSize: logSize)
-    try assets.load(touched(by: transactions, prepared), from: state)
+    assets.reserve(forCalls: transactions.reduce(0) { $0 + $1.calls.count })
+    if !transactions.isEmpty {
+      let signers = transactions.map { Member.source(of: $0.member) }
+      try assets.load(Standing.assets + signers, from: state)
+    }
     let standing = try standing(assets)
     // Members change only at the end of an epoch.
     var members: [String: Member] = [:]
-    var submitted: Set<Submission> = []
     var budget = BlockBudget()
-    for (transaction, calls) in zip(transactions, prepared) {
-      // X1.
-      guard submitted.insert(transaction.submission).inserted,
-        try state.transaction(transaction.submission) == nil
-      else { continue }
+    for (place, transaction) in transactions.enumerated() {
       let admitted = Result { () throws(Refusal) in
         try admit(transaction, at: block, assets, standing.roster, &members)
       }
@@ -66,9 +66,9 @@ public struct BlockExecutor: Sendable {
       switch admitted {
       case .success(let caller):
         outcomes = try run(
-          transaction, calls, caller: caller, at: block, standing, state, &assets, &budget)
+          transaction, place, caller: caller, at: block, standing, state, &calls, &assets, &budget)
       case .failure(let refusal):
-        outcomes = calls.map { _ in .refused(.init(refusal)) }
+        outcomes = transaction.calls.map { _ in .refused(.init(refusal)) }
       }
       assets.record(Self.receipts(outcomes, of: transaction, height: height), of: transaction)
     }
@@ -80,34 +80,16 @@ public struct BlockExecutor: Sendable {
     return result
   }
 
-  private static func prepare(
-    _ call: Transaction.Call, _ contracts: [String: Contract]
-  ) -> Result<DecodedCall, Refusal> {
-    guard let contract = contracts[call.contract] else {
-      return .failure(Refusal(.unknownContract, field: "contract", value: call.contract))
+  /// X1. Those that are the first under their idempotency keys.
+  private func new(
+    _ transactions: [Transaction], _ state: some StateView
+  ) throws(StateFault) -> [Transaction] {
+    var keys: Set<Digest> = []
+    var new: [Transaction] = []
+    for transaction in transactions where keys.insert(transaction.submission.indexKey).inserted {
+      if try state.transaction(transaction.submission) == nil { new.append(transaction) }
     }
-    guard let method = contract.method(call.method) else {
-      return .failure(
-        Refusal(.unknownMethod, field: "method", value: "\(call.contract).\(call.method)"))
-    }
-    do {
-      return .success(try method.prepare(call.arguments))
-    } catch {
-      return .failure(error)
-    }
-  }
-
-  /// Every asset that the block may touch, as far as arguments tell.
-  private func touched(
-    by transactions: [Transaction], _ prepared: [[Result<DecodedCall, Refusal>]]
-  ) -> [AssetID] {
-    guard !transactions.isEmpty else { return [] }
-    var ids = Standing.assets
-    for (transaction, calls) in zip(transactions, prepared) {
-      ids.append(Member.source(of: transaction.member))
-      for case .success(let call) in calls { ids += call.touches }
-    }
-    return ids
+    return new
   }
 
   private func standing(_ assets: WorkingAssets) throws(StateFault) -> Standing {
@@ -140,15 +122,18 @@ public struct BlockExecutor: Sendable {
     return member
   }
 
+  /// - Parameter place: Of the transaction in the block.
   private func run(
-    _ transaction: Transaction, _ calls: [Result<DecodedCall, Refusal>], caller: Member,
-    at block: BlockPlace, _ standing: Standing, _ state: some StateView,
+    _ transaction: Transaction, _ place: Int, caller: Member, at block: BlockPlace,
+    _ standing: Standing, _ state: some StateView, _ calls: inout DecodedCalls,
     _ assets: inout WorkingAssets, _ budget: inout BlockBudget
   ) throws(StateFault) -> [Receipt.Outcome] {
     let logBefore = assets.logSize
     var outcomes: [Receipt.Outcome] = []
-    for (index, prepared) in calls.enumerated() {
-      let call = transaction.calls[index]
+    for (index, call) in transaction.calls.enumerated() {
+      let prepared = try calls.call(index, of: place) { (touched) throws(StateFault) in
+        try assets.load(touched, from: state)
+      }
       var permitted = Result { () throws(Refusal) in
         try permit(prepared, call, caller: caller, at: block, standing.permissions, &budget)
       }
@@ -164,7 +149,7 @@ public struct BlockExecutor: Sendable {
       } catch {
         if transaction.isAllOrNothing {
           assets.undo(from: logBefore)
-          return Self.rolledBack(calls.count, because: error, at: index)
+          return Self.rolledBack(transaction.calls.count, because: error, at: index)
         }
         outcomes.append(.refused(.init(error)))
       }
@@ -185,15 +170,18 @@ public struct BlockExecutor: Sendable {
       return []
     }
     var derived: [AssetID] = []
+    // What other calls have loaded stays unseen: that depends on how the block is divided.
+    var named = Set(call.touches)
     // What was loaded may name further assets.
     for _ in 0..<Limits.derivations {
-      let next = call.derived(assets.reader)
+      let next = call.derived { named.contains($0) ? assets.state($0) : nil }
       guard next != derived else { break }
       guard budget.take(assets: next.count, after: derived.count, by: caller.organisation) else {
         permitted = .failure(Refusal(.assetsUsed, field: "assets", value: "\(next.count)"))
         return []
       }
       try assets.load(next, from: state)
+      named.formUnion(next)
       derived = next
     }
     return call.touches + derived

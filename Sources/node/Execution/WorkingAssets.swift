@@ -42,9 +42,15 @@ struct WorkingAssets: Sendable {
     (self.suite, self.block, logStart, self.logSize) = (suite, block, logSize, logSize)
   }
 
+  /// Makes room at once: most calls change a record and a list.
+  mutating func reserve(forCalls count: Int) {
+    places.reserveCapacity(2 * count + 16)
+    assets.reserveCapacity(2 * count + 16)
+    events.reserveCapacity(2 * count)
+  }
+
   /// Loads those that are not there yet.
   mutating func load(_ ids: [AssetID], from state: some StateView) throws(StateFault) {
-    if places.isEmpty { places.reserveCapacity(ids.count) }
     var missing: [AssetID] = []
     for id in ids where places[id] == nil {
       places[id] = assets.count + missing.count
@@ -63,7 +69,7 @@ struct WorkingAssets: Sendable {
     { [places, assets] id in places[id].flatMap { assets[$0].current } }
   }
 
-  func state(_ id: AssetID) -> AssetValue? { reader(id) }
+  func state(_ id: AssetID) -> AssetValue? { places[id].flatMap { assets[$0].current } }
 
   /// Appends the event to its asset's trail; an asset that was not loaded is new.
   mutating func apply(_ event: PendingEvent, transactionID: Digest, callIndex: Int) {
@@ -113,10 +119,9 @@ extension WorkingAssets {
     result.transactions = transactions
     let order = assets.indices.map { (key: assets[$0].indexKey, place: $0) }
     result.updates = order.sorted { $0.key < $1.key }.compactMap { key, place in
-      let asset = assets[place]
-      guard let leaf = leaves[place], let current = asset.current else { return nil }
+      guard let leaf = leaves[place], let current = assets[place].current else { return nil }
       return BlockResult.Update(
-        asset: asset.id, indexKey: key, before: asset.loaded,
+        asset: assets[place].id, indexKey: key, before: assets[place].loaded,
         after: AssetState(leaf: leaf, value: current.value, closed: current.closed))
     }
     return result

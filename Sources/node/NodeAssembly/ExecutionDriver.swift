@@ -27,8 +27,10 @@ final class ExecutionDriver: Sendable {
   private let proposedRules: ProposedRules
   private let toExecute = Mailbox<FinalBlock?>()
   private let toWrite = Mailbox<Executed?>()
-  /// Blocks that the writing thread was given and has not written.
-  private let unwritten = Atomic<Int>(0)
+  /// Blocks that the writing thread was given and has not written; `nil` once it has ended.
+  private let unwritten = Monitor<Int?>(0)
+  /// Executing further ahead would gain nothing, and each lookup passes all of these blocks.
+  private static let unwrittenMax = 4
   /// Log records of a block that is written in less time than handing it over takes.
   private static let smallBlockRecords = 64
   /// Called after each block with the state that is now on disk.
@@ -63,10 +65,11 @@ final class ExecutionDriver: Sendable {
     defer { toWrite.send(nil) }
     while true {
       for work in toExecute.receive(waitMs: 60_000) {
-        guard let work else { return }
+        guard let work, let waiting = waitForWriter() else { return }
         do {
           let startNs = Tracer.shared?.nowNs()
-          try pass(Executed(work: work, startNs: startNs, result: try result(of: work)))
+          let block = Executed(work: work, startNs: startNs, result: try result(of: work))
+          try pass(block, behind: waiting)
         } catch {
           return failed(error)
         }
@@ -76,13 +79,14 @@ final class ExecutionDriver: Sendable {
 
   /// The writing thread's loop.
   func runWriting() {
+    defer { unwritten.change { $0 = nil } }
     while true {
       for block in toWrite.receive(waitMs: 60_000) {
         guard let block else { return }
         do {
           try write(block)
-          pending.remove(block.result)
-          unwritten.subtract(1, ordering: .releasing)
+          pending.removeOldest()
+          unwritten.change { $0? -= 1 }
         } catch {
           return failed(error)
         }
@@ -90,12 +94,22 @@ final class ExecutionDriver: Sendable {
     }
   }
 
-  /// Has a block written after those before it.
-  private func pass(_ block: Executed) throws(LedgerFault) {
+  /// Waits until another block may be executed.
+  /// - Returns: The blocks that are still unwritten; `nil` if writing has failed.
+  private func waitForWriter() -> Int? {
+    func hasRoom(_ count: Int?) -> Bool { count ?? 0 < Self.unwrittenMax }
+    while true {
+      let count = unwritten.wait(upToMs: 60_000, until: hasRoom) { $0 }
+      if hasRoom(count) { return count }
+    }
+  }
+
+  /// Has a block written after so many before it.
+  private func pass(_ block: Executed, behind waiting: Int) throws(LedgerFault) {
     let isQuick = block.work.isDurable && block.result.records.count <= Self.smallBlockRecords
-    if isQuick, unwritten.load(ordering: .acquiring) == 0 { return try write(block) }
+    if isQuick, waiting == 0 { return try write(block) }
     pending.add(block.result)
-    unwritten.add(1, ordering: .relaxed)
+    unwritten.change { $0? += 1 }
     toWrite.send(block)
   }
 

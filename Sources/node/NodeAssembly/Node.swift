@@ -233,6 +233,7 @@ public final class Node: Service {
         "chain": "\(ledger.genesis.chainID)", "height": "\(ledger.tip?.header.height ?? 0)",
         "api": "\(apiAddress)", "epoch": "\(ledger.epoch.number)",
       ])
+    Allocator.keepFreedMemory()
     workers.start()
     checkers.start()
     let threads = DispatchGroup()

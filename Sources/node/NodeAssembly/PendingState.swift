@@ -8,61 +8,72 @@ internal import Synchronization
 /// While one thread writes a block, another executes the next one: it sees what the first is
 /// writing through this view. Nothing of it is acknowledged or proven before it is written.
 final class PendingState: StateView {
-  private struct Pending {
-    var logSize: UInt64 = 0
-    /// By index key, with the height that made it.
-    var assets: [Digest: (height: UInt64, state: AssetState)] = [:]
-    var transactions: [Submission: (height: UInt64, id: Digest)] = [:]
+  /// A block that is not written yet.
+  private struct Block {
+    let result: BlockResult
+    /// The index keys of its updates, which are sorted.
+    let keys: [Digest]
+    /// Its transactions, by the index keys of their submissions.
+    let transactions: [Digest: Digest]
+
+    init(_ result: BlockResult) {
+      self.result = result
+      keys = result.updates.map(\.indexKey)
+      let executed = result.transactions.map { ($0.submission.indexKey, $0.id) }
+      transactions = Dictionary(executed) { first, _ in first }
+    }
+
+    func asset(_ key: Digest) -> AssetState? {
+      var (low, high) = (0, keys.count)
+      while low < high {
+        let middle = (low + high) / 2
+        if keys[middle] < key { low = middle + 1 } else { high = middle }
+      }
+      return low < keys.count && keys[low] == key ? result.updates[low].after : nil
+    }
   }
 
   private let ledger: Ledger
-  private let pending: Mutex<Pending>
+  /// Newest first; the driver keeps them few.
+  private let blocks = Mutex<[Block]>([])
 
   init(_ ledger: Ledger) {
     self.ledger = ledger
-    pending = Mutex(Pending())
   }
 
   /// Size of the operation log after the newest executed block.
-  var logSize: UInt64 { max(pending.withLock { $0.logSize }, ledger.executed.logSize) }
+  var logSize: UInt64 { blocks.withLock { $0.first?.result.logSize } ?? ledger.executed.logSize }
 
   func assets(_ indexKeys: [Digest]) throws(StateFault) -> [AssetState?] {
     // Looked up before the store: a block that is written meanwhile is then in one of the two.
-    let newer = pending.withLock { pending in indexKeys.map { pending.assets[$0]?.state } }
-    let missing = zip(indexKeys, newer).filter { $0.1 == nil }.map(\.0)
-    var stored = try ledger.assets(missing)[...]
-    return newer.map { $0 ?? stored.popFirst() ?? nil }
+    var states = [AssetState?](repeating: nil, count: indexKeys.count)
+    var missing = Array(indexKeys.indices)
+    for block in blocks.withLock({ $0 }) {
+      missing.removeAll { place in
+        guard let state = block.asset(indexKeys[place]) else { return false }
+        states[place] = state
+        return true
+      }
+    }
+    for (place, state) in zip(missing, try ledger.assets(missing.map { indexKeys[$0] })) {
+      states[place] = state
+    }
+    return states
   }
 
   func transaction(_ submission: Submission) throws(StateFault) -> Digest? {
-    if let known = pending.withLock({ $0.transactions[submission] }) { return known.id }
+    for block in blocks.withLock({ $0 }) {
+      if let id = block.transactions[submission.indexKey] { return id }
+    }
     return try ledger.transaction(submission)
   }
 
-  /// Adds what a block that was just executed changed.
+  /// Adds the block that was just executed.
   func add(_ result: BlockResult) {
-    pending.withLock { pending in
-      pending.logSize = result.logSize
-      for update in result.updates {
-        pending.assets[update.indexKey] = (result.height, update.after)
-      }
-      for executed in result.transactions {
-        pending.transactions[executed.submission] = (result.height, executed.id)
-      }
-    }
+    let block = Block(result)
+    blocks.withLock { $0.insert(block, at: 0) }
   }
 
-  /// Drops what a block changed, now that it is written; later changes stay.
-  func remove(_ result: BlockResult) {
-    pending.withLock { pending in
-      for update in result.updates
-      where pending.assets[update.indexKey]?.height == result.height {
-        pending.assets[update.indexKey] = nil
-      }
-      for executed in result.transactions
-      where pending.transactions[executed.submission]?.height == result.height {
-        pending.transactions[executed.submission] = nil
-      }
-    }
-  }
+  /// Drops the oldest block, now that it is written.
+  func removeOldest() { _ = blocks.withLock { $0.removeLast() } }
 }

@@ -34,8 +34,9 @@ struct RivalMoneyTests {
       $0.claims = Array(repeating: "460100:1", count: 8)
     }
     let small = chain.take("fund", "revoke", "B")
+    // Once the share is used, each large call is refused the 289 assets of its arguments.
     let transactions = [
-      try chain.transaction("treasurer", Array(repeating: large, count: 40) + [small]),
+      try chain.transaction("treasurer", Array(repeating: large, count: 80) + [small]),
       try chain.transaction("usurper", [chain.step("fund", "revoke", "520000:B")]),
     ]
 
