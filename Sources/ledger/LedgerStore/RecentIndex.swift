@@ -8,7 +8,7 @@ package struct IndexBounds: Sendable {
   /// The same while somebody needs the oldest of these states; beyond it, that one is written.
   package var neededNodes = 32_768
   /// Nodes of older blocks that wait for a checkpoint.
-  package var unwrittenNodes = 32_768
+  package var unwrittenNodes = 65_536
   /// Leaves of those blocks, which a start sets again.
   package var unwrittenLeaves = 131_072
   /// Those blocks.
