@@ -15,7 +15,7 @@ extension CombTable {
     guard !t.isZero else { return false }
 
     // The two products of s · G + t · P share their doublings.
-    precondition(generator.columns <= columns, "the generator's table is the smaller one")
+    precondition(generator.columns <= columns, "the generator's table is at least as large")
     let (ofKey, ofGenerator) = (terms(of: t), generator.terms(of: s))
     var sum = JacobianPoint.infinity
     for column in (0..<columns).reversed() {
