@@ -43,6 +43,22 @@ struct OrderingTests {
     #expect(try ledger.attachment(.zero) == nil)
   }
 
+  @Test("A batch is one row however many transactions it has, and each content is another")
+  func rows() throws {
+    func rowCount() throws -> Int {
+      try Tables.all.reduce(0) { try $0 + sample.store.entries(of: $1).count }
+    }
+    let before = try rowCount()
+    try sample.ledger.prepare(nil, batches: [batch], journal: [], sync: false)
+    #expect(try rowCount() == before + 2)
+  }
+
+  @Test("A store of another format is refused, and not taken for a damaged one")
+  func otherFormat() throws {
+    try sample.store.remove("meta", Array("format".utf8))
+    #expect(throws: LedgerFault.otherFormat) { try sample.reopened() }
+  }
+
   @Test("A committed block is no proposal any more")
   func committed() throws {
     var sample = sample
@@ -53,15 +69,10 @@ struct OrderingTests {
     #expect(try sample.ledger.block(at: 1)?.header == block.header)
   }
 
-  @Test("A batch or a transaction of it that is gone is named")
+  @Test("A batch that is gone or damaged is named")
   func missing() throws {
     let ledger = sample.ledger
     #expect(throws: LedgerFault.missing(what: "batch", place: batch.digest.hex)) {
-      try ledger.transactions(ofBatch: batch.digest)
-    }
-    try ledger.prepare(nil, batches: [batch], journal: [], sync: false)
-    try sample.store.remove("transactions", transaction.id.bytes)
-    #expect(throws: LedgerFault.missing(what: "transaction", place: transaction.id.hex)) {
       try ledger.transactions(ofBatch: batch.digest)
     }
     try sample.store.put("batches", batch.digest.bytes, [0xff])

@@ -91,7 +91,6 @@ struct PackageTests {
   func damage() throws {
     let store = try sample.store.copy()
     let ledger = try sample.reopened(on: store).ledger
-    let id = transactions[1][1].id
     let attachment = try #require(transactions[1][1].calls.first?.attachments.last)
     let digest = Batch(transactions[1], suite: sample.world.suite).digest
     func expect(
@@ -106,7 +105,6 @@ struct PackageTests {
       try store.put(table, key, intact)
     }
     try expect(.missing(what: "batch", place: digest.hex), "batches", digest.bytes) { $0 = nil }
-    try expect(.missing(what: "transaction", place: id.hex), "transactions", id.bytes) { $0 = nil }
     try expect(
       .missing(what: "attachment", place: attachment.hex), "attachments", attachment.bytes
     ) { $0 = nil }
@@ -121,10 +119,7 @@ struct PackageTests {
         what: "batch", place: digest.hex, expected: "\(digest)", found: "\(other)"),
       "batches", digest.bytes
     ) {
-      var batch = try WireBatch(strict: try #require($0), limit: .max)
-      batch.transactionIds.removeLast()
-      batch.signatures.removeLast()
-      $0 = batch.encoded
+      $0 = WirePeerBatch.encoded(list: [transactions[1][0].encoded(withAttachments: false)])
     }
     #expect(try ledger.package(at: 1) != nil)
   }

@@ -44,7 +44,7 @@ struct RepairTests {
 
   @Test(
     "Damage in each table is found at its height and gone after the repair",
-    arguments: ["blocks", "batches", "transactions", "attachments", "log"])
+    arguments: ["blocks", "batches", "attachments", "log"])
   func each(_ table: String) throws {
     let before = try store.contents()
     for entry in try store.entries(of: Table(table)) {

@@ -27,10 +27,10 @@ struct BatchCheckTests {
     _ transactions: [Transaction], executed: [Transaction] = [], known: Set<Digest> = [],
     height: UInt64 = 5, isWanted: Bool = false
   ) -> BatchVerdict {
-    let signatures = Dictionary(uniqueKeysWithValues: executed.map { ($0.id, $0.signature) })
+    let used = Set(executed.map(\.submission))
     let check = BatchCheck(
       suite: chain.suite, chainID: chain.genesis.chainID,
-      earlier: { signatures[$0.id].map { BatchCheck.Earlier(signature: $0) } },
+      isUsed: { used.contains($0) },
       key: { [keys] in keys[$0] })
     return check.judge(
       Batch(transactions, suite: chain.suite),
@@ -62,12 +62,12 @@ struct BatchCheckTests {
     #expect(checked.byteCount == transactions[0].byteCount + transactions[1].byteCount)
   }
 
-  @Test("Transactions that are executed or known cost no check of a signature")
+  @Test("Transactions of a held batch cost no check of a signature, and all others one")
   func recognised() throws {
     let (old, known, new) = try (transaction(1), transaction(2), transaction(3))
     let verdict = judge([old, known, new], executed: [old], known: [known.id])
     #expect(try verdict.result.get().batch.transactions.count == 3)
-    #expect(verdict.work == Self.lookups + 1)
+    #expect(verdict.work == Self.lookups + 2)
     #expect(judge([old, known, new]).work == Self.lookups + 3)
   }
 

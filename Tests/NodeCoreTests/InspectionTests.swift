@@ -42,8 +42,8 @@ struct InspectionTests {
   }
 
   @Test(
-    "Batches, transactions and contents are fetched with their block",
-    arguments: ["batches", "transactions", "attachments"])
+    "Batches and contents are fetched with their block",
+    arguments: ["batches", "attachments"])
   func content(table: String) throws {
     var node = try node { try $0.damage(table) }
     #expect(node.damaged == [12])
@@ -165,7 +165,7 @@ struct InspectionTests {
 
   @Test(
     "A byte that flips in a file of the database is repaired, and no merge of files meets it",
-    arguments: ["blocks", "batches", "transactions", "attachments"])
+    arguments: ["blocks", "batches", "attachments"])
   func flippedByte(table: String) throws {
     let folder = FileManager.default.temporaryDirectory
       .appending(path: "flipped-\(UUID().uuidString)")

@@ -116,7 +116,6 @@ extension Ledger {
     do throws(LedgerFault) {
       for digest in try block(at: height)?.batches ?? [] where try hasBatch(digest) {
         for transaction in try transactions(ofBatch: digest) {
-          entries.append((Tables.transactions, transaction.id.bytes))
           for name in transaction.calls.lazy.flatMap(\.attachments) {
             entries.append((Tables.attachments, name.bytes))
           }

@@ -23,19 +23,15 @@ extension Ledger {
     }
   }
 
-  func put(_ batches: [Batch], _ batch: inout WriteBatch) {
-    for transactions in batches {
-      var wire = WireBatch()
-      wire.transactionIds = transactions.transactions.map { $0.id.bytes.data }
-      wire.signatures = transactions.transactions.map { $0.signature.bytes.data }
-      batch.put(Tables.batches, transactions.digest.bytes, wire.encoded)
-      for transaction in transactions.transactions {
-        batch.put(
-          Tables.transactions, transaction.id.bytes, transaction.encoded(withAttachments: false))
-        let digests = transaction.calls.lazy.flatMap(\.attachments)
-        for (digest, content) in zip(digests, transaction.attachments) {
-          batch.put(Tables.attachments, digest.bytes, content)
-        }
+  func put(_ batches: [Batch], _ write: inout WriteBatch) {
+    for batch in batches {
+      let transactions = batch.transactions.map { $0.encoded(withAttachments: false) }
+      write.put(Tables.batches, batch.digest.bytes, WirePeerBatch.encoded(list: transactions))
+    }
+    for transaction in batches.lazy.flatMap(\.transactions) {
+      let digests = transaction.calls.lazy.flatMap(\.attachments)
+      for (digest, content) in zip(digests, transaction.attachments) {
+        write.put(Tables.attachments, digest.bytes, content)
       }
     }
   }
@@ -132,27 +128,13 @@ extension Ledger {
     guard let bytes = try get(Tables.batches, digest.bytes) else {
       throw .missing(what: "batch", place: digest.hex)
     }
-    let batch: WireBatch
     do {
-      batch = try WireBatch(strict: bytes, limit: Limits.transactionBytes)
+      return try WirePeerBatch.list(in: bytes, limit: bytes.count, most: bytes.count).map {
+        try Transaction(decoding: $0, suite: suite, attachmentsIncluded: false)
+      }
     } catch {
       throw .malformed(what: "batch", place: digest.hex, reason: "\(error)")
     }
-    guard batch.signatures.count == batch.transactionIds.count else {
-      throw .malformed(
-        what: "batch", place: digest.hex,
-        reason: "\(batch.transactionIds.count) transactions, \(batch.signatures.count) signatures")
-    }
-    var transactions: [Transaction] = []
-    for (id, signature) in zip(batch.transactionIds, batch.signatures) {
-      guard let id = Digest(id.octets), let transaction = try transaction(id),
-        let signature = Signature(signature.octets)
-      else {
-        throw .missing(what: "transaction", place: id.octets.hex)
-      }
-      transactions.append(transaction.with(signature: signature))
-    }
-    return transactions
   }
 }
 

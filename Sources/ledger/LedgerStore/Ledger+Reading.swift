@@ -120,15 +120,4 @@ extension Ledger {
   public func attachment(_ digest: Digest) throws(LedgerFault) -> [UInt8]? {
     try get(Tables.attachments, digest.bytes)
   }
-
-  /// A transaction that was ordered, without its attachments.
-  public func transaction(_ id: Digest) throws(LedgerFault) -> Transaction? {
-    try get(Tables.transactions, id.bytes).map { (bytes) throws(LedgerFault) in
-      do {
-        return try Transaction(decoding: bytes, suite: suite, attachmentsIncluded: false)
-      } catch {
-        throw .malformed(what: "transaction", place: id.hex, reason: "\(error)")
-      }
-    }
-  }
 }

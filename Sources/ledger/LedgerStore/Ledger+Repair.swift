@@ -49,9 +49,7 @@ extension Ledger {
   /// Takes out of the store what cannot be read of a block, its content and its log records: then
   /// it is missing, and can be replaced. What is read again later would end all writing.
   public func giveUpUnreadable(at height: UInt64) {
-    let replaceable = [
-      Tables.blocks, Tables.batches, Tables.transactions, Tables.attachments, Tables.log,
-    ]
+    let replaceable = [Tables.blocks, Tables.batches, Tables.attachments, Tables.log]
     // One file of each table, and some more.
     for _ in 0..<2 * replaceable.count {
       let wasGivenUp = damage(in: height...height).contains { damage in

@@ -8,6 +8,8 @@ public enum LedgerFault: Error, Hashable, Sendable {
   case storage(StorageFault)
   /// The directory holds another chain's data.
   case otherChain(expected: Digest, found: String)
+  /// Another version wrote the store, in a format that this one does not read.
+  case otherFormat
   /// What is stored contradicts itself: `what` at `place`, expected and found.
   case inconsistent(what: String, place: String, expected: String, found: String)
   /// The next block does not follow from what is stored; nothing was written.
@@ -35,6 +37,9 @@ extension LedgerFault: CustomStringConvertible {
     case .otherChain(let expected, let found):
       "the data directory belongs to chain \(found), the genesis document to \(expected): use that "
         + "chain's genesis document, or another data directory"
+    case .otherFormat:
+      "another version wrote the data directory, in another format: move it away, and restore a "
+        + "backup of that version, or let the node join the others anew"
     case .inconsistent(let what, let place, let expected, let found):
       "the stored ledger contradicts itself: \(what) at \(place) should be \(expected), is \(found)"
     case .notNext(let what, let height, let expected, let found):

@@ -4,16 +4,14 @@ public import Storage
 ///
 /// - Source: docs/spec/09-storage.md.
 public enum Tables {
-  /// Name → value: the chain's id, the newest block.
+  /// Name → value: the format, the chain's id, the newest block.
   static let meta = Table("meta")
   /// Height 8 → `Block`.
   static let blocks = Table("blocks")
   /// Header hash 32 → `Block` without certificate, proposed and not yet final.
   static let proposals = Table("proposals")
-  /// Batch digest 32 → `Batch`.
-  static let batches = Table("batches", values: .digests)
-  /// Transaction id 32 → `SignedTransaction` without attachments.
-  static let transactions = Table("transactions", values: .large)
+  /// Batch digest 32 → `PeerBatch`: its transactions, without their attachments.
+  static let batches = Table("batches", values: .large)
   /// Digest 32 → content.
   static let attachments = Table("attachments", values: .sealed)
   /// Transaction id 32 → height 8, first receipt's position 8, number of receipts 4.
@@ -45,11 +43,11 @@ public enum Tables {
   static let journal = Table("journal")
 
   /// Tables whose old entries can lie in an archive: what blocks order, and what came of it.
-  public static let archived = [batches, transactions, attachments, log]
+  public static let archived = [batches, attachments, log]
 
   /// Every table, as a store wants them when it is opened.
   public static let all = [
-    meta, blocks, proposals, batches, transactions, attachments, receipts, submissions, assets,
+    meta, blocks, proposals, batches, attachments, receipts, submissions, assets,
     history, log, pages, leaves, nodes, stale, states, epochs, missing, journal,
   ]
 }

@@ -143,7 +143,8 @@ final class OrderingDriver {
         return .batchRead(result, byteCount: bytes.count, from: peer)
       }
     case .checkBatch(let batch, let question):
-      work(isQuick: isSmallAndNew(batch)) { [batchCheck, stages] in
+      work(isQuick: batch.transactions.count <= Self.smallBatch.transactions) {
+        [batchCheck, stages] in
         .batchChecked(Stages.time(stages.verify) { batchCheck.judge(batch, question) })
       }
     case .checkBlocks(let bytes, let check, let peer):
@@ -203,12 +204,6 @@ final class OrderingDriver {
       watch.count(note)
       log(note)
     }
-  }
-
-  /// What was executed before is compared with the stored copy, which may lie on a slow disk.
-  private func isSmallAndNew(_ batch: Batch) -> Bool {
-    batch.transactions.count <= Self.smallBatch.transactions
-      && batch.transactions.allSatisfy { (try? ledger.transaction($0.submission)) == nil }
   }
 
   /// Runs a check; its answer comes back as an event.

@@ -69,30 +69,21 @@ public struct BatchCheck: Sendable {
     let isWanted: Bool
   }
 
-  /// What was executed under a transaction's idempotency key: it has no effect any more.
-  public struct Earlier: Sendable {
-    /// The signature, if it was the transaction itself and this node holds it.
-    let signature: Signature?
-
-    public init(signature: Signature?) {
-      self.signature = signature
-    }
-  }
-
   private let suite: any CryptoSuite
   private let chainID: Digest
-  private let earlier: @Sendable (Transaction) -> Earlier?
+  /// Whether something was executed under an idempotency key: then it has no effect any more.
+  private let isUsed: @Sendable (Submission) -> Bool
   /// The signing key of a member, if it is registered; parsed once.
   private let key: @Sendable (_ member: String) -> PublicKey?
 
   public init(
     suite: any CryptoSuite, chainID: Digest,
-    earlier: @escaping @Sendable (Transaction) -> Earlier?,
+    isUsed: @escaping @Sendable (Submission) -> Bool,
     key: @escaping @Sendable (String) -> PublicKey?
   ) {
     self.suite = suite
     self.chainID = chainID
-    self.earlier = earlier
+    self.isUsed = isUsed
     self.key = key
   }
 
@@ -100,19 +91,11 @@ public struct BatchCheck: Sendable {
   public init(_ ledger: Ledger, key: @escaping @Sendable (String) -> PublicKey?) {
     self.init(
       suite: ledger.suite, chainID: ledger.genesis.chainID,
-      earlier: { transaction in
-        // What cannot be read is checked like anything new.
-        guard let holder = try? ledger.transaction(transaction.submission) else { return nil }
-        // In an earlier epoch it may have been signed with another key. Nodes that hold less than
-        // others could not tell that it was valid then, and all must judge alike.
-        let isSame = holder == transaction.id
-        let height = isSame ? (try? ledger.receipts(of: holder))?.height : nil
-        guard let height, height > ledger.epoch.after else { return Earlier(signature: nil) }
-        return Earlier(signature: try? ledger.transaction(holder)?.signature)
-      }, key: key)
+      // What cannot be read is checked like anything new.
+      isUsed: { (try? ledger.transaction($0)) != nil }, key: key)
   }
 
-  /// Judges a batch. What is executed or known is recognised before any signature is checked.
+  /// Judges a batch. No signature is checked if it is known, or if the batch is settled.
   public func judge(_ batch: Batch, _ question: Question) -> BatchVerdict {
     var work = 1 + batch.transactions.count / Self.lookupsPerCheck
     /// Transactions whose signatures must be checked.
@@ -120,14 +103,13 @@ public struct BatchCheck: Sendable {
     /// Those that can still have an effect, and those among them that wait nowhere else.
     var (openCount, newCount) = (0, 0)
     for transaction in batch.transactions {
-      let earlier = earlier(transaction)
       let isKnown = question.known.contains(transaction.id)
-      if earlier == nil, transaction.validUntil > question.height {
+      if !isUsed(transaction.submission), transaction.validUntil > question.height {
         openCount += 1
         if !isKnown { newCount += 1 }
       }
-      // Of one that is executed, another signature could be anything.
-      if earlier?.signature != transaction.signature, !isKnown { unproven.append(transaction) }
+      // Also of one that is executed: its signature could be anything this time.
+      if !isKnown { unproven.append(transaction) }
     }
     var keys: [String: PublicKey] = [:]
     let result = Result { () throws(BatchFault) in

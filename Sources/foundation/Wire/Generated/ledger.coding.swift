@@ -232,15 +232,3 @@ extension WireBlock: WireMessage {
     if self.hasFinalization { writer.message(3, self.finalization) }
   }
 }
-
-extension WireBatch: WireMessage {
-  public mutating func read(from reader: inout WireReader) {
-    while let value = reader.data(1, evenEmpty: true) { self.transactionIds.append(value) }
-    while let value = reader.data(2, evenEmpty: true) { self.signatures.append(value) }
-  }
-
-  public func write(to writer: inout WireWriter) {
-    for value in self.transactionIds { writer.data(1, value, evenEmpty: true) }
-    for value in self.signatures { writer.data(2, value, evenEmpty: true) }
-  }
-}

@@ -403,22 +403,6 @@ public nonisolated struct WireBlock: Sendable {
   fileprivate var _finalization: WireFinalization? = nil
 }
 
-/// Transactions disseminated together; attachments travel and are kept beside them.
-public nonisolated struct WireBatch: Sendable {
-  // SwiftProtobuf.Message conformance is added in an extension below. See the
-  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
-  // methods supported on all messages.
-
-  public var transactionIds: [Data] = []
-
-  /// of the transactions, in their order
-  public var signatures: [Data] = []
-
-  public var unknownFields = SwiftProtobuf.UnknownStorage()
-
-  public init() {}
-}
-
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "yilian.v1"
@@ -1101,41 +1085,6 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if lhs.header != rhs.header {return false}
     if lhs.batches != rhs.batches {return false}
     if lhs._finalization != rhs._finalization {return false}
-    if lhs.unknownFields != rhs.unknownFields {return false}
-    return true
-  }
-}
-
-nonisolated extension WireBatch: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
-  public static let protoMessageName: String = _protobuf_package + ".Batch"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}transaction_ids\0\u{1}signatures\0")
-
-  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeRepeatedBytesField(value: &self.transactionIds) }()
-      case 2: try { try decoder.decodeRepeatedBytesField(value: &self.signatures) }()
-      default: break
-      }
-    }
-  }
-
-  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    if !self.transactionIds.isEmpty {
-      try visitor.visitRepeatedBytesField(value: self.transactionIds, fieldNumber: 1)
-    }
-    if !self.signatures.isEmpty {
-      try visitor.visitRepeatedBytesField(value: self.signatures, fieldNumber: 2)
-    }
-    try unknownFields.traverse(visitor: &visitor)
-  }
-
-  public static func ==(lhs: WireBatch, rhs: WireBatch) -> Bool {
-    if lhs.transactionIds != rhs.transactionIds {return false}
-    if lhs.signatures != rhs.signatures {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -393,6 +393,10 @@ extension Chinese {
     the database failed: {1}
     数据库操作失败：{1}
 
+    another version wrote the data directory, in another format: move it away, and restore a \
+    backup of that version, or let the node join the others anew
+    数据目录由其他版本以其他格式写入：请将其移走，然后恢复该版本的备份，或让节点重新加入其他节点
+
     the data directory belongs to chain {1}, the genesis document to {2}: use that chain's \
     genesis document, or another data directory
     数据目录属于链 {1}，而创世文件属于链 {2}：请使用该链的创世文件，或换用其他数据目录
