@@ -83,6 +83,30 @@ paths:
         "431": {$ref: "#/components/responses/HeadTooLarge"}
         "500": {$ref: "#/components/responses/Failed"}
         "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/submissions/stream:
+    post:
+      operationId: submitStream
+      summary: Submit signed transactions over one connection, and read their answers meanwhile.
+      description: >-
+        The body is one `Submissions` message of any length, sent in chunks. The response begins at
+        once and is one `SubmissionsResponse` that grows: an answer for each transaction, in their
+        order. Each element of either is the byte 0x0a, its length as a varint, and its bytes.
+        A transaction has at most 4 MiB. The node ends a stream when it stops, after 30 s without
+        a whole transaction, and after it has answered bytes that are none. Submit again what has
+        no answer, or a problem with the status 429 or 503.
+      requestBody:
+        required: true
+        content:
+          application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+      responses:
+        "200":
+          description: The stream stands.
+          content:
+            application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "415": {$ref: "#/components/responses/UnsupportedMediaType"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
   /v1/transactions/{id}:
     get:
       operationId: receipts

@@ -5,7 +5,7 @@ import Testing
 import Wire
 
 extension EndToEnd {
-  @Suite("Transactions that share a request")
+  @Suite("Transactions that share a request or a stream")
   struct SharedRequests {
     @Test("Each gets its own answer: bad ones keep no good one back, and none counts twice")
     func independent() async throws {
@@ -45,6 +45,20 @@ extension EndToEnd {
         await #expect(throws: ClientFault.self) {
           try await node.submit(each: Array(repeating: good[0].encoded(), count: 257))
         }
+
+        // Over a stream the answers come in order, each before the client sends its last.
+        let later = try (200..<500).map { try signed([recorder.put(number: $0)]) }
+        let (stream, sending) = AsyncStream<[UInt8]>.makeStream()
+        for transaction in [forged, good[0]] + later { sending.yield(transaction.encoded()) }
+        var streamed: [WireSubmissionAnswer] = []
+        for try await answer in try await node.submit(stream: stream) {
+          streamed.append(answer)
+          if streamed.count == later.count + 2 { sending.finish() }
+        }
+        #expect(streamed.first?.problem.code == "transaction.wrong_signature")
+        let rest = streamed.dropFirst().map(\.executed)
+        #expect(rest.map(\.transactionID.octets) == ([good[0]] + later).map(\.id.bytes))
+        #expect(rest.map(\.repeatedSubmission) == [true] + later.map { _ in false })
       }
     }
   }

@@ -31,6 +31,17 @@ struct ConnectionPaceTests {
     #expect(pace.isOverdue(now: after(5_061)))
   }
 
+  @Test(
+    "A body that is answered while it arrives has its idle time after each answer, not each byte")
+  func stream() {
+    var pace = ConnectionPace(bounds: bounds, now: start)
+    pace.headArrived(now: start)
+    pace.partAnswered(now: after(5))
+    #expect(!pace.isOverdue(now: after(65)))
+    pace.bodyArrived(bytes: 1_000_000)
+    #expect(pace.isOverdue(now: after(66)))
+  }
+
   @Test("A body has its grace, and a second more for each thousand bytes that came")
   func body() {
     var pace = ConnectionPace(bounds: bounds, now: start)

@@ -162,19 +162,30 @@ public struct NodeConnection: Sendable {
   func open(
     _ path: String, post body: [UInt8]? = nil, isPublic: Bool = true, deadline: NIODeadline
   ) async throws(ClientFault) -> HTTPClientResponse {
-    var request = HTTPClientRequest(url: url + path)
-    request.headers = HTTPHeaders([("accept", Self.mediaType)])
+    var request = request(path, post: body.map { .bytes(ByteBuffer(bytes: $0)) })
     if !isPublic, let (asker, genesis) = asker,
       let header = asker.header(
         "\(body == nil ? "GET" : "POST") \(path)", body: body, genesis: genesis)
     {
       request.headers.add(name: header.0, value: header.1)
     }
+    return try await open(request, deadline: deadline)
+  }
+
+  func request(_ path: String, post body: HTTPClientRequest.Body?) -> HTTPClientRequest {
+    var request = HTTPClientRequest(url: url + path)
+    request.headers = HTTPHeaders([("accept", Self.mediaType)])
     if let body {
       request.method = .POST
       request.headers.add(name: "content-type", value: Self.mediaType)
-      request.body = .bytes(ByteBuffer(bytes: body))
+      request.body = body
     }
+    return request
+  }
+
+  func open(
+    _ request: HTTPClientRequest, deadline: NIODeadline
+  ) async throws(ClientFault) -> HTTPClientResponse {
     do {
       return try await client.execute(request, deadline: deadline)
     } catch {

@@ -26,7 +26,7 @@ public struct APILimits: Hashable, Sendable {
   public var answerBytesInFlight = 512 * 1_024 * 1_024
   /// Bytes of a submitted transaction.
   public var transactionBytes = Limits.transactionBytes
-  /// Bytes of transactions that share a request; a large one gains nothing by that.
+  /// Bytes of transactions that share a request, and of one in a stream.
   public var submissionsBytes = 4 * 1_024 * 1_024
   /// Bytes of any body in JSON: decoding it takes many times its size.
   public var jsonBytes = 1_024 * 1_024

@@ -67,11 +67,13 @@ final class ConnectionGuard: ChannelDuplexHandler, RemovableChannelHandler {
     switch unwrapOutboundIn(data) {
     case .head(var head):
       isStreaming = head.headerFields[.contentType] == EventStream.contentType
+      pace.partAnswered(now: context.eventLoop.now)
       if pace.isReceiving || isStreaming { endsAfterAnswer = true }
       guard endsAfterAnswer else { return context.write(data, promise: promise) }
       head.headerFields[.connection] = "close"
       context.write(wrapOutboundOut(.head(head)), promise: promise)
     case .body:
+      pace.partAnswered(now: context.eventLoop.now)
       context.write(data, promise: promise)
     case .end:
       context.write(data, promise: promise)

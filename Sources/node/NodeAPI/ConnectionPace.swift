@@ -31,6 +31,8 @@ struct ConnectionPace {
   private var unanswered = 0
   private var quietSince: NIODeadline
   private var body: (since: NIODeadline, bytes: Int)?
+  /// When the node last answered a part of the body that it still receives.
+  private var partAnsweredAt: NIODeadline?
   private var unreadSince: NIODeadline?
   private var endedAt: NIODeadline?
 
@@ -57,9 +59,15 @@ struct ConnectionPace {
     body = nil
   }
 
+  /// A body that is answered while it arrives is a stream: it needs no rate, but must not be idle.
+  mutating func partAnswered(now: NIODeadline) {
+    if isReceiving, unanswered == 1 { partAnsweredAt = now }
+  }
+
   mutating func answered(now: NIODeadline) {
     unanswered -= 1
     quietSince = now
+    partAnsweredAt = nil
     // While an earlier request was being answered, the body of the next was not read.
     body?.since = now
   }
@@ -75,6 +83,7 @@ struct ConnectionPace {
   func isOverdue(now: NIODeadline) -> Bool {
     if let endedAt { return now - endedAt > bounds.linger }
     if let unreadSince, now - unreadSince > bounds.unread { return true }
+    if let partAnsweredAt, isReceiving { return now - partAnsweredAt > bounds.idle }
     if let body, unanswered <= 1 { return now - body.since > allowance(for: body.bytes) }
     return unanswered == 0 && now - quietSince > bounds.idle
   }

@@ -33,6 +33,7 @@ struct NodeRoutes: Sendable {
     [
       Route(.post, "/v1/transactions", handler: submit),
       Route(.post, "/v1/submissions", handler: submitEach),
+      Route(.post, "/v1/submissions/stream", handler: submitStream),
       Route(.get, "/v1/transactions/{id}", handler: receipts),
       Route(.get, "/v1/assets/{namespace}/{key}", parameters: ["at_least"], handler: asset),
       Route(.post, "/v1/assets", handler: assets),
@@ -82,18 +83,30 @@ struct NodeRoutes: Sendable {
     ) { bytes in
       let transactions = try Self.transactions(in: bytes)
       var response = WireSubmissionsResponse()
-      response.answers = try await service.submit(each: transactions).map { result in
-        var answer = WireSubmissionAnswer()
-        switch result {
-        case .success(let executed): answer.executed = executed
-        case .failure(let problem):
-          answer.problem = WireProblem(problem)
-          refusals?.count(problem.code)
-        }
-        return answer
-      }
+      response.answers = try await service.submit(each: transactions).map(answer)
       return try Answer.message(response, as: call.form)
     }
+  }
+
+  @Sendable private func submitStream(_ call: Call) async throws -> Response {
+    try SubmissionStream(limits: limits, memory: memory) { transactions in
+      do throws(Problem) {
+        return try await service.submit(each: transactions).map(answer)
+      } catch {
+        return transactions.map { _ in answer(.failure(error)) }
+      }
+    }.response(to: call)
+  }
+
+  private func answer(_ result: Result<WireSubmitResponse, Problem>) -> WireSubmissionAnswer {
+    var answer = WireSubmissionAnswer()
+    switch result {
+    case .success(let executed): answer.executed = executed
+    case .failure(let problem):
+      answer.problem = WireProblem(problem)
+      refusals?.count(problem.code)
+    }
+    return answer
   }
 
   private static func transactions(in body: [UInt8]) throws(Problem) -> [[UInt8]] {

@@ -27,6 +27,12 @@ extension Problem {
       remedy: "send application/x-protobuf or application/json and say which in Content-Type")
   }
 
+  static func protobufOnly(_ type: String) -> Problem {
+    Problem(
+      "request.unsupported_media_type", status: 415, field: "content-type", value: type,
+      remedy: "send application/x-protobuf: a stream has no other form")
+  }
+
   static func tooLarge(_ bytes: String, limit: Int) -> Problem {
     Problem(
       "request.too_large", status: 413, field: "body", value: bytes,

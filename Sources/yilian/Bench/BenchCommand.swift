@@ -28,6 +28,12 @@ struct BenchCommand: AsyncParsableCommand {
   @Option(help: "Single signed records that share requests, as a gateway sends them.")
   var shared = 0
 
+  @Option(help: "Single signed records sent over one stream.")
+  var streamed = 0
+
+  @Option(help: "Records of a stream that wait for their answers at once.")
+  var window = 2_048
+
   @Option(help: "Records sent as signed batches.")
   var batched = 32_768
 
@@ -70,6 +76,7 @@ struct BenchCommand: AsyncParsableCommand {
       throw ValidationError(
         "--ladder needs --limit-ms from 1, at least as many --singles as users, and no --soak.")
     }
+    guard 1...8_192 ~= window else { throw ValidationError("--window takes 1 to 8192 records.") }
     guard 1...Limits.callsPerTransaction ~= batchSize else {
       throw ValidationError("--batch-size is \(batchSize): use 1 to 8192.")
     }
@@ -118,6 +125,13 @@ struct BenchCommand: AsyncParsableCommand {
         ).run(
           transactions, callsEach: 1,
           inOneRequest: min(Limits.transactionsPerRequest, 2_000_000 / payload))
+      }
+      if streamed > 0 {
+        let transactions = try await workload.transactions(streamed, callsEach: 1)
+        Terminal.error("\(window) clients, \(streamed) single signed records …")
+        report.streamed = try await BenchRun(
+          ledger: ledger, clients: window, url: ledger.connection.url
+        ).stream(transactions)
       }
       if batched > 0 {
         let transactions = try await workload.transactions(

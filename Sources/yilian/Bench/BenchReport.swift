@@ -13,6 +13,7 @@ struct BenchReport {
   var openSSLVerifyRate: Double?
   var singles: [BenchResult] = []
   var shared: BenchResult?
+  var streamed: BenchResult?
   var batches: BenchResult?
   var after = WireStatusResponse()
 
@@ -40,12 +41,16 @@ struct BenchReport {
       lines += ["", "## Single signed records, \(shared.inOneRequest) in a request", ""]
       lines += Terminal.markdownTable([Self.header, row(shared)])
     }
+    if let streamed {
+      lines += ["", "## Single signed records over one stream", ""]
+      lines += Terminal.markdownTable([Self.header, row(streamed)])
+    }
     if let batches {
       lines += ["", "## Signed batches of \(batchSize)", ""]
       lines += Terminal.markdownTable([Self.header, row(batches)])
     }
     lines += ["", "## CPU of the node by stage, µs per record", ""]
-    let loads = singles + [shared, batches].compactMap { $0 }
+    let loads = singles + [shared, streamed, batches].compactMap { $0 }
     lines += Terminal.markdownTable([Self.stageHeader] + loads.map(stages))
     lines += ["", "## Memory and disk", ""]
     lines += Terminal.markdownTable([["measure", "value"]] + footprint)
@@ -112,8 +117,7 @@ struct BenchReport {
     ]
     let micros = parts.map { Double($0.1 - $0.0) / 1_000 / Double(result.records) }
     let all = micros.reduce(0, +)
-    let load = result.callsEach > 1 ? "batches" : result.inOneRequest > 1 ? "shared" : "single"
-    let name = "\(result.clients) clients, \(load)"
+    let name = "\(result.clients) clients, \(result.load)"
     return [name] + micros.map(Self.tenth) + [
       Self.tenth(all), Self.tenth(all - micros[1] - micros[3]),
     ]

@@ -7,10 +7,12 @@ internal import Wording
 
 /// What one load did.
 struct BenchResult {
+  enum Load { case single, shared, streamed, batches }
+
+  var load: Load
   var clients: Int
-  var callsEach: Int
   /// Transactions that shared a request.
-  var inOneRequest: Int
+  var inOneRequest = 1
   var records: Int
   var refused: Int
   var seconds: Double
@@ -35,44 +37,82 @@ struct BenchRun {
   let clients: Int
   let url: String
 
+  /// What a client saw: milliseconds to each answer, and how many records were refused.
+  private typealias Part = (latencies: [Double], refused: Int)
+
+  /// Each client has a connection of its own.
   func run(
     _ transactions: [[UInt8]], callsEach: Int, inOneRequest: Int = 1
   ) async throws -> BenchResult {
+    let load: BenchResult.Load = callsEach > 1 ? .batches : inOneRequest > 1 ? .shared : .single
+    let taken = Counter()
+    var result = try await measure(load, records: transactions.count * callsEach) {
+      try await onThreads { [url] in
+        try Self.client(url, transactions, taken, inOneRequest: inOneRequest)
+      }
+    }
+    result.inOneRequest = inOneRequest
+    return result
+  }
+
+  /// All clients share one stream: each answer lets another transaction follow.
+  func stream(_ transactions: [[UInt8]]) async throws -> BenchResult {
+    try await measure(.streamed, records: transactions.count) {
+      let (stream, sending) = AsyncStream<[UInt8]>.makeStream()
+      defer { sending.finish() }
+      var starts: [ContinuousClock.Instant] = []
+      func sendNext() {
+        guard starts.count < transactions.count else { return sending.finish() }
+        sending.yield(transactions[starts.count])
+        starts.append(.now)
+      }
+      for _ in 0..<clients { sendNext() }
+      var part: Part = ([], 0)
+      for try await answer in try await ledger.connection.submit(stream: stream) {
+        guard part.latencies.count < starts.count else { break }
+        part.latencies.append((.now - starts[part.latencies.count]).seconds * 1_000)
+        part.refused += try Self.executed(answer).receipts.count { !$0.refusal.code.isEmpty }
+        sendNext()
+      }
+      guard part.latencies.count == transactions.count else {
+        throw Failure.unreachable("the node closed the connection")
+      }
+      return [part]
+    }
+  }
+
+  private func measure(
+    _ load: BenchResult.Load, records: Int, _ send: () async throws -> [Part]
+  ) async throws -> BenchResult {
     let before = try await ledger.connection.status()
     let cpuBefore = await cpuMs()
-    let taken = Counter()
-    let parts = Mutex<[(latencies: [Double], refused: Int)]>([])
-    let failure = Mutex<(any Error)?>(nil)
-    let (clients, url) = (self.clients, self.url)
-    // Threads of their own: a client blocks until its transaction is acknowledged.
-    let seconds: Double = await withCheckedContinuation { continuation in
-      let start = ContinuousClock.now
+    let start = ContinuousClock.now
+    let parts = try await send()
+    let seconds = (ContinuousClock.now - start).seconds
+    let after = try await ledger.connection.status()
+    return BenchResult(
+      load: load, clients: clients, records: records,
+      refused: parts.reduce(0) { $0 + $1.refused }, seconds: seconds,
+      latencies: parts.flatMap(\.latencies).sorted(), before: before, after: after,
+      cpuMs: await cpuMs().compactMap { url, now in cpuBefore[url].map { now - min(now, $0) } })
+  }
+
+  /// Runs each client on a thread of its own: it blocks until its transaction is acknowledged.
+  private func onThreads(_ client: @escaping @Sendable () throws -> Part) async throws -> [Part] {
+    let parts = Mutex<[Result<Part, any Error>]>([])
+    await withCheckedContinuation { continuation in
       let group = DispatchGroup()
       for _ in 0..<clients {
         group.enter()
         Thread {
-          do {
-            let part = try Self.client(url, transactions, taken, inOneRequest: inOneRequest)
-            parts.withLock { $0.append(part) }
-          } catch {
-            failure.withLock { $0 = error }
-          }
+          let part = Result { try client() }
+          parts.withLock { $0.append(part) }
           group.leave()
         }.start()
       }
-      group.notify(queue: .global()) {
-        continuation.resume(returning: (ContinuousClock.now - start).seconds)
-      }
+      group.notify(queue: .global()) { continuation.resume() }
     }
-    if let error = failure.withLock({ $0 }) { throw error }
-    let after = try await ledger.connection.status()
-    let done = parts.withLock { $0 }
-    return BenchResult(
-      clients: clients, callsEach: callsEach, inOneRequest: inOneRequest,
-      records: transactions.count * callsEach,
-      refused: done.reduce(0) { $0 + $1.refused }, seconds: seconds,
-      latencies: done.flatMap(\.latencies).sorted(), before: before, after: after,
-      cpuMs: await cpuMs().compactMap { url, now in cpuBefore[url].map { now - min(now, $0) } })
+    return try parts.withLock { $0 }.map { try $0.get() }
   }
 
   /// The CPU time of each node that this client knows and that is up, by its address.
@@ -86,7 +126,7 @@ struct BenchRun {
 
   private static func client(
     _ url: String, _ transactions: [[UInt8]], _ taken: Counter, inOneRequest: Int
-  ) throws -> (latencies: [Double], refused: Int) {
+  ) throws -> Part {
     let connection = try LoadConnection(url: url)
     var latencies: [Double] = []
     var refused = 0
@@ -103,9 +143,6 @@ struct BenchRun {
   private static func submit(
     _ transactions: [[UInt8]], over connection: LoadConnection
   ) throws -> [WireSubmitResponse] {
-    func failure(_ status: some BinaryInteger) -> Failure {
-      .refused("the node answered with HTTP status \(Int(status))")
-    }
     guard transactions.count > 1 else {
       let answer = try connection.post("/v1/transactions", transactions[0])
       guard answer.status == 200 || answer.status == 409 else { throw failure(answer.status) }
@@ -113,10 +150,19 @@ struct BenchRun {
     }
     let answer = try connection.post("/v1/submissions", WireSubmissions.encoded(list: transactions))
     guard answer.status == 200 else { throw failure(answer.status) }
-    return try WireSubmissionsResponse(strict: Array(answer.body), limit: .max).answers.map {
-      guard case .executed(let response) = $0.outcome else { throw failure($0.problem.status) }
-      return response
+    return try WireSubmissionsResponse(strict: Array(answer.body), limit: .max).answers
+      .map(executed)
+  }
+
+  private static func executed(_ answer: WireSubmissionAnswer) throws -> WireSubmitResponse {
+    guard case .executed(let response) = answer.outcome else {
+      throw failure(answer.problem.status)
     }
+    return response
+  }
+
+  private static func failure(_ status: some BinaryInteger) -> Failure {
+    .refused("the node answered with HTTP status \(Int(status))")
   }
 }
 

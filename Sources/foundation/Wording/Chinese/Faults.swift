@@ -437,6 +437,9 @@ extension Chinese {
     no such address
     没有该地址
 
+    the stream is not a list of answers
+    该数据流不是应答列表
+
     an event is not a feed item
     某事件不是事件流中的项目
 

@@ -211,6 +211,12 @@ extension Chinese {
     JSON: {1}
     JSON：{1}
 
+    cut off
+    被截断
+
+    not a list of transactions
+    不是交易列表
+
     not JSON
     不是 JSON
 
@@ -225,6 +231,9 @@ extension Chinese {
 
     use the address, or name this host in 'hostNames' of the program's configuration
     请使用该地址，或将此主机加入程序配置的 hostNames
+
+    send application/x-protobuf: a stream has no other form
+    请发送 application/x-protobuf：数据流没有其他格式
 
     send application/x-protobuf or application/json and say which in Content-Type
     请发送 application/x-protobuf 或 application/json，并在 Content-Type 中注明

@@ -21,6 +21,15 @@ extension Chinese {
     Single signed records for each number of clients.
     每种客户端数量下逐条签名提交的记录数
 
+    Single signed records sent over one stream.
+    通过一个数据流发送的单独签名记录数。
+
+    Records of a stream that wait for their answers at once.
+    一个数据流中同时等待应答的记录数。
+
+    --window takes 1 to 8192 records.
+    --window 的取值为 1 至 8192 条记录。
+
     Records sent as signed batches.
     以签名批次提交的记录数
 
