@@ -107,10 +107,9 @@ extension NodeCore {
         calls += batch.batch.callCount
         bytes += batch.batch.byteCount
       } else if check.parent == nil || vouched.contains(digest) || held.wasOrdered(digest),
-        try isStored(digest)
+        let size = try storedSize(digest)
       {
         // Stored alone is not enough: it may have been checked under another epoch's registry.
-        let size = try storedSize(digest)
         calls += size.calls
         bytes += size.bytes
       } else {
@@ -202,10 +201,13 @@ extension NodeCore {
   }
 
   /// Calls and bytes of a batch that is not in memory: it was held before a restart, or ordered.
+  /// - Returns: `nil` if it is not stored.
   private mutating func storedSize(
     _ batch: Digest
-  ) throws(NodeCoreFault) -> (calls: Int, bytes: Int) {
+  ) throws(NodeCoreFault) -> (calls: Int, bytes: Int)? {
+    // A check that waits asks with each event, and even a look reads the whole batch.
     if let known = storedSizes[batch] { return known }
+    guard try isStored(batch) else { return nil }
     do throws(LedgerFault) {
       var size = (calls: 0, bytes: 0)
       for bytes in try ledger.submitted(batch) {

@@ -393,9 +393,9 @@ extension Chinese {
     the database failed: {1}
     数据库操作失败：{1}
 
-    another version wrote the data directory, in another format: move it away, and restore a \
-    backup of that version, or let the node join the others anew
-    数据目录由其他版本以其他格式写入：请将其移走，然后恢复该版本的备份，或让节点重新加入其他节点
+    another version wrote the data directory, in another format: run that version, or move the \
+    directory and its archive away and restore a backup
+    数据目录由其他版本以其他格式写入：请运行该版本，或将该目录及其归档移走后恢复备份
 
     the data directory belongs to chain {1}, the genesis document to {2}: use that chain's \
     genesis document, or another data directory
@@ -436,6 +436,9 @@ extension Chinese {
 
     no such address
     没有该地址
+
+    the stream has ended
+    数据流已结束
 
     the stream is not a list of answers
     该数据流不是应答列表
