@@ -46,19 +46,24 @@ extension EndToEnd {
           try await node.submit(each: Array(repeating: good[0].encoded(), count: 257))
         }
 
-        // Over a stream the answers come in order, each before the client sends its last.
-        let later = try (200..<500).map { try signed([recorder.put(number: $0)]) }
-        let (stream, sending) = AsyncStream<[UInt8]>.makeStream()
-        for transaction in [forged, good[0]] + later { sending.yield(transaction.encoded()) }
-        var streamed: [WireSubmissionAnswer] = []
-        for try await answer in try await node.submit(stream: stream) {
-          streamed.append(answer)
-          if streamed.count == later.count + 2 { sending.finish() }
+        // Tasks that share a stream each get the answer to their own transaction.
+        let stream = try await NodeStream(to: node)
+        #expect(try await stream.submit(forged.encoded()).problem.status == 401)
+        #expect(try await stream.submit(good[0].encoded()).executed.repeatedSubmission)
+        await #expect(throws: ClientFault.self) {
+          try await stream.submit([UInt8](repeating: 0, count: Limits.sharedRequestBytes + 1))
         }
-        #expect(streamed.first?.problem.code == "transaction.wrong_signature")
-        let rest = streamed.dropFirst().map(\.executed)
-        #expect(rest.map(\.transactionID.octets) == ([good[0]] + later).map(\.id.bytes))
-        #expect(rest.map(\.repeatedSubmission) == [true] + later.map { _ in false })
+        try await withThrowingDiscardingTaskGroup { tasks in
+          for transaction in try (200..<500).map({ try signed([recorder.put(number: $0)]) }) {
+            tasks.addTask {
+              let executed = try await stream.submit(transaction.encoded()).executed
+              #expect(executed.transactionID.octets == transaction.id.bytes)
+              #expect(executed.receipts.first?.success.events == 2 && !executed.repeatedSubmission)
+            }
+          }
+        }
+        stream.close()
+        await #expect(throws: ClientFault.self) { try await stream.submit(good[0].encoded()) }
       }
     }
   }

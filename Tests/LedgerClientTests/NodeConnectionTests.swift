@@ -209,6 +209,26 @@ struct NodeConnectionTests {
     }
   }
 
+  @Test("A stream to a node that takes too long is given up, also for those who come later")
+  func lateStream() async throws {
+    try await withNode(ScriptedNode(delay: .seconds(3)), timeout: .milliseconds(500)) { node in
+      let stream = try await NodeStream(to: node)
+      for _ in 0..<2 {
+        await #expect(throws: ClientFault.timedOut(url: node.url)) { try await stream.submit([1]) }
+      }
+    }
+  }
+
+  @Test("A stream may be silent for longer than a call may take")
+  func quietStream() async throws {
+    try await withNode(ScriptedNode(delay: .milliseconds(400)), timeout: .seconds(2)) { node in
+      let stream = try await NodeStream(to: node)
+      #expect(try await stream.submit(Array("b".utf8)).problem.code == "pool.full")
+      try await Task.sleep(for: .milliseconds(2_500))
+      #expect(try await stream.submit([7]).executed.transactionID.octets == [7])
+    }
+  }
+
   @Test(
     "Nobody at the address is unreachable, by name and in words",
     arguments: ["127.0.0.1", "localhost"])

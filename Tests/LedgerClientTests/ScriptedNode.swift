@@ -13,6 +13,7 @@ struct ScriptedNode: NodeService {
   func answering(_ question: Question) -> any NodeService { self }
 
   func submit(_ transaction: [UInt8]) async throws(Problem) -> WireSubmitResponse {
+    if delay > .zero { try? await Task.sleep(for: delay) }
     switch transaction.first {
     case UInt8(ascii: "b"):
       throw Problem(

@@ -91,6 +91,27 @@ struct SubmissionWindowTests {
     #expect(counts == [1, 1, 1, SubmissionWindow.portionsMax, 1])
   }
 
+  @Test("Where the node has no place left, a stream goes on with one portion after the other")
+  mutating func noPlace() throws {
+    window.receive(list(Array(repeating: [], count: 1_000)))
+    for _ in 0..<3 {
+      let (first, second) = (
+        window.nextPortion(onlyAlone: true), window.nextPortion(onlyAlone: true)
+      )
+      #expect(second == nil)
+      finish(try #require(first))
+      #expect(try write().count == 256)
+    }
+  }
+
+  @Test("A problem that ends a stream answers no transaction that was never sent")
+  mutating func noExtraAnswer() throws {
+    window.receive(list([[1]]))
+    for portion in portions() { finish(portion) }
+    window.close(.overloaded("memory", limit: 1))
+    #expect(try drain().map(\.problem.code) == [""])
+  }
+
   @Test("While no answer is written, a stream takes little more than twice the largest transaction")
   mutating func bounded() {
     let bytes = list([[UInt8](repeating: 1, count: 50_000)])

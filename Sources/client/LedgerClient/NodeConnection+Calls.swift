@@ -16,13 +16,7 @@ extension NodeConnection {
     _ transaction: [UInt8]
   ) async throws(ClientFault) -> WireSubmitResponse {
     // A node ends the connection amid a body that is too large, so that its refusal may be lost.
-    guard transaction.count <= Limits.transactionBytes else {
-      throw .refused(
-        ProblemReport(
-          code: "request.too_large", status: 413, field: "body",
-          value: "\(transaction.count) bytes",
-          remedy: "send at most \(Limits.transactionBytes) bytes", retryAfter: nil))
-    }
+    try ClientFault.checkSize(of: transaction, limit: Limits.transactionBytes)
     return try await ask(
       WireSubmitResponse.self, "/v1/transactions", post: transaction, accepting: [200, 409])
   }
@@ -190,5 +184,16 @@ extension String {
       }
     }
     return text
+  }
+}
+
+extension ClientFault {
+  /// Refuses a transaction above the limit as a node would.
+  static func checkSize(of transaction: [UInt8], limit: Int) throws(ClientFault) {
+    guard transaction.count > limit else { return }
+    throw .refused(
+      ProblemReport(
+        code: "request.too_large", status: 413, field: "body", value: "\(transaction.count) bytes",
+        remedy: "send at most \(limit) bytes", retryAfter: nil))
   }
 }

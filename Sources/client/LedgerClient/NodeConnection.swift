@@ -43,7 +43,7 @@ public struct NodeConnection: Sendable {
       redirectConfiguration: .disallow,
       timeout: .init(
         connect: .init(min(timeout, .seconds(10))), read: .init(max(timeout, Self.silence)),
-        write: .init(timeout)))
+        write: .init(max(timeout, Self.silence))))
     settings.connectionPool.concurrentHTTP1ConnectionsPerHostSoftLimit = max(1, connections)
     // A node that is not there is told at once; whether to try again is the caller's decision.
     settings.connectionPool.retryConnectionEstablishment = false
@@ -72,7 +72,8 @@ public struct NodeConnection: Sendable {
 
   /// Prepares a connection on an HTTP client that the caller shuts down.
   ///
-  /// Its redirects should be disallowed and its read timeout above 15 s, the events' heartbeat.
+  /// Its redirects should be disallowed, its read timeout above 15 s, the events' heartbeat, and
+  /// its write timeout above 30 s, for which a stream may be silent.
   /// - Throws: `ClientFault.unreachable` if the address cannot be used.
   public init(
     url: String, client: HTTPClient, timeout: Duration = .seconds(30)

@@ -4,6 +4,8 @@ public enum Limits {
   public static let callsPerTransaction = 8_192
   /// Transactions that share a request. Together they have no more calls than one may have.
   public static let transactionsPerRequest = 256
+  /// Bytes of transactions that share a request, and of one in a stream.
+  public static let sharedRequestBytes = 4 * 1_024 * 1_024
   /// Bytes of one call's arguments: far above any contract's largest argument message.
   public static let argumentBytes = 64 * 1_024
   /// Bytes of one attachment: a sealed e-invoice with its image fits.

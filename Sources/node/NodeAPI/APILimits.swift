@@ -27,7 +27,10 @@ public struct APILimits: Hashable, Sendable {
   /// Bytes of a submitted transaction.
   public var transactionBytes = Limits.transactionBytes
   /// Bytes of transactions that share a request, and of one in a stream.
-  public var submissionsBytes = 4 * 1_024 * 1_024
+  public var submissionsBytes = Limits.sharedRequestBytes
+  /// Portions that streams of submissions have under way, beyond the one that each may always
+  /// have: half of the requests that may wait for a block. An address has a quarter of them.
+  public var streamPortions = 1_024
   /// Bytes of any body in JSON: decoding it takes many times its size.
   public var jsonBytes = 1_024 * 1_024
   /// Bytes of any other body: a signed question is far smaller.

@@ -14,6 +14,7 @@ struct NodeRoutes: Sendable {
   private let service: any NodeService
   private let limits: APILimits
   private let memory: Quota
+  private let portions: Quota
   let events: EventStream
   private let genesis: ByteBuffer
   private let refusals: Tally?
@@ -23,6 +24,7 @@ struct NodeRoutes: Sendable {
     self.service = service
     self.limits = limits
     memory = Quota(limits.bodyBytesInFlight)
+    portions = Quota(limits.streamPortions)
     events = EventStream(
       heartbeat: limits.heartbeat, places: Quota(limits.eventStreams))
     genesis = ByteBuffer(bytes: service.genesisDocument)
@@ -89,7 +91,7 @@ struct NodeRoutes: Sendable {
   }
 
   @Sendable private func submitStream(_ call: Call) async throws -> Response {
-    try SubmissionStream(limits: limits, memory: memory) { transactions in
+    try SubmissionStream(limits: limits, memory: memory, portions: portions) { transactions in
       do throws(Problem) {
         return try await service.submit(each: transactions).map(answer)
       } catch {

@@ -14,6 +14,8 @@ internal import Wire
 struct SubmissionStream: Sendable {
   let limits: APILimits
   let memory: Quota
+  /// Places of portions that are under way beside others of their stream.
+  let portions: Quota
   /// Gives an answer for each transaction, in their order.
   let submit: @Sendable ([[UInt8]]) async -> [WireSubmissionAnswer]
 
@@ -50,11 +52,11 @@ struct SubmissionStream: Sendable {
           answeredAt = .now
         }
         if Task.isShuttingDownGracefully { window.change { $0.close() } }
-        while let portion = window.change({ $0.nextPortion() }) {
+        while let (portion, place) = nextPortion(of: window) {
           tasks.addTask {
             let answers = await submit(portion.transactions)
             window.change { $0.finish(portion.number, with: answers) }
-            wake.yield()
+            withExtendedLifetime(place) { _ = wake.yield() }
           }
         }
         // Well before the connection is cut for being idle, and never while an answer is owed.
@@ -67,6 +69,11 @@ struct SubmissionStream: Sendable {
       // The reader is left to end with the connection: cancelling it would cut the last answers.
       try await writer.finish(nil)
     }
+  }
+
+  private func nextPortion(of window: SharedWindow) -> (SubmissionWindow.Portion, Quota.Share?)? {
+    let place = portions.take(1, for: window.caller)
+    return window.change { $0.nextPortion(onlyAlone: place == nil) }.map { ($0, place) }
   }
 
   private func read(
@@ -96,7 +103,7 @@ private final class SharedWindow: Sendable {
 
   private let state: Mutex<(window: SubmissionWindow, shares: [Quota.Share])>
   private let memory: Quota
-  private let caller: Caller
+  let caller: Caller
 
   init(_ window: SubmissionWindow, memory: Quota, caller: Caller) {
     state = Mutex((window, []))

@@ -68,19 +68,20 @@ struct SubmissionWindow {
   mutating func receiveEnd() { hasAllBytes = true }
 
   /// Takes no further transaction; those under way are still answered.
-  /// - Parameter problem: The answer to the first one that is not taken.
+  /// - Parameter problem: The answer to the next transaction, if that has begun to arrive.
   mutating func close(_ problem: Problem? = nil) {
-    guard !isClosed else { return }
+    let hasBegun = reader.byteCount > 0 || leftOver != nil
     (isClosed, leftOver, reader) = (true, nil, ListReader(limit: transactionBytes))
-    guard let problem else { return }
+    guard let problem, hasBegun else { return }
     var answer = WireSubmissionAnswer()
     answer.problem = WireProblem(problem)
     slots.append(.answered(Self.encoded([answer])))
   }
 
   /// What has arrived, if there is a whole transaction and another portion may be under way.
-  mutating func nextPortion() -> Portion? {
-    guard !isClosed, slots.count < (isProductive ? Self.portionsMax : 1),
+  /// - Parameter onlyAlone: Whether the node has no place for one beside others of this stream.
+  mutating func nextPortion(onlyAlone: Bool = false) -> Portion? {
+    guard !isClosed, slots.count < (isProductive && !onlyAlone ? Self.portionsMax : 1),
       slotBytes < transactionBytes, let oldest = nextOrClose()
     else { return nil }
     var (transactions, bytes) = ([oldest], oldest.count)
@@ -122,7 +123,7 @@ struct SubmissionWindow {
     do {
       if let transaction = try reader.next() { return transaction }
       guard hasAllBytes else { return nil }
-      close(reader.byteCount == 0 ? nil : .malformedBody("Submissions", reason: "cut off"))
+      close(.malformedBody("Submissions", reason: "cut off"))
     } catch {
       switch error {
       case .tooLarge: close(.tooLarge("over \(transactionBytes) bytes", limit: transactionBytes))

@@ -55,29 +55,17 @@ struct BenchRun {
     return result
   }
 
-  /// All clients share one stream: each answer lets another transaction follow.
+  /// All clients share one stream.
   func stream(_ transactions: [[UInt8]]) async throws -> BenchResult {
-    try await measure(.streamed, records: transactions.count) {
-      let (stream, sending) = AsyncStream<[UInt8]>.makeStream()
-      defer { sending.finish() }
-      var starts: [ContinuousClock.Instant] = []
-      func sendNext() {
-        guard starts.count < transactions.count else { return sending.finish() }
-        sending.yield(transactions[starts.count])
-        starts.append(.now)
+    let (stream, taken) = (try await NodeStream(to: ledger.connection), Counter())
+    defer { stream.close() }
+    return try await measure(.streamed, records: transactions.count) {
+      try await withThrowingTaskGroup(of: Part.self) { tasks in
+        for _ in 0..<clients {
+          tasks.addTask { try await Self.client(stream, transactions, taken) }
+        }
+        return try await tasks.reduce(into: []) { $0.append($1) }
       }
-      for _ in 0..<clients { sendNext() }
-      var part: Part = ([], 0)
-      for try await answer in try await ledger.connection.submit(stream: stream) {
-        guard part.latencies.count < starts.count else { break }
-        part.latencies.append((.now - starts[part.latencies.count]).seconds * 1_000)
-        part.refused += try Self.executed(answer).receipts.count { !$0.refusal.code.isEmpty }
-        sendNext()
-      }
-      guard part.latencies.count == transactions.count else {
-        throw Failure.unreachable("the node closed the connection")
-      }
-      return [part]
     }
   }
 
@@ -138,6 +126,19 @@ struct BenchRun {
       latencies.append((ContinuousClock.now - start).seconds * 1_000)
       refused += receipts.count { !$0.refusal.code.isEmpty }
     }
+  }
+
+  private static func client(
+    _ stream: NodeStream, _ transactions: [[UInt8]], _ taken: Counter
+  ) async throws -> Part {
+    var part: Part = ([], 0)
+    while let next = transactions.dropFirst(taken.next()).first {
+      let start = ContinuousClock.now
+      let receipts = try executed(await stream.submit(next)).receipts
+      part.latencies.append((ContinuousClock.now - start).seconds * 1_000)
+      part.refused += receipts.count { !$0.refusal.code.isEmpty }
+    }
+    return part
   }
 
   private static func submit(
