@@ -1,6 +1,5 @@
 internal import Foundation
 internal import Glibc
-internal import Synchronization
 
 /// A file as somebody has it: alone, or in a ZIP archive.
 public struct OriginalFile: Sendable, Hashable {
@@ -41,15 +40,8 @@ public final class OriginalFiles {
       throw CocoaError(.fileNoSuchFile, userInfo: [NSFilePathErrorKey: path])
     }
     guard isFolder.boolValue else { return files(at: path) }
-    let names = try manager.subpathsOfDirectory(atPath: path).sorted()
-    // On all cores: only its first bytes tell whether a file is an archive.
-    let found = Mutex([[OriginalFile]](repeating: [], count: names.count))
-    DispatchQueue.concurrentPerform(iterations: names.count) { place in
-      guard !isHidden(names[place]) else { return }
-      let files = files(at: "\(path)/\(names[place])")
-      found.withLock { $0[place] = files }
-    }
-    return found.withLock { $0.flatMap(\.self) }
+    return try manager.subpathsOfDirectory(atPath: path).sorted().filter { !isHidden($0) }
+      .flatMap { files(at: "\(path)/\($0)") }
   }
 
   private static func isHidden(_ path: String) -> Bool {
