@@ -34,6 +34,8 @@ package struct InvoiceRecorder: Sendable {
 
   /// Records that are opened, or get a further file, under one signature.
   private static let openedCount = 64
+  /// With the one that is submitted. With two, the cores would idle at the end of each.
+  private static let portionsInMemory = 3
 
   let ledger: RemoteLedger
   let identity: Identity
@@ -65,15 +67,22 @@ package struct InvoiceRecorder: Sendable {
     var left = files
     for round in Round.allCases {
       var later: [OriginalFile] = []
-      let portions = left.portions
-      var items = try await seal(inbox.read(portions.first ?? []), in: round)
-      for following in (portions + [[]]).dropFirst() {
-        // The next files are read and sealed while the nodes work on these.
-        async let next = seal(inbox.read(following), in: round)
-        let done = try await record(items, in: round)
+      var portions = left.portions[...]
+      // The next files are read and sealed while the nodes work, one portion after the other.
+      var ahead: [Task<[Item], any Error>] = []
+      defer { for task in ahead { task.cancel() } }
+      while !portions.isEmpty || !ahead.isEmpty {
+        while ahead.count < Self.portionsInMemory, let portion = portions.popFirst() {
+          ahead.append(
+            Task { [before = ahead.last] in
+              _ = try await before?.value
+              try Task.checkCancellation()
+              return try await seal(inbox.read(portion), in: round)
+            })
+        }
+        let done = try await record(ahead.removeFirst().value, in: round)
         report(done.rows)
         later += done.later
-        items = try await next
       }
       left = later
     }
