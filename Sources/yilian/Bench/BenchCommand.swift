@@ -31,7 +31,7 @@ struct BenchCommand: AsyncParsableCommand {
   @Option(help: "Single signed records sent over one stream.")
   var streamed = 0
 
-  @Option(help: "Records of a stream that wait for their answers at once.")
+  @Option(help: "Concurrent clients that share the stream.")
   var window = 2_048
 
   @Option(help: "Records sent as signed batches.")
@@ -76,7 +76,9 @@ struct BenchCommand: AsyncParsableCommand {
       throw ValidationError(
         "--ladder needs --limit-ms from 1, at least as many --singles as users, and no --soak.")
     }
-    guard 1...8_192 ~= window else { throw ValidationError("--window takes 1 to 8192 records.") }
+    guard shared >= 0, streamed >= 0, 1...8_192 ~= window else {
+      throw ValidationError("Use --shared and --streamed from 0, --window 1 to 8192.")
+    }
     guard 1...Limits.callsPerTransaction ~= batchSize else {
       throw ValidationError("--batch-size is \(batchSize): use 1 to 8192.")
     }

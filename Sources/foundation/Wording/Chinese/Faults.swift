@@ -393,9 +393,9 @@ extension Chinese {
     the database failed: {1}
     数据库操作失败：{1}
 
-    another version wrote the data directory, in another format: run that version, or move the \
-    directory and its archive away and restore a backup
-    数据目录由其他版本以其他格式写入：请运行该版本，或将该目录及其归档移走后恢复备份
+    another version wrote the data directory, in another format: go on with the programs that \
+    wrote it, and read 'Format changes' in CHANGELOG.md
+    数据目录由其他版本以其他格式写入：请继续使用写入它的程序，并阅读 CHANGELOG.md 中的“Format changes”
 
     the data directory belongs to chain {1}, the genesis document to {2}: use that chain's \
     genesis document, or another data directory

@@ -24,11 +24,11 @@ extension Chinese {
     Single signed records sent over one stream.
     通过一个数据流发送的单独签名记录数。
 
-    Records of a stream that wait for their answers at once.
-    一个数据流中同时等待应答的记录数。
+    Concurrent clients that share the stream.
+    共用该数据流的并发客户端数。
 
-    --window takes 1 to 8192 records.
-    --window 的取值为 1 至 8192 条记录。
+    Use --shared and --streamed from 0, --window 1 to 8192.
+    --shared 和 --streamed 不得小于 0，--window 请使用 1 至 8192。
 
     Records sent as signed batches.
     以签名批次提交的记录数
