@@ -61,8 +61,9 @@ class Reload(Case):
         self.assertEqual(self.check(first).returncode, 0)
         first.reload("fields=networkDelayMs [NodeAssembly] changed fields need a restart")
         first.wait_until_ready()
-        status = json.loads(get(first.port, "/v1/status")[1])
-        self.assertEqual(status["peers"][0]["version"], run(PROGRAMS / "yilian-node", "--version").strip())
+        # A link makes the node ready; the peer tells its version over it a moment later.
+        version = eventually(lambda: json.loads(get(first.port, "/v1/status")[1])["peers"][0].get("version"))
+        self.assertEqual(version, run(PROGRAMS / "yilian-node", "--version").strip())
         self.assertEqual(first.metric("yilian_pool_limit_bytes"), 5_000)
         with HTTP.open(f"http://127.0.0.1:{self.base}/v1/events", timeout=30):
             self.assertIn("event streams", get(self.base, "/v1/events")[1])
