@@ -2,6 +2,7 @@
 import json
 import socket
 import ssl
+import time
 
 from rig import HTTP, PROGRAMS, Case, attempt, eventually, get, run, yilian
 
@@ -16,6 +17,7 @@ class Reload(Case):
         status = ["network", "status", "--why", "--node", f"https://localhost:{self.base}"]
         self.assertIn("unknown authority", self.refusal(*status))
         self.assertIn("SSL_CERT_FILE names does not exist", self.refusal(*status, SSL_CERT_FILE="/no/such/file"))
+        time.sleep(1)  # In its first second it has ten whole days, which is told as "within 11".
         self.assertIn("the certificate expires within 10 days", yilian(*status, "--ca-file", authority))
         self.assertIn("证书将在 10 天内过期", yilian(*status, "--lang", "zh", SSL_CERT_FILE=str(authority)))
         by_address = [*status[:-1], f"https://127.0.0.1:{self.base}", "--ca-file", authority]
