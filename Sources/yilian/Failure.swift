@@ -1,11 +1,11 @@
 internal import Cryptography
 internal import Documents
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// Why a command did not do what was asked, with the program's exit code.
 struct Failure: Error {

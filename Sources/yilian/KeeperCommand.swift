@@ -1,12 +1,12 @@
 internal import ArgumentParser
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Synchronization
 internal import Wording
+internal import Workflows
 
 struct KeeperCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -2,10 +2,10 @@ internal import Cryptography
 internal import Dispatch
 internal import Foundation
 internal import Glibc
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 /// Follows a chain's log from where it ended last time, for as long as the program runs.
 struct LogFollower: Sendable {

@@ -1,11 +1,11 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wording
+internal import Workflows
 
 /// Submits one call and says what became of it; a refusal is exit code 1, unless the ledger has the
 /// same from before: who repeats a command after a lost answer is done.

@@ -1,8 +1,8 @@
 internal import BuiltinContracts
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 // Calls that take effect together or not at all.
 

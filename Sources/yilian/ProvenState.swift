@@ -1,7 +1,7 @@
 internal import Cryptography
-internal import Importing
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 /// Which state of a chain is shown: that of a height, as the header proves it.
 struct ProvenState: Encodable {

@@ -2,11 +2,11 @@ internal import ArgumentParser
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// Which chain, which node, and as whom: options that most commands share.
 struct ConnectionOptions: ParsableArguments {

@@ -1,10 +1,10 @@
 internal import ArgumentParser
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 /// What became of a transaction whose answer was lost.
 struct TransactionCommand: ParsableCommand {

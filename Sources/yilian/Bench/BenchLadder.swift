@@ -1,9 +1,9 @@
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// The load ladder of acceptance tests: more and more users update personal data at once.
 ///

@@ -1,10 +1,10 @@
 internal import Cryptography
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// The cryptography of a running node: what it uses, how old the keys are, and what deviates.
 struct Inventory: Encodable {

@@ -26,7 +26,7 @@ extension FoundCommand {
     @Option(help: "The folder to create for the founder's keys and nodes; new or empty.")
     var dir: String
 
-    @Option(help: "The founder's own organisations and members, as in network/province.json.")
+    @Option(help: "The founder's own organisations and members, as in genesis/province.json.")
     var participants: String
 
     @Option(help: "The file to write for the other founders.")

@@ -1,12 +1,12 @@
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 // The blind index gets another key. Only members who have it can make that decision ready, and only
 // they can tell whether it is right.

@@ -1,10 +1,10 @@
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// A member who can cast its organisation's vote.
 struct Governor {

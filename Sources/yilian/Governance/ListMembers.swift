@@ -1,8 +1,8 @@
 internal import ArgumentParser
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 /// Lists who takes part.
 struct ListMembers: AsyncParsableCommand {

@@ -1,9 +1,9 @@
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// How far a proposal has come.
 enum ProposalStatus: String, Encodable {

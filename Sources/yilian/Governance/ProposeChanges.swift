@@ -1,8 +1,8 @@
 internal import ArgumentParser
-internal import Importing
 internal import LedgerClient
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Proposes changes of the registry to all organisations.
 struct ProposeChanges: AsyncParsableCommand {

@@ -1,10 +1,10 @@
 internal import ArgumentParser
 internal import Cryptography
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Shows a proposal as proven now.
 struct ShowProposal: AsyncParsableCommand {

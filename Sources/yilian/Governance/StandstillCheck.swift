@@ -1,7 +1,7 @@
-internal import Importing
 internal import LedgerClient
 internal import Wire
 internal import Wording
+internal import Workflows
 
 extension RemoteLedger {
   /// Refuses a decision after which the chain would wait for validators that nobody runs.

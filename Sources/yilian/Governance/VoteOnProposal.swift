@@ -1,9 +1,9 @@
 internal import ArgumentParser
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Casts an organisation's vote; what is signed is what was proven and printed.
 struct VoteOnProposal: AsyncParsableCommand {

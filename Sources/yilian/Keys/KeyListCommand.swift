@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import Cryptography
-internal import Importing
 internal import LedgerClient
 internal import Wording
+internal import Workflows
 
 extension KeyCommand {
   struct List: AsyncParsableCommand {

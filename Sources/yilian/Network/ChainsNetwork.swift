@@ -1,12 +1,12 @@
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// The chains and routers of a folder that was made from a manifest.
 struct ChainsNetwork {

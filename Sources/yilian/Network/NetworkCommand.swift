@@ -38,7 +38,7 @@ extension NetworkCommand {
     @Option(help: "Port of the first node's client API; the others follow.")
     var basePort = 7_100
 
-    @Option(help: "Organisations and members, as in network/province.json.")
+    @Option(help: "Organisations and members, as in genesis/province.json.")
     var participants: String?
 
     @Option(

@@ -1,11 +1,11 @@
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Makes the folder of a new network, with fresh keys.
 struct NetworkCreation {

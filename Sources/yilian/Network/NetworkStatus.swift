@@ -1,9 +1,9 @@
 internal import ArgumentParser
-internal import Importing
 internal import LedgerClient
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 extension NetworkCommand {
   struct Status: AsyncParsableCommand {

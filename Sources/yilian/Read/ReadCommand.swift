@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import Wording
+internal import Workflows
 
 /// Shows what files say, and where several disagree. It needs no network and no ledger.
 struct ReadCommand: ParsableCommand {

@@ -1,12 +1,12 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Sends one record to another chain, as routers do with all that a channel's terms release.
 struct ForwardRecord<Kind: RecordDomain>: AsyncParsableCommand {

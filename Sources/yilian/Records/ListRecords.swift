@@ -2,11 +2,11 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Wording
+internal import Workflows
 
 /// Lists the records of a person or unit, or those in a kind's own lists, with their sums.
 struct ListRecords<Kind: RecordDomain>: AsyncParsableCommand {

@@ -2,13 +2,13 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 extension RecordDomain {
   /// The commands that follow from the contract's declaration.

@@ -3,13 +3,13 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Shows a record as proven now; with a member, its sealed contents too.
 struct ShowRecord<Kind: RecordDomain>: AsyncParsableCommand {

@@ -1,12 +1,12 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Why something is done, and by whom at the member.
 struct ReasonOptions: ParsableArguments {

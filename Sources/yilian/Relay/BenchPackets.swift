@@ -1,12 +1,12 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 struct BenchPackets: AsyncParsableCommand {
   static let configuration = CommandConfiguration(

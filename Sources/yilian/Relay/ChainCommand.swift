@@ -1,13 +1,13 @@
 internal import ArgumentParser
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 struct ChainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

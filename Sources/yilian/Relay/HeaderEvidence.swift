@@ -1,11 +1,11 @@
 internal import BuiltinContracts
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Proofs of what another chain has, against headers that this chain knows.
 struct HeaderEvidence {

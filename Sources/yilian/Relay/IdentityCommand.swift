@@ -2,13 +2,13 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 struct IdentityCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

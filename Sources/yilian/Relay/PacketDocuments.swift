@@ -2,11 +2,11 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Sends a file as one of the documents or queries that contracts declare.
 struct SendDocument: AsyncParsableCommand {

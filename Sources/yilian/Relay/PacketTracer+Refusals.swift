@@ -1,10 +1,10 @@
 internal import BuiltinContracts
 internal import Cryptography
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Wire
+internal import Workflows
 
 // Calls of the relay contract that were refused while the packet was under way.
 

@@ -1,11 +1,11 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Shows a channel as proven now, and why packets wait if they do.
 struct ShowChannel: AsyncParsableCommand {

@@ -1,8 +1,8 @@
 internal import Cryptography
-internal import Importing
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// The terms of a channel as shown.
 struct TermsView: Encodable {

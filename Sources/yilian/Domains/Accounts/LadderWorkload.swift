@@ -1,10 +1,10 @@
 internal import BuiltinContracts
 internal import Cryptography
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
+internal import Workflows
 
 /// Updates of personal data: each request changes the phone number in one made-up account.
 struct LadderWorkload {

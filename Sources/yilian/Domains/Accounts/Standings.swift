@@ -3,13 +3,13 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// The two things that name a standing of an account.
 struct StandingName: ParsableArguments {

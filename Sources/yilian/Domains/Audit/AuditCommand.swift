@@ -3,12 +3,12 @@ internal import Audit
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 struct AuditCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -2,11 +2,11 @@ internal import Audit
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
-internal import Importing
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// An entry of a time line as auditors read it: who did what to which asset, when and why.
 struct AuditLine: Encodable {

@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// Dialects of e-invoice files besides those that every parser knows.
 struct DialectOptions: ParsableArguments {

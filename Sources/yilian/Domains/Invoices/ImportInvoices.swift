@@ -1,11 +1,11 @@
 internal import ArgumentParser
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// Records e-invoices from files of any form. Blue ones come first, because a red one needs its
 /// blue, and prints last, because they are added to an invoice.

@@ -2,10 +2,10 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// An invoice as shown to people and programs.
 struct InvoiceView: Encodable {

@@ -1,10 +1,10 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Tells another chain that the file of an invoice that it shared is of no use.
 struct RefuseInvoice: AsyncParsableCommand {

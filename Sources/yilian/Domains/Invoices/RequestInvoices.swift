@@ -1,10 +1,10 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 struct RequestInvoices: AsyncParsableCommand {
   static let configuration = CommandConfiguration(

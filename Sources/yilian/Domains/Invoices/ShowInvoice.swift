@@ -3,13 +3,13 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Shows an invoice as proven now; with a member, its sealed content too.
 struct ShowInvoice: AsyncParsableCommand {

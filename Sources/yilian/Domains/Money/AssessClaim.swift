@@ -1,12 +1,12 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Claims what an institution has settled in a month and not claimed yet (月结).
 struct ClaimMonth: AsyncParsableCommand {

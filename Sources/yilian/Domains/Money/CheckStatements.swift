@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import Documents
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 struct CheckStatements: AsyncParsableCommand {
   static let configuration = CommandConfiguration(

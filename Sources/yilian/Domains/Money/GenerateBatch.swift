@@ -2,7 +2,6 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -10,6 +9,7 @@ internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 // A batch before its order.
 

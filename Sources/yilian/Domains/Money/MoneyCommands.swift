@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
-internal import Importing
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 struct ClaimCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -3,12 +3,12 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 // What is granted is posted on the invoices under the claim's name, before the claim is approved.
 

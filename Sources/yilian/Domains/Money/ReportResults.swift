@@ -3,7 +3,6 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -11,6 +10,7 @@ internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 // What the bank says of an ordered batch.
 

@@ -1,13 +1,13 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Takes one step with many claims, such as the allowances of a month.
 struct StepClaims: AsyncParsableCommand {

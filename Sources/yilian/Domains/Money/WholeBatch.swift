@@ -1,10 +1,10 @@
 internal import BuiltinContracts
 internal import Documents
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Wording
+internal import Workflows
 
 /// A batch with all its payments, proven to be complete.
 struct WholeBatch {

@@ -3,10 +3,10 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 /// What a code of a publication means on a day.
 struct LookUpCode: AsyncParsableCommand {

@@ -2,12 +2,12 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
 internal import Foundation
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wording
+internal import Workflows
 
 struct PublicationCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,11 +1,11 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Wording
+internal import Workflows
 
 /// Compares what an institution states (3201, 3202) with the ledger (对账), and names what differs.
 struct ReconcileSettlements: AsyncParsableCommand {

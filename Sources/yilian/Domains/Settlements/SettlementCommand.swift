@@ -1,13 +1,13 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
-internal import Importing
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 struct SettlementCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

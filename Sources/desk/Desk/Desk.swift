@@ -1,0 +1,165 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+public import Foundation
+internal import Layout
+internal import LedgerClient
+internal import LedgerModel
+public import Logging
+internal import NetworkLayout
+internal import NodeAPI
+internal import Projection
+public import ServiceLifecycle
+internal import Synchronization
+internal import Workflows
+
+/// A member's desk (成员工作台): plain JSON and pages on one side, keys and proofs on the other.
+///
+/// `HTTP/` lets operators in, `Routes/` answers them from the contracts' declarations, `Following/`
+/// is what the desk does by itself, and `Domains/` has what no declaration can say.
+/// - Source: docs/DESK.md.
+public final class Desk: Service {
+  let home: URL
+  /// As it was at the start; `rules` has the rules of now.
+  let configuration: DeskConfiguration
+  let rules: Rulebook
+  let todos: TodoList
+  let feed: Feed
+  let identity: Identity
+  let ledger: RemoteLedger
+  let projection: Projection
+  let renderer: LayoutRenderer
+  let attempts: Attempts
+  let logger: Logger
+  /// Milliseconds since 1970.
+  let nowMs: @Sendable () -> UInt64
+  /// Knows the dialects of the configuration.
+  let invoices: InvoiceParser
+  let started = ContinuousClock.now
+  let sessions = Mutex(Sessions())
+  let health = Mutex(Health())
+  /// Each takes one of the few streams that a node gives an address.
+  let streams = Slots(16)
+  /// Reading a file may take a core and some memory for seconds.
+  let readers = Slots(32)
+  /// Apart from those, because a file may take an hour to arrive.
+  let uploads = Slots(32)
+
+  /// Opens the key and the projection of a home. No node need be up.
+  /// - Parameter nowMs: The wall clock, milliseconds since 1970.
+  /// - Throws: What is wrong with a file, or with the database.
+  public init(home: URL, logger: Logger, nowMs: @escaping @Sendable () -> UInt64) throws {
+    let configuration = try DeskConfiguration(home: home)
+    (self.home, self.configuration, self.logger) = (home, configuration, logger)
+    self.nowMs = nowMs
+    invoices = InvoiceParser(
+      dialects: try (configuration.dialects ?? []).map { try Dialect(file: home.resolving($0)) })
+    for hook in configuration.webhooks ?? [] { try hook.check(home: home) }
+    do { try configuration.rules.check() } catch {
+      throw LayoutFault.malformed(path: "rules.\(error.field)", reason: error.remedy)
+    }
+    rules = Rulebook(configuration.rules, home: home)
+    todos = TodoList(folder: home.resolving("todos"), nowMs: nowMs)
+    let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
+    let identity = try Identity.open(
+      home.resolving(configuration.key),
+      formers: (configuration.formerKeys ?? []).map(home.resolving),
+      passphrase: home.resolving(configuration.passphrase))
+    self.identity = identity
+    projection = try Projection(
+      configuration.postgresql.map { .postgreSQL(connection: $0) }
+        ?? .sqlite(path: home.resolving("projection.sqlite").path),
+      source: "\(genesis.chainID.hex):\(identity.member)",
+      tables: Kind.all.map(\.table) + Packets.both.map(\.table) + [Changes.table])
+    renderer = LayoutRenderer(
+      styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
+    attempts = Attempts(folder: home.resolving("attempts"))
+    let first = try NodeConnection(
+      url: configuration.nodes[0],
+      ownCertificates: (configuration.nodeCertificates ?? []).map { home.resolving($0).path })
+    let ledger = RemoteLedger(
+      nodes: [first] + (try configuration.nodes.dropFirst().map { try first.sibling(url: $0) }),
+      genesis: genesis, freshness: Freshness(maxAgeMs: 300_000, nowMs: nowMs)
+    ).asked(by: Asker(nowMs: nowMs) { identity })
+    self.ledger = ledger
+    let namespaces = Set(Self.projected + Self.domainNamespaces)
+    feed = Feed { try await ledger.events(from: $0, in: namespaces, most: Feed.pageEvents) }
+    readOperators()
+    // Left by a desk that was killed.
+    try? FileManager.default.removeItem(at: incoming)
+  }
+
+  /// Serves, and follows the chain, until graceful shutdown.
+  public func run() async throws {
+    let outcome: Result<Void, any Error> = await withTaskGroup(of: Void.self) { tasks in
+      defer { tasks.cancelAll() }
+      tasks.addTask { await self.every(.seconds(1)) { await onThread(self.readOperators) } }
+      tasks.addTask { await self.every(.seconds(3_600)) { await onThread(self.attempts.expire) } }
+      tasks.addTask { await self.every(Health.interval, self.watchNodes) }
+      tasks.addTask { await self.every(.seconds(1), self.reviewTodos) }
+      tasks.addTask { await self.followRules() }
+      for follower in [projecting] + (configuration.webhooks ?? []).map(follower(for:)) {
+        tasks.addTask { await follower.run(on: self) }
+      }
+      do { return .success(try await server().run()) } catch { return .failure(error) }
+    }
+    await ledger.connection.close()
+    try outcome.get()
+  }
+
+  var today: CalendarDate { CalendarDate(atMs: nowMs()) }
+
+  /// Where files are while they are read.
+  var incoming: URL { home.resolving("incoming") }
+
+  private func server() throws -> APIServer {
+    var api = APIConfiguration(
+      host: configuration.host, port: configuration.port, hostNames: configuration.hostNames ?? [])
+    if let certificate = configuration.tlsCertificate, let key = configuration.tlsKey {
+      api.tls = .init(
+        certificateChain: home.resolving(certificate).path, privateKey: home.resolving(key).path)
+    }
+    return try APIServer(configuration: api, logger: logger) { await self.answer($0) }
+  }
+
+  private func readOperators() {
+    let all = DeskOperator.all(home: home)
+    sessions.withLock { $0.allow(all) }
+  }
+
+  private func every(_ interval: Duration, _ work: () async -> Void) async {
+    while !Task.isCancelled {
+      await work()
+      try? await Task.sleep(for: interval)
+    }
+  }
+}
+
+/// Bounds how many do something at once. One operator gets a quarter.
+final class Slots: Sendable {
+  private let count: Int
+  private let taken = Mutex<[String]>([])
+
+  init(_ count: Int) { self.count = count }
+
+  /// - Throws: `Problem.busy` if none is left for this operator.
+  func use<Value>(by user: DeskOperator, _ work: () async throws -> Value) async throws -> Value {
+    try taken.withLock { taken in
+      guard taken.count < count, taken.count(where: { $0 == user.name }) < count / 4 else {
+        throw Problem.busy
+      }
+      taken.append(user.name)
+    }
+    defer {
+      taken.withLock { taken in _ = taken.firstIndex(of: user.name).map { taken.remove(at: $0) } }
+    }
+    return try await work()
+  }
+}
+
+extension URL {
+  /// A path of the configuration, which is relative to this folder unless it is absolute.
+  func resolving(_ path: String) -> URL {
+    path.hasPrefix("/") ? URL(filePath: path) : appending(path: path)
+  }
+}

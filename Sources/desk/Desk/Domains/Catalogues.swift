@@ -1,0 +1,71 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import NodeAPI
+internal import SwiftProtobuf
+internal import Workflows
+
+extension Desk {
+  static let catalogueRoute = Route(
+    method: "POST", path: "/v1/\(Publications.name)/{key}/items",
+    name: "\(Publications.name)Items",
+    summary: "Sets the codes of a publication from catalogues (1301 to 1319). Repeating is safe.",
+    roles: [Publications.contract.method("setItems")?.roles ?? []],
+    parameters: ["name": .string, "fromDate": .whole, "classBPercent": .whole], body: .file,
+    answer: .shape(["entries": .whole, "receipts": .array(.shape(receiptFields))]), once: .answer
+  ) { try await $0.importCatalogue($1) }
+
+  static let publishingRoute = Route(
+    method: "POST", path: "/v1/\(Publications.name)/{key}/publish",
+    name: "\(Publications.name)Publish",
+    summary: "Publishes a document for everybody to read, or a new version of it.",
+    roles: [Publications.beginning?.roles ?? []], parameters: publicationFacts, body: .file,
+    answer: .shape(receiptFields + ["already": .boolean]), once: .answer
+  ) { try await $0.publish($1) }
+
+  private static let publicationFacts = JSON(
+    Publications.contract.facts.filter { !$0.isRepeated && !$0.isMessage }.map {
+      ($0.name, .schema(of: $0))
+    })
+
+  private func publish(_ call: Call) async throws -> WebResponse {
+    guard call.body.count <= SealedContent.bytesMax else {
+      throw Problem.invalid(
+        "body", .number(call.body.count), remedy: "send at most \(SealedContent.bytesMax) bytes")
+    }
+    var facts = call.query
+    for fact in Publications.contract.facts where fact.isInteger {
+      facts[fact.name] = try call.number(fact.name).map { .number($0) }
+    }
+    let known = try await ledger.record(Publications.asset(call.key)).record
+    var put = PublicationPut()
+    put.facts = try .init(serializedBytes: facts.encoded(as: PublicationFacts.protoMessageName))
+    (put.draft.name, put.draft.operator) = (call.key, call.user.name)
+    put.draft.version = known?.head.version ?? 0
+    let prepared = ledger.preparePublic(
+      known == nil ? "put" : "update", of: Publications.name, put,
+      documents: [PlainContent(schema: 0, call.body)])
+    let transaction = try await ledger.sign(
+      prepared.call, attachments: prepared.attachments, by: identity)
+    log(transaction, by: call)
+    return try await ledger.answer(submitting: transaction)
+  }
+
+  private func importCatalogue(_ call: Call) async throws -> WebResponse {
+    let record = try await ledger.record(Publications.asset(call.key)).record
+    guard let publication = record as? PublicationState else { throw Problem.absent(call.key) }
+    let day = try call.number("fromDate").map { UInt32(clamping: $0) } ?? publication.facts.fromDate
+    guard let first = CalendarDate(number: day) else {
+      throw Problem.invalid("fromDate", .number(day), remedy: "give a day as yyyymmdd")
+    }
+    let classB = UInt32(try call.number("classBPercent", in: 0...100) ?? 0)
+    let (count, receipts) = try await importing(call) { list, ledger, _ in
+      var catalogue = CatalogueImport(
+        into: call.key, from: first, classBPercent: classB, on: ledger, by: identity)
+      return try await offThePool { try await catalogue.run(list) }
+    }
+    return WebResponse(["entries": .number(count), "receipts": .list(receipts)])
+  }
+}

@@ -1,0 +1,268 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Logging
+internal import NetworkLayout
+internal import NodeAPI
+internal import SwiftProtobuf
+internal import Wire
+internal import Workflows
+
+// Persons, their consents, and reading under them. Identity numbers come in bodies only: addresses
+// end up in logs.
+extension Desk {
+  /// Seconds that the desk of a record's owner is waited for.
+  private static let patience = 20
+
+  static let personRoute = Route(
+    method: "POST", path: "/v1/persons", name: "findPerson",
+    summary: "The key of a person's or unit's account, and their lists of the last 30 years.",
+    roles: .only(.keeper), body: .fields(["person": .string, "unit": .string]),
+    answer: .shape([
+      "account": .string,
+      "lists": .array(
+        .shape(["kind": .string, "year": .whole, "namespace": .string, "key": .string])),
+    ])
+  ) { try await $0.find($1) }
+
+  static let codeRoute = Route(
+    method: "POST", path: "/v1/codes", name: "issueCode",
+    summary: "A one-time code that a person shows to who wants to ask for their consent.",
+    roles: [["registrar"]], body: .fields(["person": .string, "unit": .string]),
+    answer: .shape(["code": .string, "expiresMs": .whole])
+  ) { desk, call in
+    let end = desk.nowMs() + AuthorisationContract.Limit.codeMs
+    let account = try await call.owner().name(for: desk.identity, on: desk.ledger)
+    let code = try await withoutPseudonym {
+      try await desk.ledger.issueCode(for: account, by: desk.identity)
+    }
+    desk.logger.info("issued a code", metadata: ["operator": "\(call.user.name)"])
+    return WebResponse(["code": .text(code), "expiresMs": .number(end)])
+  }
+
+  private func find(_ call: Call) async throws -> WebResponse {
+    let owner = try call.owner()
+    logger.info("looks a person up", metadata: ["operator": "\(call.user.name)"])
+    let tags = try await owner.tags(for: identity, on: ledger)
+    let now = today.number / 10_000
+    var lists: [(kind: String, year: UInt32, asset: AssetID)] = []
+    for kind in Kind.all
+    where kind.lists.contains(where: \.isOfPersons) && call.user.has(kind.roles) {
+      // Consents are listed by the year in which they end.
+      for year in (now - 29)...(now + 2) {
+        lists += tags.map {
+          (kind.name, year, Records.list(of: kind.name, tag: $0.bytes, year: year))
+        }
+      }
+    }
+    let present = zip(lists, try await ledger.allValues(of: lists.map(\.asset))).filter {
+      $1 != nil
+    }
+    let described = present.map { list, _ -> JSON in
+      [
+        "kind": .text(list.kind), "year": .number(list.year),
+        "namespace": .text(list.asset.namespace), "key": .text(list.asset.key),
+      ]
+    }
+    let account = try await owner.name(for: identity, on: ledger)
+    return WebResponse(["account": .text(account), "lists": .list(described)])
+  }
+
+  /// Says on the ledger that the operator opens a record, and why.
+  /// - Returns: The use, once nodes hand out contents for it.
+  func use(of record: AssetID, _ call: Call) async throws -> AssetID {
+    let purpose = try call.text("purpose")
+    guard purpose.utf8.count <= 1_024 else {
+      throw Problem.invalid("purpose", "", remedy: "send at most \(1_024) bytes")
+    }
+    let reason = AuthorisationReason(purpose, by: call.user.name)
+    logger.info(
+      "opens", metadata: ["operator": "\(call.user.name)", "kind": "\(record.namespace)"])
+    // The name is on disk before it leaves, so a request that is repeated is the same use.
+    var attempt = call.attempt
+    let name = attempt?.kept.use ?? randomBytes(16).hex
+    attempt?.kept.use = name
+    try await attempt?.save()
+    guard call.fields["authorisation"] != nil else {
+      return try await ledger.open([record], because: reason, named: name, by: identity)
+    }
+    let use = AuthorisationContract.asset(
+      ofUse: try await ledger.ask(
+        for: ["\(record)"], under: String(call.text("authorisation").prefix(64)), because: reason,
+        named: name, by: identity))
+    let state = try await ledger.wait(seconds: Self.patience, for: use) {
+      (state: AuthorisationUseState) in state.status != .asked
+    }
+    switch state?.status {
+    case .answered: return use
+    case nil:
+      throw Problem(
+        "desk.not_answered", status: 504, field: "use", value: use.key,
+        remedy: "the record's owner has not answered yet: retry with the same Idempotency-Key")
+    default:
+      throw Problem(
+        "desk.denied", status: 409, field: "use", value: use.key,
+        remedy: "an owner of the records does not release their keys")
+    }
+  }
+
+  /// Follows the uses that ask for records of the member.
+  var answeringUses: Follower {
+    follower("uses", of: [AuthorisationContract.asset(ofUse: "").namespace]) { [self] events in
+      for use in try await visible(events.assets).values {
+        let state = try AuthorisationUseState(strict: use.value, limit: Limits.valueBytes)
+        let own = zip(state.use.records, state.owners).filter { $1 == identity.member }
+        guard !own.isEmpty else { continue }
+        let job = Job(
+          .answerUses, own.compactMap { AssetID(named: $0.0) },
+          details: [
+            "use": use.asset.key, Job.asker: state.member, "purpose": state.use.reason.purpose,
+            "authorisation": state.use.authorisation, "registrar": state.registrar,
+          ])
+        if state.status == .asked { try await follow(job) } else { try await todos.remove(job) }
+      }
+    }
+  }
+}
+
+extension Rule {
+  /// Releases the keys of the member's records to who may read them, each for one use.
+  static let answerUses = Rule(
+    name: "answerUses", role: .keeper, retries: true, isAutomatic: { $0.answerUses },
+    isDue: { desk, job in
+      let (state, answer) = try await desk.ledger.message(AuthorisationUseState.self, of: job.use)
+      guard let state, state.status == .asked else { return false }
+      return answer.header.timeMs < state.timeMs + AuthorisationContract.Limit.useMs
+        && job.records.contains { state.keys(of: $0) == nil }
+    },
+    perform: { desk, job in
+      do throws(LedgerClientFault) {
+        _ = try await desk.ledger.answer(
+          job.use, trusting: desk.rules.current.registrars, by: desk.identity)
+      } catch {
+        // No retry mends these, and a rival could fill the to-do list with them.
+        switch error {
+        case .refused("authorisation.expired", _, _, _):
+          try await desk.deny(job.use, because: "expired")
+        case .refused("authorisation.not_asked", _, _, _),
+          .refused("authorisation.outside_scope", _, _, _):
+          try await desk.deny(job.use, because: "changed")
+        default: throw error
+        }
+      }
+    },
+    decline: { desk, job in try await desk.deny(job.use, because: "owner") })
+}
+
+extension Desk {
+  fileprivate func deny(_ use: AssetID, because reason: String) async throws {
+    let answer = AuthorisationAnswer.with { ($0.name, $0.denied) = (use.key, reason) }
+    try await ledger.submitOne(
+      ledger.prepare(AuthorisationContract.name, "answer", answer), by: identity)
+  }
+}
+
+extension Job {
+  fileprivate var use: AssetID { AuthorisationContract.asset(ofUse: details["use"] ?? "") }
+}
+
+extension Step {
+  /// The step with a code or a person in the place of digests and tags; `nil` if it has another
+  /// route.
+  var ofConsent: Step? {
+    var step = self
+    switch method.name {
+    case "use", "issueCode": return nil
+    case "request":
+      step.fields.append(("code", .string))
+      step.prepare = { desk, call, _ in try await Self.request(call, desk) }
+    case "accept":
+      step.fields = [("person", .string), ("unit", .string), ("records", .array(.string))]
+      step.prepare = { desk, call, asset in try await Self.accept(asset, call, desk) }
+    case "refuse", "revoke":
+      step.roles = [["clerk", "registrar", "reviewer"]]
+      step.prepare = { desk, call, asset in
+        let facts = try await Self.facts(of: asset, desk)
+        let own = try await desk.ledger.member(desk.identity.member).organisation
+        // A clerk gives up what the member was granted, and nobody else's consent.
+        if facts.grantee != own || method.name == "refuse" { try call.user.need(facts.deciders) }
+        return call.fields
+      }
+    default: break
+    }
+    return step
+  }
+
+  private static func request(_ call: Call, _ desk: Desk) async throws -> JSON {
+    let grantee = try await desk.ledger.member(desk.identity.member).organisation
+    var facts: JSON = ["grantee": .text(grantee), "outlet": "COUNTER"]
+    if call.fields["code"] != nil {
+      guard let digest = desk.ledger.digest(ofCode: try call.text("code")) else {
+        throw Problem.invalid(
+          "code", "", remedy: "codes of this chain begin \(desk.ledger.codePrefix)")
+      }
+      facts = facts + ["code": .text(digest.hex), "outlet": "QR_CODE"]
+    }
+    return ["facts": facts + (call.fields["facts"] ?? [:])]
+  }
+
+  private static func facts(of asset: AssetID, _ desk: Desk) async throws -> AuthorisationFacts {
+    let state = try await desk.ledger.message(AuthorisationState.self, of: asset).message
+    guard let state else { throw Problem.absent(asset.key) }
+    return state.facts
+  }
+
+  /// Unless the caller says otherwise, a consent names the records that it covers.
+  private static func accept(_ asset: AssetID, _ call: Call, _ desk: Desk) async throws -> JSON {
+    let (ledger, identity) = (desk.ledger, desk.identity)
+    let facts = try await facts(of: asset, desk)
+    try call.user.need(facts.deciders)
+    guard facts.custodian.isEmpty else { return ["records": call.fields["records"] ?? []] }
+    let owner = try call.owner()
+    let account = try await owner.name(for: identity, on: ledger)
+    // Only a person whose identity was checked for this request is looked up: otherwise a registrar
+    // could learn of anybody's records by trying days.
+    try await withoutPseudonym {
+      let accept = AuthorisationAccept.with { ($0.name, $0.account) = (asset.key, account) }
+      _ = try await desk.rehearse(ledger.prepare(AuthorisationContract.name, "accept", accept).call)
+    }
+    var json: JSON = ["account": .text(account)]
+    json["records"] = call.fields["records"]
+    guard json["records"] == nil, facts.records.isEmpty else { return json }
+    let records = try await ledger.records(
+      coveredBy: facts, concerning: owner.tags(for: identity, on: ledger),
+      untilYear: desk.today.number / 10_000)
+    guard 1...AuthorisationContract.Limit.records ~= records.count else {
+      throw Problem.invalid(
+        "records", .number(records.count),
+        remedy: "a consent names 1 to 64 records of the person: ask for other days, or give a list")
+    }
+    return json + ["records": .texts(records)]
+  }
+}
+
+/// A refusal names the account, which only keepers may look up.
+private func withoutPseudonym<Value>(_ work: () async throws -> Value) async throws -> Value {
+  do { return try await work() } catch LedgerClientFault.refused(let code, let field, _, let remedy)
+  {
+    throw LedgerClientFault.refused(code: code, field: field, value: "", remedy: remedy)
+  }
+}
+
+extension AuthorisationFacts {
+  /// The role that decides on it. The member may have both, and an operator only one.
+  fileprivate var deciders: [[String]] { [[custodian.isEmpty ? "registrar" : "reviewer"]] }
+}
+
+extension Call {
+  fileprivate func owner() throws(Problem) -> AccountOwner {
+    var owner = AccountOwner()
+    let isUnit = fields["unit"] != nil
+    if isUnit { try fields.allow(["unit", "records"]) }
+    (owner.person, owner.unit) = isUnit ? (nil, try text("unit")) : (try text("person"), nil)
+    return owner
+  }
+}

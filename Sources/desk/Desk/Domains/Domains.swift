@@ -1,0 +1,60 @@
+internal import BuiltinContracts
+internal import LedgerModel
+internal import NetworkLayout
+internal import Workflows
+
+// What no declaration says. A kind that is not named here has all its routes but the import.
+extension Kind {
+  /// Records that the methods of another kind make and change.
+  static let further = [Payments.contract, Budgets.contract]
+
+  /// Those who work with money. A claim's facts say why a person was treated.
+  private static let money = [["clerk", "handler", "reviewer", "treasurer", "bank", "auditor"]]
+
+  var withDomain: Kind {
+    var kind = self
+    switch name {
+    case Accounts.name: (kind.importer, kind.roles) = (Importer(Accounts.self), .only(.keeper))
+    case Archives.name: (kind.importer, kind.hasLayout) = (Importer(Archives.self), true)
+    case Publications.name:
+      kind.importer = Importer(Publications.self)
+      kind.furtherRoutes = [Desk.publishingRoute, Desk.catalogueRoute]
+    case Settlements.name: (kind.importer, kind.hasLayout) = (Importer(Settlements.self), true)
+    case Claims.name: (kind.importer, kind.roles) = (Importer(Claims.self), Self.money)
+    case Funds.name: (kind.importer, kind.roles) = (Importer(Funds.self), Self.money)
+    case Statements.name: (kind.importer, kind.roles) = (Importer(Statements.self), Self.money)
+    case Payments.name, Budgets.name: kind.roles = Self.money
+    case InvoiceContract.name:
+      (kind.importer, kind.hasLayout) = (.invoices, true)
+      // These are about questions to a keeper, not about an invoice.
+      kind.steps = steps.filter { !["ask", "reply"].contains($0.method.name) }.map(\.crossing)
+    case AuthorisationContract.name:
+      kind.steps = steps.compactMap(\.ofConsent)
+      // Their purposes say something of persons.
+      kind.roles = [["clerk", "opener", "keeper", "registrar", "reviewer"]]
+    default: break
+    }
+    return kind
+  }
+}
+
+extension Desk {
+  static let domainRoutes = [personRoute, codeRoute, fileRoute]
+
+  /// What rules follow beside records and packets.
+  static let domainNamespaces = [AuthorisationContract.asset(ofUse: "").namespace]
+
+  /// Texts for examples, by the name of a field that means different things in the stories.
+  static let examples: JSON = [
+    "reason": "重新结算", "member": "insurer", "kinds": "invoice", "invoice": "46060225:7766385917",
+  ]
+
+  func domainFollowers(_ rules: Rules) -> [Follower] {
+    [answeringUses] + (rules.linkLate ? [linkingLate] : [])
+      + (rules.feedback == nil ? [] : [feedingBack])
+  }
+}
+
+extension Rule {
+  static let ofDomains = [answerUses, linkLate, feedback]
+}

@@ -1,0 +1,82 @@
+internal import LedgerClient
+internal import NetworkLayout
+internal import NodeAPI
+internal import SwiftProtobuf
+internal import Synchronization
+internal import Wire
+internal import Workflows
+
+/// What the nodes say of themselves. The desk asks for all its operators together.
+struct Health {
+  static let interval = Duration.seconds(2)
+  /// One for each minute of a day.
+  private static let samplesMax = 1_440
+
+  /// Up to which position of the log the projection has come.
+  var projected: UInt64 = 0
+  private var nodes: [JSON] = []
+  private var history: [JSON] = []
+  private var minute: UInt64 = 0
+  /// Encoded once for all who ask: pages do so every few seconds.
+  var response = WebResponse(problem: .busy)
+
+  var json: JSON {
+    [
+      "nodes": .list(nodes), "history": .list(history),
+      "projection": ["position": .number(projected)],
+    ]
+  }
+
+  /// - Parameter answers: Without a status for a node that gave none.
+  mutating func note(_ answers: [(url: String, status: WireStatusResponse?)], atMs now: UInt64) {
+    var options = JSONEncodingOptions()
+    options.preserveProtoFieldNames = true
+    nodes = answers.map { url, status in
+      let json = (try? status?.jsonUTF8Data(options: options)).flatMap(JSON.read)
+      return ["url": .text(url), "status": json ?? .null]
+    }
+    guard now / 60_000 != minute else { return }
+    minute = now / 60_000
+    let newest = answers.compactMap(\.status).max { $0.height < $1.height }
+    let each = answers.map { url, status -> JSON in
+      [
+        "url": .text(url), "up": .flag(status != nil), "height": .number(status?.height ?? 0),
+        "freeDiskBytes": .number(status?.diskFreeBytes ?? 0),
+      ]
+    }
+    history = history.suffix(Self.samplesMax - 1)
+    history.append([
+      "timeMs": .number(now), "height": .number(newest?.height ?? 0),
+      "logSize": .number(newest?.logSize ?? 0), "nodes": .list(each),
+    ])
+  }
+}
+
+extension Desk {
+  /// Asks all nodes at once. One that is silent for five seconds counts as down.
+  func watchNodes() async {
+    let (urls, connection) = (configuration.nodes, ledger.connection)
+    var statuses = [WireStatusResponse?](repeating: nil, count: urls.count)
+    await withTaskGroup(of: (place: Int, status: WireStatusResponse?)?.self) { tasks in
+      for (place, url) in urls.enumerated() {
+        tasks.addTask { (place, try? await connection.sibling(url: url).status()) }
+      }
+      tasks.addTask {
+        try? await Task.sleep(for: .seconds(5))
+        return nil
+      }
+      for _ in urls {
+        guard let answer = await tasks.next() ?? nil else { break }
+        statuses[answer.place] = answer.status
+      }
+      tasks.cancelAll()
+    }
+    let now = nowMs()
+    let json = health.withLock { health in
+      health.note(Array(zip(urls, statuses)), atMs: now)
+      return health.json
+    }
+    let response = await onThread { WebResponse(json + ["nowMs": .number(now)]) }
+    health.withLock { $0.response = response }
+  }
+}

@@ -1,0 +1,98 @@
+internal import Cryptography
+internal import Foundation
+internal import NetworkLayout
+internal import NodeAPI
+internal import Synchronization
+internal import Workflows
+
+/// Requests with an idempotency key: each happens once, and who repeats it gets the first outcome.
+///
+/// A step's transaction is on disk before it leaves. So after a crash or a lost answer the same
+/// bytes are submitted again, which the chain executes at most once.
+final class Attempts: Sendable {
+  /// What is on disk of a request.
+  struct Kept: Codable {
+    /// Digest of what was asked.
+    let request: String
+    var transaction: Data?
+    /// The name of an opening's use.
+    var use: String?
+    var status: Int?
+    var answer: Data?
+  }
+
+  struct Attempt: Sendable {
+    fileprivate let file: URL
+    var kept: Kept
+
+    func save() async throws {
+      try await blocking {
+        try Files.replace(key: Array(try JSONEncoder().encode(kept)), at: file)
+      }
+    }
+  }
+
+  private static let keptSeconds: TimeInterval = 7 * 86_400
+
+  private let folder: URL
+  private let running = Mutex<Set<String>>([])
+
+  init(folder: URL) {
+    self.folder = folder
+  }
+
+  /// Answers a call, unless that was done under its key. What `answer` throws is no outcome.
+  func once(
+    _ call: Call, keeping what: Route.Once, _ answer: (Call) async throws -> WebResponse
+  ) async throws -> WebResponse {
+    guard let key = call.request.header("idempotency-key"), try !call.flag("rehearse") else {
+      return try await answer(call)
+    }
+    guard !key.isEmpty else {
+      throw Problem.invalid("idempotency-key", "", remedy: "give a text that is not empty")
+    }
+    let name = Self.digest(Array("\(call.user.name):\(key)".utf8))
+    guard running.withLock({ $0.insert(name).inserted }) else { throw Problem.busy }
+    defer { _ = running.withLock { $0.remove(name) } }
+    let file = folder.appending(path: name)
+    let kept = try await blocking { try Self.kept(of: call, in: file, key: key) }
+    if let status = kept.status, let first = kept.answer.flatMap(JSON.read) {
+      var response = WebResponse(status: status, first)
+      response.headers["idempotent-replayed"] = "true"
+      return response
+    }
+    var (call, attempt) = (call, Attempt(file: file, kept: kept))
+    call.attempt = attempt
+    let response = try await answer(call)
+    guard what == .answer else { return response }
+    attempt.kept = Kept(request: kept.request, status: response.status, answer: Data(response.body))
+    try await attempt.save()
+    return response
+  }
+
+  /// Forgets what is a week old. Blocks.
+  func expire() {
+    let files = FileManager.default
+    for name in (try? files.contentsOfDirectory(atPath: folder.path)) ?? [] {
+      let path = folder.appending(path: name).path
+      guard let time = try? files.attributesOfItem(atPath: path)[.modificationDate] as? Date,
+        -time.timeIntervalSinceNow > Self.keptSeconds
+      else { continue }
+      try? files.removeItem(atPath: path)
+    }
+  }
+
+  private static func kept(of call: Call, in file: URL, key: String) throws -> Kept {
+    let request = digest(JSON.list([.text(call.request.path), call.query]).encoded + call.body)
+    guard FileManager.default.fileExists(atPath: file.path) else { return Kept(request: request) }
+    let kept = try Files.decode(Kept.self, from: file)
+    guard kept.request == request else {
+      throw Problem(
+        "desk.idempotency_conflict", status: 422, field: "idempotency-key", value: key,
+        remedy: "this key was used for another request: choose a new one")
+    }
+    return kept
+  }
+
+  private static func digest(_ bytes: [UInt8]) -> String { SuiteID.sm.suite.hash(bytes.span).hex }
+}

@@ -1,0 +1,144 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import NodeAPI
+internal import Projection
+internal import Wording
+internal import Workflows
+
+extension Problem {
+  static let notLoggedIn = Problem(
+    "desk.not_logged_in", status: 401, field: "authorization", value: "",
+    remedy: "log in with your name and password, or send a program's token as a bearer")
+
+  static let busy = Problem(
+    "desk.too_many_requests", status: 429, field: "request", value: "",
+    remedy: "send it again after a moment", retryAfter: 1)
+
+  static let failed = Problem(
+    "desk.failed", status: 500, field: "desk", value: "",
+    remedy: "the desk's administrator finds the reason in its log")
+
+  static func invalid(_ field: String, _ value: JSON, remedy: String) -> Problem {
+    Problem(
+      "request.invalid", status: 400, field: field,
+      value: value.text ?? String(decoding: value.encoded, as: UTF8.self), remedy: remedy)
+  }
+
+  static func invalid(_ field: String, _ value: JSON, oneOf values: [String]) -> Problem {
+    .invalid(field, value, remedy: "choose from \(values.joined(separator: ", "))")
+  }
+
+  /// Refuses what names nothing on a chain: no node could prove even its absence.
+  static func check(name: String, of field: String) throws(Problem) {
+    guard AssetID(named: "any/\(name)") == nil else { return }
+    throw .invalid(
+      field, .text(name), remedy: "a key has at most 128 characters of ASCII, and no blanks")
+  }
+
+  static func absent(_ key: String) -> Problem {
+    Problem(
+      Records.notFound.name, status: 404, field: "key", value: key, remedy: Records.notFound.remedy)
+  }
+
+  /// What a caller may be told of an error; `nil` if it is for the log only.
+  init?(_ error: any Error) {
+    switch error {
+    case let problem as Problem: self = problem
+    case let fault as LedgerClientFault: self.init(fault: fault)
+    case let objection as Objection:
+      self.init("desk.objection", status: 422, field: "body", value: "", remedy: "\(objection)")
+    case let fault as DocumentFault: self.init(fault: FileFault(fault))
+    case let fault as ProjectionFault where fault == .searchTooCostly:
+      self = .invalid("query", "", remedy: "\(fault)")
+    case let fault as ProjectionFault where fault == .unreachable:
+      self.init(
+        "desk.no_database", status: 503, field: "postgresql", value: "", remedy: "\(fault)",
+        retryAfter: 5)
+    default: return nil
+    }
+  }
+
+  init(fault: FileFault) {
+    // An option of the command line is a parameter here.
+    let remedy = "\(fault.remedy)".replacing(#/--([a-z]+)(?:-([a-z]+))?/#) { option in
+      let name = option.1 + String(option.2 ?? "").capitalised
+      let isParameter = Kind.all.contains { $0.importer?.parameters[String(name)] != nil }
+      return isParameter ? "?\(name)=" : String(option.0)
+    }
+    self.init(fault.code, status: 422, field: fault.place, value: "\(fault.value)", remedy: remedy)
+  }
+
+  init(fault: LedgerClientFault) {
+    switch fault {
+    case .refused(let code, let field, let value, let remedy):
+      // Contracts name fields as their schemas do: `amount_fen`.
+      let field = field.replacing(#/_([a-z])/#) { $0.1.uppercased() }
+      self.init(code, status: 409, field: field, value: value, remedy: remedy)
+    case .node(.refused(let report)) where [404, 409, 422].contains(report.status):
+      // Here these mean a proven absence or refusal, and a node may have executed what it denies.
+      self.init(
+        "desk.node_refused", status: 502, field: "nodes", value: report.code,
+        remedy: "a node refused without proof: retry, and read the record before you use a new key")
+    case .node(.refused(let report)):
+      // 401 is about the member there, and would be about the operator here.
+      let status = report.status == 401 ? 403 : 400..<600 ~= report.status ? report.status : 502
+      self.init(
+        report.code, status: status, field: report.field, value: report.value,
+        remedy: report.remedy, retryAfter: report.retryAfter)
+    case .node, .outdated:
+      self.init(
+        "desk.no_node", status: 503, field: "nodes", value: "",
+        remedy:
+          "no node has a current answer, see /v1/network: retry with the same Idempotency-Key",
+        retryAfter: 2)
+    case .notProven:
+      self.init("desk.not_proven", status: 502, field: "nodes", value: "", remedy: "\(fault)")
+    case .sealing, .cryptography:
+      self.init("desk.cannot_open", status: 409, field: "content", value: "", remedy: "\(fault)")
+    }
+  }
+
+  /// In the caller's language.
+  var json: JSON {
+    [
+      "status": .number(status), "code": .text(code), "field": .text(field), "value": .text(value),
+      "remedy": .text(Words(finished: remedy).description),
+    ]
+  }
+}
+
+extension WebResponse {
+  init(status: Int = 200, _ json: JSON) {
+    let type = status < 400 ? "application/json" : "application/problem+json"
+    self.init(status: status, contentType: type, json.encoded + [0x0a])
+  }
+
+  /// - Parameter details: Further fields of the problem document (RFC 9457).
+  init(problem: Problem, _ details: JSON = [:]) {
+    self.init(status: problem.status, problem.json + details)
+    headers["retry-after"] = problem.retryAfter.map { "\($0)" }
+  }
+}
+
+extension LedgerClientFault {
+  /// Whether no honest node answers so.
+  var isLie: Bool {
+    switch self {
+    case .notProven(.tooOld): false
+    case .notProven, .node(.protocolViolation): true
+    default: false
+    }
+  }
+
+  /// Whether the member may not ask for something that it named.
+  var isNotPermitted: Bool {
+    if case .node(.refused(let report)) = self {
+      report.code == "query.not_permitted"
+    } else {
+      false
+    }
+  }
+}

@@ -1,0 +1,92 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Foundation
+internal import Layout
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import NodeAPI
+internal import SwiftProtobuf
+internal import Synchronization
+internal import Wire
+internal import Workflows
+
+// What is about no record.
+extension Desk {
+  static let deskRoutes = [
+    Route(
+      method: "DELETE", path: "/v1/sessions", name: "logOut", summary: "Ends the session.",
+      answer: .shape([:])
+    ) { desk, call in
+      desk.sessions.withLock { $0.logOut(call.request.token) }
+      return WebResponse([:])
+    },
+    Route(
+      method: "GET", path: "/v1/desk", name: "describe",
+      summary: "The member, the operator, the rules, and the declarations of all kinds.",
+      answer: .shape([
+        "member": .string, "organisation": .string, "organisations": .shape([:]), "chain": .string,
+        "genesis": .file, "operator": .string, "roles": .array(.string),
+        "rules": .shape(Rules.schema), "votes": .boolean, "members": .shape([:]),
+        "heartbeatMs": .whole,
+        "kinds": .array(.shape([:])), "schemas": .shape([:]),
+      ])
+    ) { try await $0.describe(to: $1.user) },
+    Route(
+      method: "GET", path: "/v1/network", name: "network",
+      summary: "What the nodes say of themselves, now and each minute of the last day. Not proven.",
+      answer: .shape([
+        "nowMs": .whole, "nodes": .array(.shape([:])), "history": .array(.shape([:])),
+        "projection": .shape(["position": .whole]),
+      ])
+    ) { desk, _ in desk.health.withLock { $0.response } },
+    Route(
+      method: "GET", path: "/v1/events", name: "events",
+      summary: "Server-sent events about records, from now on or from a position. Not proven.",
+      parameters: ["from": .whole, "kind": .string, "operation": .string]
+    ) { try await $0.events($1) },
+    Route(
+      method: "POST", path: "/v1/qr", name: "drawCode", summary: "The modules of a QR code.",
+      body: .fields(["text": .string]), answer: .shape(["rows": .array(.string)])
+    ) { _, call in
+      let (text, most) = (try call.text("text"), 512)
+      guard text.utf8.count <= most, let code = QRCode(text) else {
+        throw Problem.invalid("text", "", remedy: "send at most \(most) bytes")
+      }
+      return WebResponse(["rows": .texts(code.rows.map { String($0.map { $0 ? "1" : "0" }) })])
+    },
+  ]
+
+  /// With these a page decodes proven bytes itself.
+  private static let schemas = JSON(
+    OpenAPI.messages.map { message in
+      let fields = Schema.fields(of: message).map { field -> JSON in
+        [
+          "name": .text(field.name), "number": .number(field.number), "type": .text(field.type),
+          "repeated": .flag(field.isRepeated), "label": .text(field.label),
+        ]
+      }
+      return (message, .list(fields))
+    })
+
+  private func describe(to user: DeskOperator) async throws -> WebResponse {
+    let member = try await ledger.member(identity.member)
+    let roster = try await ledger.roster()
+    let ids = roster.active + roster.suspended
+    let organisations = try await ledger.messages(
+      WireOrganisationRecord.self, of: ids.map { Registry.organisation($0) })
+    let kinds = Kind.all.filter { user.has($0.roles) }
+    let members = zip(ids, organisations).flatMap { id, record in
+      (record?.members ?? []).map { ($0, JSON.text(id)) }
+    }
+    return WebResponse([
+      "members": JSON(members), "heartbeatMs": .number(try await ledger.settings().heartbeatMs),
+      "member": .text(member.id), "organisation": .text(member.organisation),
+      "organisations": JSON(zip(ids, organisations).map { ($0, .text($1?.name ?? $0)) }),
+      "chain": .text(ledger.genesis.chainID.hex), "genesis": .base64(ledger.genesis.document),
+      "operator": .text(user.name), "roles": .texts(user.roles),
+      "rules": rules.current.json, "votes": .flag(user.has([["governor"]]) && votes(as: member)),
+      "kinds": .list(kinds.map { $0.declaration(for: user, of: member) }), "schemas": Self.schemas,
+    ])
+  }
+}

@@ -1,0 +1,187 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import NodeAPI
+internal import Synchronization
+internal import Wording
+internal import Workflows
+
+/// How files become records of a kind: `POST /v1/KIND`, as `yilian KIND import` does it.
+struct Importer: Sendable {
+  /// What became of a record, or of a file that gave none.
+  struct Row {
+    let file: String
+    let key: String?
+    let outcome: String
+    var fault: FileFault?
+    var notes: [String] = []
+  }
+
+  /// The operator needs one.
+  let roles: [String]
+  /// For what files leave out, each with its JSON Schema.
+  var parameters: JSON = [:]
+  let record: @Sendable (FileList, RemoteLedger, Desk, Call) async throws -> [Row]
+
+  func route(of kind: Kind) -> Route {
+    let row = JSON.shape([
+      "file": .string, "key": .string, "fault": .problem, "notes": .array(.string),
+      "outcome": .choice(["recorded", "known", "filed", "refused", "other"]),
+    ])
+    return Route(
+      method: "POST", path: "/v1/\(kind.name)", name: "\(kind.name)Import",
+      summary: "Records a file as it is, or those in a ZIP archive. Repeating is safe.",
+      roles: [roles], parameters: parameters + ["name": .string, "owner": .string], body: .file,
+      answer: .shape(["records": .array(row), "receipts": .array(.shape(Desk.receiptFields))]),
+      once: .answer
+    ) { desk, call in try await answer(call, desk) }
+  }
+
+  private func answer(_ call: Call, _ desk: Desk) async throws -> WebResponse {
+    if let owner = call.query["owner"]?.text, owner != desk.identity.member {
+      // An owner can read.
+      try call.user.need(.only(.keeper))
+      try Problem.check(name: owner, of: "owner")
+    }
+    let ((rows, folder), receipts) = try await desk.importing(call) { list, ledger, folder in
+      (try await record(list, ledger, desk, call), folder)
+    }
+    let records = rows.map { row in
+      var json: JSON = [
+        "file": "\(row.file.trimmingPrefix(folder.path + "/"))", "outcome": .text(row.outcome),
+        "notes": .texts(row.notes),
+      ]
+      json["key"] = row.key.map(JSON.text)
+      json["fault"] = row.fault.map { Problem(fault: $0).json }
+      return json
+    }
+    let answer: JSON = ["records": .list(records), "receipts": .list(receipts)]
+    let refused = rows.first { $0.outcome == "refused" }
+    guard refused != nil || rows.allSatisfy({ $0.outcome == "other" }) else {
+      return WebResponse(answer)
+    }
+    return WebResponse(
+      problem: (refused ?? rows.first)?.fault.map(Problem.init(fault:)) ?? .otherKind, answer)
+  }
+}
+
+extension Desk {
+  /// Of what a ZIP archive holds: the answer has a receipt for each record.
+  private static let most = (files: 1_024, bytes: 64 << 20)
+
+  /// Runs an import on the files in a request's body.
+  /// - Returns: Also the proven receipts of what `work` submitted through the ledger that it got.
+  func importing<Value>(
+    _ call: Call, _ work: (FileList, RemoteLedger, _ folder: URL) async throws -> Value
+  ) async throws -> (Value, receipts: [JSON]) {
+    // A folder of its own: a package reaches what lies beside it.
+    let folder = incoming.appending(path: randomBytes(16).hex)
+    let submitted = Mutex<[Digest]>([])
+    var ledger = ledger
+    ledger.submitting = { [self] (transaction, submit) async throws(LedgerClientFault) in
+      log(transaction, by: call)
+      let receipts = try await submit()
+      submitted.withLock { $0.append(transaction.id) }
+      return receipts
+    }
+    let outcome: Result<Value, any Error>
+    do {
+      let list = FileList(try await blocking { try Self.unpack(call, in: folder) })
+      outcome = .success(try await work(list, ledger, folder))
+    } catch let objection as Objection {
+      // The caller knows its files by their names in the body, and need not know the desk's home.
+      let reason = "\(objection)".replacing(folder.path + "/", with: "")
+      outcome = .failure(Objection("\(reason)"))
+    } catch {
+      outcome = .failure(error)
+    }
+    try? await blocking { try FileManager.default.removeItem(at: folder) }
+    let value = try outcome.get()
+    var receipts: [JSON] = []
+    for id in submitted.withLock({ $0 }) { receipts.append(try await ledger.receipt(of: id)) }
+    return (value, receipts)
+  }
+
+  private static func unpack(_ call: Call, in folder: URL) throws -> FileList.Names {
+    // Only this much of a name matters, and no path is the caller's to choose.
+    let isLines =
+      call.query["name"]?.text?.hasSuffix(".jsonl") ?? false
+      || call.request.header("content-type")?.hasPrefix("application/jsonl") ?? false
+    let file = folder.appending(path: isLines ? "body.jsonl" : "body")
+    try FileManager.default.createDirectory(
+      at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    try Data(call.body).write(to: file)
+    let list = try FileList([file.path])
+    var (count, bytes) = (0, 0)
+    for file in list.files {
+      bytes += min(file.bytesCount, most.bytes + 1)
+      count += 1
+      if file.name.hasSuffix(".jsonl"), bytes <= most.bytes {
+        var lines = try TextLines(list.source(of: file))
+        _ = try lines.next()
+        while count <= most.files, try lines.next() != nil { count += 1 }
+      }
+      guard count <= most.files, bytes <= most.bytes else {
+        throw Problem(
+          "request.too_large", status: 413, field: "body", value: "",
+          remedy: "send at most \(most.files) files or lines, of \(most.bytes) bytes together")
+      }
+    }
+    return list.names
+  }
+}
+
+extension Importer {
+  /// For a kind on the common pattern. The options of its command are parameters here.
+  init<Domain: RecordDomain>(_: Domain.Type) {
+    let options = Mirror(reflecting: Domain.Reading()).children.map { child in
+      (name: String((child.label ?? "").dropFirst()), isFlag: child.value is Flag<Bool>)
+    }
+    let help = JSON.read(Array(Domain.Reading._dumpHelp().utf8))?["command"]?["arguments"]
+    var parameters = JSON(options.map { ($0.name, $0.isFlag ? .boolean : .string) })
+    if case .list(let arguments) = help {
+      for (option, argument) in zip(options, arguments) {
+        parameters[option.name]?["description"] = argument["abstract"]
+      }
+    }
+    if Domain.contract.method("update") != nil { parameters["update"] = .boolean }
+    self.init(roles: Domain.beginning?.roles ?? [], parameters: parameters) {
+      list, ledger, desk, call in
+      let arguments = try options.compactMap { name, isFlag in
+        let option = "--" + name.map { $0.isUppercase ? "-\($0.lowercased())" : "\($0)" }.joined()
+        if isFlag { return try call.flag(name) ? option : nil }
+        return call.query[name]?.text.flatMap { $0.isEmpty ? nil : "\(option)=\($0)" }
+      }
+      var rows: [Row] = []
+      var records = RecordImport(
+        try await RecordSubmitter<Domain>(
+          ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.name,
+          updates: call.flag("update")))
+      records.judged = { file, key, verdict in
+        switch verdict {
+        case .recorded, .known, .other:
+          rows.append(Row(file: file, key: key, outcome: "\(verdict)"))
+        case .refused(let fault):
+          rows.append(Row(file: file, key: key, outcome: "refused", fault: fault))
+        }
+      }
+      // Notes follow the verdict on their record.
+      records.show = { subject, note in
+        if subject == "note", !rows.isEmpty { rows[rows.count - 1].notes.append("\(note)") }
+      }
+      _ = try await records.run(list, reading: Domain.Reading.parse(arguments))
+      return rows
+    }
+  }
+}
+
+extension Problem {
+  static let otherKind = Problem(
+    "desk.other_kind", status: 422, field: "body", value: "",
+    remedy: "this file is about no record of this kind: 'yilian read' says what it is")
+}

@@ -1,0 +1,291 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Logging
+internal import NetworkLayout
+internal import NodeAPI
+internal import Projection
+internal import Wire
+internal import Workflows
+
+// Records, their trails, lists and searches. The desk has checked every proof that it passes on.
+extension Kind {
+  var readingRoutes: [Route] {
+    let record: JSON = ["kind": .string, "key": .string, "value": .schema(of: message)]
+    let proven = record + ["height": .whole, "proof": .file]
+    let many: JSON = [
+      "records": .array(.shape(record)), "proofs": .array(.file), "complete": .boolean,
+    ]
+    var filters: JSON = ["limit": .whole, "cursor": .string, "text": .string]
+    for column in columns {
+      for ending in column.field.isInteger ? ["", ".min", ".max"] : [""] {
+        filters[column.name + ending] = .schema(of: column.field)
+      }
+    }
+    return [
+      Route(
+        method: "GET", path: "/v1/\(name)", name: "\(name)Search",
+        summary:
+          "Searches by facts, the newest change first. Each hit is proven; some may be missing.",
+        parameters: filters, answer: .shape(many + ["cursor": ["type": ["string", "null"]]])
+      ) { try await $0.search(self, $1) },
+      Route(
+        method: "GET", path: "/v1/exports/\(name)", name: "\(name)Export",
+        summary: "The same search as CSV. The header `Yilian-Cursor` names the next page.",
+        parameters: filters
+      ) { desk, call in
+        try await desk.readers.use(by: call.user) { try await desk.export(self, call) }
+      },
+      Route(
+        method: "GET", path: "/v1/\(name)/{key}", name: "\(name)Show",
+        summary: "The record, proven. A 404 has the proof of its absence.", answer: .shape(proven)
+      ) { try await $0.show(self, $1) },
+      Route(
+        method: "GET", path: "/v1/\(name)/{key}/trail", name: "\(name)Trail",
+        summary: "The record with its history, proven. `earlier` counts events that are left out.",
+        answer: .shape(proven + ["events": .array(AssetEvent.schema), "earlier": .whole])
+      ) { try await $0.trail(self, $1) },
+    ]
+      + lists.map { list in
+        Route(
+          method: "GET", path: "/v1/lists/\(list.namespace)/{key}",
+          name: "\(name)List\(String(list.namespace.dropFirst(name.count + 1)).capitalised)",
+          summary: "A list of the ledger with its sums, proven to be complete.",
+          roles: list.isOfPersons ? .only(.keeper) : [],
+          answer: .shape(
+            many + ["inForce": .whole, "sums": .shape(JSON(list.sums.map { ($0, .whole) }))])
+        ) { try await $0.list(list, of: self, $1) }
+      }
+  }
+}
+
+extension Desk {
+  /// Events of one answer.
+  private static let eventsMax = 16_384
+
+  fileprivate func show(_ kind: Kind, _ call: Call) async throws -> WebResponse {
+    let answer = try await ledger.value(of: kind.asset(call.key))
+    return response(answer, kind, call, kind.json)
+  }
+
+  fileprivate func trail(_ kind: Kind, _ call: Call) async throws -> WebResponse {
+    let answer = try await ledger.trail(of: kind.asset(call.key), most: Self.eventsMax)
+    return response(answer, kind, call) { trail in
+      kind.json(trail.current) + [
+        "events": .list(trail.events.map(\.json)),
+        "earlier": .number(trail.events.first?.sequence ?? 0),
+      ]
+    }
+  }
+
+  private func response<Fact>(
+    _ answer: ProvenAnswer<Fact>, _ kind: Kind, _ call: Call, _ json: (Fact) -> JSON
+  ) -> WebResponse {
+    let proven: JSON = [
+      "kind": .text(kind.name), "key": .text(call.key),
+      "height": .number(answer.header.executed.height), "proof": proof(answer.bundle, for: call),
+    ]
+    if let fact = answer.fact { return WebResponse(proven + json(fact)) }
+    return WebResponse(problem: .absent(call.key), proven)
+  }
+
+  fileprivate func search(_ kind: Kind, _ call: Call) async throws -> WebResponse {
+    let found = try await find(kind, call, limit: Int(call.number("limit", in: 1...1_000) ?? 50))
+    return WebResponse([
+      "records": .list(found.records.map(kind.json)), "complete": false,
+      "proofs": .list(found.bundles.map { proof($0, for: call) }),
+      "cursor": found.cursor.map(JSON.text) ?? .null,
+    ])
+  }
+
+  fileprivate func export(_ kind: Kind, _ call: Call) async throws -> WebResponse {
+    let found = try await find(
+      kind, call, limit: Int(call.number("limit", in: 1...10_000) ?? 10_000))
+    logger.info(
+      "exports",
+      metadata: [
+        "operator": "\(call.user.name)", "kind": "\(kind.name)",
+        "records": "\(found.records.count)",
+      ])
+    let file = try await blocking {
+      let names = kind.columns.map(\.name)
+      let rows = found.records.map(kind.row).map { row in
+        [row.key]
+          + names.map { name in
+            switch row.values[name] {
+            case .text(let text): text
+            case .integer(let number): "\(number)"
+            case nil: ""
+            }
+          }
+      }
+      return CSV.file([["key"] + names] + rows)
+    }
+    var response = WebResponse(contentType: "text/csv;charset=utf-8", file)
+    response.headers["yilian-cursor"] = found.cursor
+    return response
+  }
+
+  private func find(
+    _ kind: Kind, _ call: Call, limit: Int
+  ) async throws -> (records: [ProvenValue], bundles: [WireProofBundle], cursor: String?) {
+    let (filters, text) = (try kind.filters(of: call), call.query["text"])
+    let cursor = try call.number("cursor").map { UInt64($0) }
+    if text != nil {
+      try call.user.need(.only(.opener))
+      logger.info("searches texts", metadata: ["operator": "\(call.user.name)"])
+    }
+    guard text == nil || rules.current.index.contains(kind.name) else {
+      throw Problem.invalid(
+        "text", "", remedy: "this desk keeps no texts of this kind: see rules.index")
+    }
+    let hits = try await blocking { [projection] in
+      try projection.search(
+        kind.name, filters: filters, text: text?.text, before: cursor, limit: limit)
+    }
+    let (values, bundles) = try await visible(hits.map { kind.asset($0.key) })
+    // The projection only suggests: it may be behind, or altered.
+    let records = values.filter { filters.isEmpty || filters.allSatisfy(kind.row($0).passes) }
+      .filter { text == nil || !readableContents(of: $0).isEmpty }
+    return (records, bundles, hits.count == limit ? "\(hits[limit - 1].position)" : nil)
+  }
+
+  fileprivate func list(_ list: AssetKind, of kind: Kind, _ call: Call) async throws -> WebResponse
+  {
+    try list.check(call.key)
+    if list.isOfPersons {
+      logger.info("reads a person's list", metadata: ["operator": "\(call.user.name)"])
+    }
+    let answer = try await ledger.trail(
+      of: AssetID(namespace: list.namespace, key: call.key), most: Self.eventsMax)
+    guard answer.fact?.earlierPosition == nil else {
+      throw Problem.invalid(
+        "key", .text(call.key),
+        remedy: "this list is too long for one answer: use 'yilian KIND list'")
+    }
+    let totals = try RecordTotals(
+      strict: answer.fact?.current.value ?? [], limit: Limits.valueBytes)
+    // Each change of its sums lists a record again.
+    var known: Set<String> = []
+    let names = try (answer.fact?.events ?? []).map {
+      try RecordListed(strict: $0.details, limit: Limits.valueBytes).record
+    }.filter { known.insert($0).inserted }
+    let (values, bundles) = try await visible(names.map(kind.asset))
+    // Some were found to concern somebody else.
+    let records = values.filter { value in
+      !list.isOfPersons
+        || value.subjects?.subjects.contains { call.key.hasPrefix($0.tag.octets.hex) } ?? true
+    }
+    return WebResponse([
+      "records": .list(records.map(kind.json)), "complete": .flag(values.count == names.count),
+      "inForce": .number(totals.records),
+      "sums": JSON(zip(list.sums, totals.fen + list.sums.map { _ in 0 }).map { ($0, .number($1)) }),
+      "proofs": .list(([answer.bundle] + bundles).map { proof($0, for: call) }),
+    ])
+  }
+
+  /// The proven values of those assets that exist, and that the member may still ask for.
+  func visible(
+    _ assets: [AssetID]
+  ) async throws -> (values: [ProvenValue], bundles: [WireProofBundle]) {
+    let most = 1_024
+    var (values, bundles) = ([ProvenValue](), [WireProofBundle]())
+    var (rest, count) = (assets[...], most)
+    while !rest.isEmpty {
+      do {
+        let answer = try await ledger.values(of: Array(rest.prefix(count)))
+        values += answer.values.compactMap(\.self)
+        bundles.append(answer.bundle)
+        (rest, count) = (rest.dropFirst(answer.values.count), min(2 * count, most))
+      } catch {
+        guard error.isNotPermitted else { throw error }
+        // One that was closed to the member has the whole question refused.
+        if count == 1 { rest.removeFirst() } else { count = max(1, min(count, rest.count) / 2) }
+      }
+    }
+    return (values, bundles)
+  }
+
+  /// A proof for an operator. Whom its records concern stays in it for keepers only.
+  func proof(_ bundle: WireProofBundle, for call: Call) -> JSON {
+    func close(_ value: inout WireValueProof) {
+      guard !value.closed.isEmpty else { return }
+      let key = AssetID(namespace: value.namespace, key: value.key).indexKey(ledger.suite)
+      value.closedDigest = ledger.suite.closedDigest(value.closed.octets, of: key).bytes.data
+      value.closed.removeAll()
+    }
+    var bundle = bundle
+    for place in bundle.items.indices where !call.user.has(.only(.keeper)) {
+      switch bundle.items[place].proof {
+      case .value: close(&bundle.items[place].value)
+      case .trail: close(&bundle.items[place].trail.current)
+      default: break
+      }
+    }
+    return .base64(bundle.encoded)
+  }
+}
+
+extension Kind {
+  fileprivate func filters(of call: Call) throws(Problem) -> [Projection.Filter] {
+    var filters: [Projection.Filter] = []
+    for (name, field, _) in columns {
+      if !field.isInteger, let text = call.query[name]?.text {
+        let values = field.parts.map(\.name)
+        guard values.isEmpty || values.contains(text) else {
+          throw .invalid(name, .text(text), oneOf: values)
+        }
+        filters.append(.init(column: name, comparison: .equal, value: .text(text)))
+        continue
+      }
+      for ending in ["", ".min", ".max"] {
+        guard let number = try call.number(name + ending, in: .min ... .max) else { continue }
+        filters.append(
+          .init(
+            column: name, comparison: [".min": .atLeast, ".max": .atMost][ending] ?? .equal,
+            value: .integer(number)))
+      }
+    }
+    return filters
+  }
+}
+
+extension Projection.Row {
+  func passes(_ filter: Projection.Filter) -> Bool {
+    switch (filter.comparison, values[filter.column], filter.value) {
+    case (.atLeast, .integer(let value), .integer(let bound)): value >= bound
+    case (.atMost, .integer(let value), .integer(let bound)): value <= bound
+    case (_, let value, let wanted): value == wanted
+    }
+  }
+}
+
+extension AssetKind {
+  var isOfPersons: Bool { namespace.hasSuffix(".person") }
+
+  /// Refuses a key of another form: its list would be proven to be empty.
+  fileprivate func check(_ key: String) throws(Problem) {
+    if isOfPersons, key.wholeMatch(of: #/[0-9a-f]{64}:[0-9]{4}/#) == nil {
+      throw .invalid("key", "", remedy: "use a key that POST /v1/persons gave")
+    }
+    if namespace.hasSuffix(".institution"), key.wholeMatch(of: #/[^:]+:[^:]+:[0-9]{8}/#) == nil {
+      throw .invalid("key", .text(key), remedy: "write it as INSTITUTION:INSURANCE:yyyymmdd")
+    }
+  }
+}
+
+extension AssetEvent {
+  static let schema = JSON.shape([
+    "sequence": .whole, "operation": .string, "actor": .string, "height": .whole, "timeMs": .whole,
+    "transaction": .string,
+  ])
+
+  var json: JSON {
+    [
+      "sequence": .number(sequence), "operation": .text(operation), "actor": .text(actor),
+      "height": .number(height), "timeMs": .number(timeMs), "transaction": .text(transactionID.hex),
+    ]
+  }
+}

@@ -1,0 +1,113 @@
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Logging
+internal import NetworkLayout
+internal import NodeAPI
+internal import SwiftProtobuf
+internal import Wire
+internal import Wording
+internal import Workflows
+
+// Joint decisions. The desk votes only if it was given a governor's key.
+extension Desk {
+  static let voteRoutes = [
+    Route(
+      method: "GET", path: "/v1/votes", name: "votes",
+      summary: "Joint decisions that are open, with their changes in the caller's language.",
+      answer: .shape([
+        "proposals": .array(
+          .shape([
+            "id": .string, "organisation": .string, "reason": .string, "deadlineMs": .whole,
+            "changes": .array(.string),
+            "ballots": .array(.shape(["organisation": .string, "approve": .boolean])),
+          ])), "needed": .whole, "height": .whole,
+      ])
+    ) { desk, _ in try await desk.proposals() },
+    Route(
+      method: "POST", path: "/v1/votes/{key}", name: "vote",
+      summary: "Casts the vote of the member's organisation. It is final; repeating is safe.",
+      roles: [["governor"]], body: .fields(["approve": .boolean, "opinion": .string]),
+      answer: .shape(receiptFields + ["already": .boolean])
+    ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.vote(call) } },
+  ]
+
+  /// Whether the desk has a key that votes.
+  func votes(as member: Member) -> Bool {
+    configuration.governorKey != nil || member.roles.contains("governor")
+  }
+
+  private func proposals() async throws -> WebResponse {
+    let (all, answer) = try await ledger.openProposals()
+    // Expired ones stay listed until the next proposal or vote.
+    let ids = all.filter { answer.header.timeMs < $0.deadlineMs }.map(\.proposal)
+    let states = try await ledger.messages(WireProposal.self, of: ids.map(Governance.proposal))
+    let proposals = zip(ids, states).compactMap { id, state -> JSON? in
+      guard let state else { return nil }
+      let ballots = state.ballots.map { ballot -> JSON in
+        ["organisation": .text(ballot.organisation), "approve": .flag(ballot.approve)]
+      }
+      return [
+        "id": .text(id), "organisation": .text(state.organisation), "reason": .text(state.reason),
+        "deadlineMs": .number(state.deadlineMs), "ballots": .list(ballots),
+        "changes": .texts(state.changes.map(\.words.description)),
+      ]
+    }
+    return WebResponse([
+      "proposals": .list(proposals), "height": .number(answer.header.executed.height),
+      "needed": .number(try await 2 * ledger.roster().active.count / 3 + 1),
+    ])
+  }
+
+  private func vote(_ call: Call) async throws -> WebResponse {
+    guard case .flag(let approves) = call.fields["approve"] else {
+      throw Problem.invalid("approve", call.fields["approve"] ?? "", oneOf: ["true", "false"])
+    }
+    let opinion = try call.text("opinion")
+    guard let proposal = try await ledger.proposal(call.key).state else {
+      throw Problem.absent(call.key)
+    }
+    if approves { try await checkYes(to: proposal.changes) }
+    let governor = try await governor()
+    let ledger = ledger.asked(by: Asker(nowMs: nowMs) { governor })
+    // The changes of a proposal never change, so these are the ones that the operator has read.
+    let vote = WireCastVote.with {
+      ($0.proposal, $0.changes) = (call.key, proposal.changes)
+      ($0.approve, $0.opinion) = (approves, opinion)
+    }
+    let transaction = try await ledger.sign(ledger.prepareDecision("vote", vote).call, by: governor)
+    log(transaction, by: call)
+    return try await ledger.answer(submitting: transaction)
+  }
+
+  /// Refuses what would stop the chain or lose its persons. Only the command line can insist.
+  private func checkYes(to changes: [WireChange]) async throws {
+    try await ledger.checkRules(of: changes)
+    if let (reason, stopsChain) = try await ledger.absentValidators(after: changes), stopsChain {
+      throw Objection(reason)
+    }
+    try await ledger.checkIndexKey(of: changes, for: identity)
+  }
+
+  /// Opened for each vote: the key may be on a medium that is there only then.
+  private func governor() async throws -> Identity {
+    guard let key = configuration.governorKey else {
+      guard votes(as: try await ledger.member(identity.member)) else { throw Problem.noGovernor }
+      return identity
+    }
+    let (file, passphrase) = (home.resolving(key), home.resolving(configuration.passphrase))
+    do {
+      return try await blocking { try Identity.open(file, passphrase: passphrase) }
+    } catch {
+      logger.error("governor's key not opened", metadata: ["reason": "\(error)"])
+      throw Problem.noGovernor
+    }
+  }
+}
+
+extension Problem {
+  fileprivate static let noGovernor = Problem(
+    "desk.no_governor", status: 403, field: "governorKey", value: "",
+    remedy: "this desk has no key that votes: name a readable governorKey in desk.json")
+}

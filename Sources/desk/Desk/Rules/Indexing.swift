@@ -1,0 +1,114 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Logging
+internal import NetworkLayout
+internal import Projection
+internal import Wire
+internal import Workflows
+
+extension Rule {
+  /// Keeps the text of contents that the member may open by its own right. What a consent opens is
+  /// never kept: the consent may be revoked.
+  static let index = Rule(
+    name: "index", role: .opener, retries: false, isAutomatic: { _ in true },
+    isDue: { desk, job in try await !desk.outdatedTexts(among: job.assets).isEmpty },
+    perform: { desk, job in try await desk.index(desk.outdatedTexts(among: job.assets)) })
+}
+
+extension Desk {
+  /// A record, and the version that its text should have; empty if the member cannot open it.
+  fileprivate typealias WantedText = (kind: String, asset: AssetID, version: String)
+
+  /// As many records as one use names.
+  private static let openedAtOnce = 64
+
+  /// Their positions are in the projection, so a rebuild brings the texts back too.
+  func indexing(_ rules: Rules) -> [Follower] {
+    Kind.all.filter { rules.index.contains($0.name) }.map { kind in
+      Follower(name: "index-\(kind.name)", namespaces: [kind.assets.namespace]) { [self] in
+        try await blocking { try self.projection.textPosition(kind.name) }
+      } handle: { [self] events, next in
+        var rest = try await outdatedTexts(among: events.withoutOpenings.assets)[...]
+        while !rest.isEmpty {
+          let texts = Array(rest.prefix(Self.openedAtOnce))
+          rest = rest.dropFirst(texts.count)
+          do { try await index(texts) } catch let fault as LedgerClientFault where fault.isOfOneJob
+          {
+            for text in texts { try await follow(Job(.index, [text.asset])) }
+          }
+        }
+        try await blocking { try self.projection.setTextPosition(kind.name, to: next) }
+      }
+    }
+  }
+
+  /// Texts lie unsealed, so none stays that the rules no longer ask for.
+  func deleteTexts(except kinds: [String]) async {
+    do {
+      try await blocking { [projection] in
+        for kind in Rules.indexable where !kinds.contains(kind) { try projection.deleteTexts(kind) }
+      }
+    } catch {
+      logger.error("deleting texts failed", metadata: ["reason": "\(error)"])
+    }
+  }
+
+  /// What the member can open of a record by its own right, the main content first.
+  func readableContents(of value: ProvenValue) -> [ReadableContent] {
+    Records.head(of: value.value)?.contents(readableBy: identity.member) ?? []
+  }
+
+  /// Each opening is an event in the record's trail, so only new contents are opened.
+  fileprivate func outdatedTexts(among assets: [AssetID]) async throws -> [WantedText] {
+    guard let kind = assets.first.flatMap(Kind.of)?.name, rules.current.index.contains(kind)
+    else { return [] }
+    var wanted: [AssetID: String] = [:]
+    for value in try await visible(assets).values {
+      wanted[value.asset] = readableContents(of: value).map(\.content.attachment.octets.hex)
+        .joined()
+    }
+    let kept = try await blocking {
+      try self.projection.textVersions(kind, keys: assets.map(\.key))
+    }
+    return assets.map { (kind: kind, asset: $0, version: wanted[$0] ?? "") }
+      .filter { $0.version != kept[$0.asset.key] ?? "" }
+  }
+
+  fileprivate func index(_ texts: [WantedText]) async throws {
+    let use = try await ledger.openUnlessPublic(
+      texts.filter { !$0.version.isEmpty }.map(\.asset), for: "index", at: "desk", by: identity)
+    for (kind, asset, version) in texts {
+      var files: [[UInt8]] = []
+      if let use, !version.isEmpty {
+        files = try await ledger.files(of: asset, under: use, by: identity, timeMs: nowMs())
+      }
+      try await blocking { [self, files] in
+        try projection.index(
+          text: files.flatMap(words).joined(separator: "\n"), table: kind, key: asset.key,
+          version: version)
+      }
+    }
+  }
+
+  /// The values in a file of the field; all of any other text; nothing of a picture.
+  private func words(in file: [UInt8]) -> [String] {
+    (try? FileReader(invoices: invoices).read(ByteSource(file)))?.content.outline?.texts
+      ?? [String(validating: file, as: UTF8.self) ?? ""]
+  }
+}
+
+extension Outline {
+  fileprivate var texts: [String] {
+    entries.flatMap { entry in
+      switch entry.value {
+      case .group(let outline): outline.texts
+      case .list(let outlines): outlines.flatMap(\.texts)
+      default: [entry.value.words ?? ""]
+      }
+    }
+  }
+}

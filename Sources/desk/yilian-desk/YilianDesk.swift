@@ -1,0 +1,158 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Console
+internal import Desk
+internal import Foundation
+internal import LedgerModel
+internal import Logging
+internal import NetworkLayout
+internal import ServiceLifecycle
+internal import UnixSignals
+internal import Workflows
+
+/// The desk program: runs one member's desk in the foreground, until SIGTERM or SIGINT.
+@main
+struct YilianDesk: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "yilian-desk",
+    abstract: "Gives a member's systems plain JSON, and its people a workbench in the browser.",
+    version: Release.version, subcommands: [Create.self, Run.self, Operator.self])
+
+  static func main() async { await runProgram() }
+}
+
+/// The program's clock, which it hands to libraries: milliseconds since 1970.
+@Sendable private func nowMs() -> UInt64 { UInt64(Date().timeIntervalSince1970 * 1_000) }
+
+struct Home: ParsableArguments {
+  @Option(help: "The desk's home: the folder with its desk.json.")
+  var home: String
+
+  var url: URL { URL(filePath: home, directoryHint: .isDirectory).absoluteURL }
+
+  /// The folder, if it is a desk's home.
+  func existing() throws -> URL {
+    _ = try DeskConfiguration(home: url)
+    return url
+  }
+}
+
+struct Create: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    abstract: "Creates the home of a desk for a member of a running chain.")
+
+  @OptionGroup var home: Home
+  @Option(help: "Address of a node. Repeat it for others.")
+  var node: [String]
+  @Option(help: "The chain's genesis document.")
+  var genesis: String
+  @Option(help: "The member's key file.")
+  var key: String
+  @Option(help: "File with the passphrase of the key files.")
+  var passphraseFile: String
+  @Option(help: "The port at which the desk listens.")
+  var port: UInt16 = 7_600
+
+  func run() throws {
+    let file = home.url.appending(path: DeskConfiguration.fileName).path
+    guard !FileManager.default.fileExists(atPath: file) else {
+      throw LayoutFault.exists(path: file)
+    }
+    func path(_ name: String) throws -> String {
+      let file = URL(filePath: name).absoluteURL
+      _ = try Files.read(file)
+      return file.path
+    }
+    try DeskConfiguration(
+      genesis: path(genesis), key: path(key), passphrase: path(passphraseFile), nodes: node,
+      port: Int(port)
+    ).write(home: home.url)
+    print(file.plain)
+  }
+}
+
+struct Run: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    abstract: "Runs the desk of a home folder in the foreground.")
+
+  @OptionGroup var home: Home
+  @OptionGroup var log: LogOptions
+
+  func run() async throws {
+    let logger = log.start("yilian-desk", nowMs: nowMs)
+    let rotation = await LogRotation(logger)
+    do {
+      try HomeOwner(ofForeign: home.url)?.refuseRoot()
+      // Two desks in one home would each take a step under the same idempotency key.
+      guard flock(open(try home.existing().path, O_RDONLY | O_CLOEXEC), LOCK_EX | LOCK_NB) == 0
+      else {
+        throw LayoutFault.unwritable(path: home.url.path, reason: "another desk runs there")
+      }
+      let desk = try Desk(home: home.url, logger: logger, nowMs: nowMs)
+      let pidFile = home.url.appending(path: "desk.pid")
+      try Data("\(getpid())\n".utf8).write(to: pidFile)
+      defer { try? FileManager.default.removeItem(at: pidFile) }
+      try await ServiceGroup(
+        services: [desk, rotation], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger
+      ).run()
+    } catch {
+      logger.critical("desk cannot run", metadata: ["reason": "\(error)"])
+      throw error
+    }
+  }
+}
+
+struct Operator: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    abstract: "Says which people and programs may use the desk, also while it runs.",
+    subcommands: [Add.self, Remove.self, List.self])
+
+  struct Add: ParsableCommand {
+    static let configuration = CommandConfiguration(
+      abstract: "Adds or replaces an operator, and prints the new password or token.")
+
+    @Argument(help: "A staff number or a post, not a person's name.")
+    var name: String
+    @OptionGroup var home: Home
+    @Option(help: "With commas: reader, clerk, opener, keeper, manager, and roles of the chain.")
+    var roles: String
+    @Flag(help: "It is a program, which sends a token and does not log in.")
+    var program = false
+
+    func run() throws {
+      let roles = roles.split(separator: ",").map(String.init)
+      let known = Set(BuiltinContracts.all.flatMap(\.methods).flatMap(\.roles))
+        .union(DeskOperator.Role.allCases.map(\.rawValue) + ["auditor"])
+      guard !roles.isEmpty, known.isSuperset(of: roles) else {
+        throw ValidationError("--roles takes \(known.sorted().joined(separator: ", ")).")
+      }
+      print(try DeskOperator.add(name, roles: roles, isProgram: program, home: home.existing()))
+    }
+  }
+
+  struct Remove: ParsableCommand {
+    static let configuration = CommandConfiguration(
+      abstract: "Removes an operator, and ends the operator's sessions.")
+
+    @Argument(help: "A staff number or a post, not a person's name.")
+    var name: String
+    @OptionGroup var home: Home
+
+    func run() throws { try DeskOperator.remove(name, home: home.existing()) }
+  }
+
+  struct List: ParsableCommand {
+    static let configuration = CommandConfiguration(
+      abstract: "Lists the operators with their roles.")
+
+    @OptionGroup var home: Home
+
+    func run() throws {
+      for user in DeskOperator.all(home: try home.existing()) {
+        let sort = user.isProgram ? "program" : "person"
+        print(
+          [user.name, sort, user.roles.joined(separator: ",")].map(\.plain).joined(separator: "\t"))
+      }
+    }
+  }
+}

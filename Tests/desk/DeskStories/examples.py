@@ -1,0 +1,57 @@
+"""With YILIAN_WRITE_FIXTURES=1, keeps one real exchange of each operation for the OpenAPI document."""
+import atexit
+import json
+import os
+import pathlib
+import re
+import urllib.parse
+
+FILE = pathlib.Path(__file__).resolve().parents[3] / "Sources/desk/CWorkbench/files/examples.json"
+IS_WRITING = bool(os.environ.get("YILIAN_WRITE_FIXTURES"))
+kept, routes = {}, []
+
+
+def shortened(value, name=""):
+    if isinstance(value, dict):
+        fields = list(value.items())[:2 if name in ("schemas", "members") else None]
+        return {key: shortened(inner, key) for key, inner in fields}
+    if isinstance(value, list):
+        return [shortened(item) for item in value[:1 if value and isinstance(value[0], dict) else 3]]
+    is_bytes = isinstance(value, str) and re.fullmatch(r"[\w+/=]{65,}", value, re.ASCII)
+    return value[:64] if is_bytes else value
+
+
+def fullness(answer):
+    return sum(bool(value) for value in answer.values() if value is not True)
+
+
+def note(desk, method, path, body, answer):
+    if not IS_WRITING or "rehearse" in path:
+        return
+    if not routes:
+        with desk.open("/v1/openapi.json") as response:
+            routes.extend((verb.upper(), pattern.replace("{key}", "([^/]+)"), operation["operationId"])
+                          for pattern, verbs in json.load(response)["paths"].items()
+                          for verb, operation in verbs.items())
+    for verb, pattern, name in routes:
+        if verb != method or not (found := re.fullmatch(pattern, path.split("?")[0])):
+            continue
+        example = kept.setdefault(name, {})
+        if answer.status in (404, 409, 422):
+            example.setdefault("refusal", shortened(answer.body))
+        if answer.status != 200:
+            continue
+        # The last story reads plain records, so of equally full answers to a GET the last one stays.
+        shown = shortened(answer.body) if isinstance(answer.body, dict) else {}
+        if "answer" not in example or fullness(shown) + (method == "GET") > fullness(example["answer"]):
+            example.update(answer=shown, **{"key": urllib.parse.unquote(key) for key in found.groups()})
+            if isinstance(body, dict):
+                example["request"] = body
+
+
+@atexit.register
+def write():
+    if kept:
+        lines = (f"{json.dumps(name)}: {json.dumps(kept[name], ensure_ascii=False, sort_keys=True)}"
+                 for name in sorted(kept) if kept[name])
+        FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")

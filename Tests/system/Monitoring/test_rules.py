@@ -1,0 +1,140 @@
+"""The alert rules as they are shipped, run by promtool over days of made-up samples."""
+import collections
+import json
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+RULES = ROOT / "packaging/monitoring/alerts.yml"
+GIB, DAY = 2**30, 86_400
+FULL = 'yilian_api_refusals_total{code="pool.full"}'
+# Minutes before a fault: longer than most rules wait, or long enough for a trend.
+CALM, TREND = 20, 240
+
+
+def votes(*silent):
+    return {f'yilian_validator_voting{{validator="{name}"}}': int(name not in silent) for name in "abcd"}
+
+
+def latency(within_5_s):
+    """Of 100 submissions a minute, so many take up to 5 s, and the others up to 10 s."""
+    name = 'yilian_api_request_duration_seconds_bucket{route="POST /v1/transactions",le="%s"}'
+    return {name % "5": f"+{within_5_s}", name % "10": "+100", name % "+Inf": "+100"}
+
+
+# A node and a router that are as close to every limit as they may be. "+N" grows by N a minute;
+# (START, STEP) is a line.
+WELL = {
+    "up": 1, "yilian_ready": 1, 'yilian_node_info{chain="c"}': 1,
+    "yilian_block_age_seconds": 60, "yilian_heartbeat_seconds": 10,
+    "yilian_validators": 4, "yilian_quorum": 3, **votes(),
+    "yilian_evidence_total": "+0", "yilian_own_key_shared": 0, "yilian_peers_of_other_version": 0,
+    "yilian_disk_free_bytes": 5 * GIB, "yilian_damaged": 0, "yilian_clock_behind_seconds": -2,
+    "process_resident_memory_bytes": 800, "yilian_memory_limit_bytes": 1000,
+    "yilian_certificate_expiry_timestamp_seconds": 23 * DAY,
+    "yilian_configuration_valid": 1, "yilian_configuration_restart_needed": 0,
+    "yilian_pool_bytes": 300, "yilian_batch_bytes": 200, "yilian_pool_limit_bytes": 1000,
+    **latency(96),
+    FULL: "+0",
+    'yilian_refused_calls_total{code="invoice.exists"}': "+0",
+    'yilian_router_stalled{channel="x"}': 0, "yilian_router_gateway_stalled_seconds": 0,
+}
+
+# `alerts` has the minute after the fault at which each begins to fire. No other may.
+Story = collections.namedtuple("Story", "fault alerts before minutes calm", defaults=({}, 20, CALM))
+STORIES = {
+    "all is well for seven hours": Story({}, {}, minutes=420),
+    "a process ends": Story({"up": 0}, {"Down": 1}),
+    "blocks stop": Story({"yilian_block_age_seconds": 61}, {"NoProgress": 1}),
+    "a chain has a slow heartbeat": Story({"yilian_block_age_seconds": 300}, {}, {"yilian_heartbeat_seconds": 100}),
+    "one of four does not vote": Story(votes("d"), {"ValidatorNotVoting": 2, "QuorumInDanger": 5}),
+    "two of four do not vote": Story(votes("c", "d"), {"QuorumLost": 1, "ValidatorNotVoting": 2}),
+    "a chain never had a validator to spare": Story({}, {}, {"yilian_quorum": 4}),
+    "a validator lies": Story({"yilian_evidence_total": "+1"}, {"ValidatorLied": 0}),
+    "a standby runs too": Story({"yilian_own_key_shared": 1}, {"KeyShared": 1}),
+    "an upgrade is left half done": Story({"yilian_peers_of_other_version": 1}, {"MixedVersions": 360}, minutes=370),
+    # The trend is known after three hours and must last for one.
+    "a disk has 13 days left": Story(
+        {}, {"DiskFills": 0}, {"yilian_disk_free_bytes": (14 * GIB, -GIB // 1440)}, calm=TREND),
+    "a disk has 15 days left": Story({}, {}, {"yilian_disk_free_bytes": (16 * GIB, -GIB // 1440)}, calm=TREND),
+    "a disk is nearly full": Story({"yilian_disk_free_bytes": 5 * GIB - 1}, {"DiskLow": 2}),
+    "damage is not repaired": Story({"yilian_damaged": 1}, {"DataDamaged": 5}),
+    "a clock is slow": Story({"yilian_clock_behind_seconds": 2.1}, {"ClockWrong": 2}),
+    "a clock is fast": Story({"yilian_clock_behind_seconds": -2.1}, {"ClockWrong": 2}),
+    "memory grows": Story({"process_resident_memory_bytes": 801}, {"MemoryHigh": 10}),
+    "a certificate has 21 days left": Story(
+        {}, {"CertificateExpires": 10}, {"yilian_certificate_expiry_timestamp_seconds": 21 * DAY + (CALM + 9) * 60}),
+    "a certificate has 3 days left": Story(
+        {"yilian_certificate_expiry_timestamp_seconds": 3 * DAY + (CALM + 9) * 60},
+        {"CertificateExpires": 0, "CertificateLastDays": 10}),
+    "a reload is refused": Story({"yilian_configuration_valid": 0}, {"ConfigurationNotApplied": 15}),
+    "a restart is forgotten": Story({"yilian_configuration_restart_needed": 1}, {"ConfigurationNotApplied": 15}),
+    "a node stays unready": Story({"yilian_ready": 0}, {"NotReady": 5}),
+    "the queue grows": Story({"yilian_batch_bytes": 201}, {"QueueLong": 5}),
+    "submissions become slow": Story(latency(50), {"SubmissionsSlow": 10}),
+    "the API refuses much": Story({FULL: "+100"}, {"RefusalsGrow": 10}),
+    "a contract refuses much": Story(
+        {'yilian_refused_calls_total{code="invoice.exists"}': "+100"}, {"RefusalsGrow": 10}),
+    "the API refuses little": Story({FULL: "+5"}, {}),
+    "refusals are twice the usual": Story({FULL: "+200"}, {}, {FULL: "+100"}, calm=TREND),
+    "refusals are far above the usual": Story({FULL: "+3000"}, {"RefusalsGrow": 10}, {FULL: "+100"}, calm=TREND),
+    "a channel stalls": Story({'yilian_router_stalled{channel="x"}': 1}, {"ChannelStalled": 5}),
+    "a gateway stalls": Story({"yilian_router_gateway_stalled_seconds": 1}, {"GatewayStalled": 5}),
+}
+
+
+def samples(before, after, story):
+    """One value a minute: as `before` says while all is calm, and then as `after` does."""
+    values, total = [], 0
+    for minute in range(story.calm + story.minutes + 1):
+        course = before if minute < story.calm else after
+        if isinstance(course, str):
+            total += int(course)
+        else:
+            total = course[0] + minute * course[1] if isinstance(course, tuple) else course
+        values.append(str(total))
+    return " ".join(values)
+
+
+def promtool_test(title, story):
+    series = []
+    for selector, before in (WELL | story.before).items():
+        name, _, labels = selector.rstrip("}").partition("{")
+        series.append({
+            "series": f'{name}{{job="yilian-node",instance="n",{labels}}}',
+            "values": samples(before, story.fault.get(selector, before), story)})
+    looks = {-1, story.minutes} | {minute + step for minute in story.alerts.values() for step in (-1, 0)}
+    return {
+        "name": title, "interval": "1m", "input_series": series,
+        "promql_expr_test": [{
+            "expr": 'group by (alertname) (ALERTS{alertstate="firing"})', "eval_time": f"{story.calm + look}m",
+            "exp_samples": [
+                {"labels": f'{{alertname="Yilian{alert}"}}', "value": 1}
+                for alert, minute in story.alerts.items() if minute <= look],
+        } for look in sorted(looks)]}
+
+
+class Rules(unittest.TestCase):
+    alerts = set(re.findall(r"- alert: Yilian(\w+)", RULES.read_text("utf-8")))
+
+    def promtool(self, *arguments):
+        done = subprocess.run(["promtool", *arguments], capture_output=True, text=True, timeout=600)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_prometheus_accepts_the_example_and_its_rules(self):
+        self.promtool("check", "config", ROOT / "packaging/monitoring/prometheus.yml")
+
+    def test_each_alert_fires_in_its_minute_and_not_before_and_no_other_does(self):
+        tests = [promtool_test(title, story) for title, story in STORIES.items()]
+        with tempfile.NamedTemporaryFile("w") as file:
+            json.dump({"rule_files": [str(RULES)], "evaluation_interval": "1m", "tests": tests}, file)
+            file.flush()
+            self.promtool("test", "rules", file.name)
+
+    def test_each_alert_has_a_story_and_a_remedy(self):
+        self.assertEqual({alert for story in STORIES.values() for alert in story.alerts}, self.alerts)
+        page = (ROOT / "docs/MONITORING.md").read_text("utf-8")
+        self.assertEqual(set(re.findall(r"^\| `Yilian(\w+)`", page, re.MULTILINE)), self.alerts)
