@@ -106,8 +106,8 @@ extension NodeCommand {
       abstract: "Lets a restored validator vote after all nodes have lost their data.",
       discussion: """
         Use it only if no node has a newer block, on a quorum of the validators, as \
-        docs/BACKUP.md says. Their new votes may contradict lost ones, and all blocks above this \
-        one are given up.
+        docs/operating/backup.md says. Their new votes may contradict lost ones, and all \
+        blocks above this one are given up.
         """)
 
     @Option(help: "The node's home: the folder with its node.json.")

@@ -1,4 +1,4 @@
-// A client of a desk (docs/DESK.md). desk.d.ts documents the interface.
+// A client of a desk (docs/guides/desk.md). desk.d.ts documents the interface.
 
 import { ask, Refused, Unanswered } from './desk/connection.js';
 import { agrees, readValue } from './desk/description.js';

@@ -1,4 +1,4 @@
-# Alerts for nodes and routers. docs/MONITORING.md says what to do about each.
+# Alerts for nodes and routers. docs/operating/monitoring.md says what to do about each.
 # critical: wake somebody. warning: see to it on the next working day.
 groups:
   - name: yilian-chain

@@ -1,4 +1,4 @@
-# An example for one province: name your own machines. See docs/MONITORING.md.
+# An example for one province: name your own machines. See docs/operating/monitoring.md.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

@@ -17,7 +17,7 @@ internal import Workflows
 ///
 /// `HTTP/` lets operators in, `Routes/` answers them from the contracts' declarations, `Following/`
 /// is what the desk does by itself, and `Domains/` has what no declaration can say.
-/// - Source: docs/DESK.md.
+/// - Source: docs/guides/desk.md.
 public final class Desk: Service {
   let home: URL
   /// As it was at the start; `rules` has the rules of now.

@@ -1,7 +1,6 @@
 /// The code that checks SM2 signatures, and also signs and wraps. Both kinds accept the same.
 ///
-/// - Source: docs/decisions/0018-sm2-is-verified-by-tables.md,
-///   docs/decisions/0019-sm2-signs-and-wraps-in-constant-time.md.
+/// - Source: docs/internals/decisions.md.
 public enum SM2Verification: CaseIterable, Sendable {
   /// Our own arithmetic with a table for each public key; used unless a process adopts another.
   case tables

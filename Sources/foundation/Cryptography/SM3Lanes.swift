@@ -2,7 +2,7 @@ internal import CSM3Lanes
 
 /// SM3 of many messages: in eight AVX2 lanes where that is faster, otherwise by libgcrypt.
 ///
-/// - Source: docs/decisions/0020-sm3-runs-in-eight-lanes.md.
+/// - Source: docs/internals/decisions.md.
 enum SM3Lanes {
   /// The digest of `domain ‖ message` for each message.
   static func hashes(domain: UInt8, of messages: [[UInt8]]) -> [Digest] {

@@ -12,7 +12,7 @@
 /// - Then A + B is the scalar, between 0 and n, and A − B is positive too. If it were n, −B would
 ///   be n's own term. That is negative, as bit 13 of n is clear, so the scalar would exceed n.
 ///
-/// - Source: docs/decisions/0019-sm2-signs-and-wraps-in-constant-time.md.
+/// - Source: docs/internals/decisions.md.
 package struct SecretComb: Sendable {
   /// The table of the point G.
   package static let generator = SecretComb(.generator)

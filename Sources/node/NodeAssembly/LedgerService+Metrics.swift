@@ -7,7 +7,8 @@ internal import TransactionPool
 internal import Transport
 internal import Wire
 
-// docs/MONITORING.md lists these metrics, and monitoring/ names them: tests compare all three.
+// docs/operating/monitoring.md lists these metrics, and packaging/monitoring names them: tests
+// compare all three.
 extension LedgerService {
   private typealias Sample = Exposition.Sample
 

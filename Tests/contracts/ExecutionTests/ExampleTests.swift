@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 import Wire
 
-/// The example of docs/CONTRIBUTING.md.
+/// The example of docs/internals/contributing.md.
 struct ExampleTests {
   @Test("The example contract keeps a remark and refuses one that is too long")
   func remark() throws {
@@ -39,7 +39,7 @@ struct ExampleTests {
     let source = try String(
       contentsOf: tests.appending(path: "RemarkContract.swift"), encoding: .utf8)
     let guide = try String(
-      contentsOf: Checkout.root.appending(path: "docs/CONTRIBUTING.md"), encoding: .utf8)
+      contentsOf: Checkout.root.appending(path: "docs/internals/contributing.md"), encoding: .utf8)
     #expect(guide.contains("```swift\n\(source)```"))
   }
 }

@@ -246,7 +246,7 @@ class Newcomer(unittest.TestCase):
 
     def test_the_first_commands_of_the_guide_print_what_it_shows(self):
         base = eventually(base_port_of_four_nodes)
-        section = (ROOT / "docs/DESK.md").read_text(encoding="utf-8").split("\n## ")[1]
+        section = (ROOT / "docs/guides/desk.md").read_text(encoding="utf-8").split("\n## ")[1]
         section = re.sub(r"(?<=127\.0\.0\.1:)760(\d)", lambda port: str(base + 500 + int(port[1])), section)
         section = section.replace("network create", f"network create --base-port {base}")
         lines = [line for block in section.split("```\n")[1::2] for line in block.splitlines()]

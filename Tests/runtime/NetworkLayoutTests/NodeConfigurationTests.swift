@@ -11,7 +11,8 @@ import Testing
 
   init() throws {
     let root = Checkout.root
-    page = try String(contentsOf: root.appending(path: "docs/CONFIGURATION.md"), encoding: .utf8)
+    page = try String(
+      contentsOf: root.appending(path: "docs/operating/configuration.md"), encoding: .utf8)
     example = String(try #require(page.firstMatch(of: #/(?s)```json\n(.*?)```/#)).1)
   }
 

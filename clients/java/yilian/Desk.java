@@ -22,7 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A client of a desk (docs/DESK.md), which threads may share. clients/README.md says what it
+ * A client of a desk (docs/guides/desk.md), which threads may share. clients/README.md says what it
  * proves, and what not.
  */
 public final class Desk {

@@ -1,4 +1,4 @@
-"""A client of a desk (docs/DESK.md). clients/README.md says what it proves, and what not."""
+"""A client of a desk (docs/guides/desk.md). clients/README.md says what it proves, and what not."""
 
 import json
 import time

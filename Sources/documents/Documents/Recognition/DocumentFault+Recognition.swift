@@ -44,6 +44,6 @@ extension DocumentFault {
       code: "file.unknown_kind", place: "file", value: elements,
       description: "The file is of no known kind"
         + (places.isEmpty ? "." : "; its first elements are: \(clipped(elements, to: 400))."),
-      remedy: "See docs/FORMATS.md for what is read.")
+      remedy: "See docs/guides/formats.md for what is read.")
   }
 }

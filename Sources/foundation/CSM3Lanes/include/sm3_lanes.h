@@ -1,5 +1,5 @@
 // SM3 (GB/T 32905) of many independent messages, eight at a time.
-// Why this is C: docs/decisions/0020-sm3-runs-in-eight-lanes.md.
+// Why this is C: docs/internals/decisions.md.
 #pragma once
 
 #include <stdbool.h>

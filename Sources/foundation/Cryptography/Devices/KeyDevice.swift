@@ -1,8 +1,8 @@
 /// A cryptographic device that keeps private keys and never gives them out.
 ///
 /// A key is named by its public half. Results have the formats of the key's suite. Calls block
-/// until the device answers, and may come from several threads. docs/KEYS.md says how PKCS#11 and
-/// GM/T 0018 map to this.
+/// until the device answers, and may come from several threads. docs/operating/keys.md says how
+/// PKCS#11 and GM/T 0018 map to this.
 public protocol KeyDevice: Sendable {
   /// What `KeyDevices.open` finds the device by, such as `pkcs11:token=yilian`.
   var address: String { get }

@@ -48,9 +48,10 @@ extension Chinese {
     Lets a restored validator vote after all nodes have lost their data.
     在所有节点都丢失数据后，允许恢复的验证节点投票
 
-    Use it only if no node has a newer block, on a quorum of the validators, as docs/BACKUP.md \
+    Use it only if no node has a newer block, on a quorum of the validators, as \
+    docs/operating/backup.md \
     says. Their new votes may contradict lost ones, and all blocks above this one are given up.
-    仅当没有节点持有更新的区块时，按 docs/BACKUP.md 在达到法定数量的验证节点上使用。新的投票可能与丢失的投票\
+    仅当没有节点持有更新的区块时，按 docs/operating/backup.md 在达到法定数量的验证节点上使用。新的投票可能与丢失的投票\
     矛盾，高于此区块的所有区块都被放弃。
 
     The hash of the newest block in any backup, as 'yilian node check' prints it.

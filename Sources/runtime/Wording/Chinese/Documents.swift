@@ -361,8 +361,8 @@ extension Chinese {
     ; its first elements are: {1}.
     ；开头的元素为：{1}。
 
-    See docs/FORMATS.md for what is read.
-    可读取的文件见 docs/FORMATS.md。
+    See docs/guides/formats.md for what is read.
+    可读取的文件见 docs/guides/formats.md。
 
     print of an e-invoice
     电子票据的版式文件

@@ -6,8 +6,8 @@ import Wire
 
 @testable import BuiltinContracts
 
-/// The systems around the ledger, each with what it needs of it (docs/SYSTEMS.md). These are those
-/// that move money.
+/// The systems around the ledger, each with what it needs of it (docs/compliance/requirements.md).
+/// These are those that move money.
 struct MoneySystemStories {
   private var chain: TestChain
 
