@@ -95,6 +95,22 @@ let runtime = area(
   [
     .target(name: "Wording"),
     .target(name: "NetworkLayout", dependencies: ["Cryptography"]),
+    .target(name: "Clocks"),
+    .target(
+      name: "HTTPServer",
+      dependencies: [
+        "Listening", "Telemetry", "LedgerModel", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "Hummingbird", package: "hummingbird"),
+        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+        .product(name: "Logging", package: "swift-log"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOPosix", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+        .product(name: "NIOSSL", package: "swift-nio-ssl"),
+        .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
+        .product(name: "HTTPTypes", package: "swift-http-types"),
+      ]),
     .target(
       name: "Console",
       dependencies: [
@@ -127,16 +143,12 @@ let node = area(
     .target(
       name: "NodeAPI",
       dependencies: [
-        "Listening", "Telemetry", "LedgerModel", "Wire", "Cryptography",
+        "HTTPServer", "Listening", "Telemetry", "LedgerModel", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "Hummingbird", package: "hummingbird"),
-        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-        .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
         .product(name: "HTTPTypes", package: "swift-http-types"),
       ]),
     .target(
@@ -148,7 +160,7 @@ let node = area(
     .target(
       name: "NodeAssembly",
       dependencies: [
-        "CMalloc",
+        "Clocks", "HTTPServer", "CMalloc",
         "RocksStorage", "Storage", "LedgerStore", "BuiltinContracts",
         "Execution", "TransactionPool", "Consensus", "NodeCore", "Listening", "Transport",
         "NodeAPI", "LedgerModel", "NetworkLayout", "Telemetry", "Wire",
@@ -208,7 +220,7 @@ let client = area(
     .target(
       name: "Workflows",
       dependencies: [
-        "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents",
+        "Clocks", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents",
         "NetworkLayout", "Wording", "Wire", "Cryptography",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
@@ -226,7 +238,7 @@ let desk = area(
     .target(
       name: "Desk",
       dependencies: [
-        "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "NodeAPI",
+        "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
         "Wire", "Cryptography",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -240,7 +252,8 @@ let desk = area(
     .executableTarget(
       name: "yilian-desk",
       dependencies: [
-        "Desk", "Console", "Workflows", "BuiltinContracts", "LedgerModel", "NetworkLayout",
+        "Clocks", "Desk", "Console", "Workflows", "BuiltinContracts", "LedgerModel",
+        "NetworkLayout",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -284,7 +297,8 @@ let relay = area(
     .target(
       name: "RouterAssembly",
       dependencies: [
-        "RouterCore", "LedgerClient", "Listening", "Transport", "NodeAPI", "NetworkLayout",
+        "Clocks", "RouterCore", "LedgerClient", "Listening", "Transport", "HTTPServer",
+        "NetworkLayout",
         "LightVerifier",
         "LedgerModel", "BuiltinContracts", "Wire", "Cryptography", "GatewayKit", "RESTGateway",
         "YilianGateway", "RocksStorage", "Storage", "Telemetry",
@@ -312,7 +326,8 @@ let yilian = area(
     .executableTarget(
       name: "yilian",
       dependencies: [
-        "Console", "Workflows", "LedgerClient", "RouterCore", "LightVerifier", "LedgerModel",
+        "Clocks", "Console", "Workflows", "LedgerClient", "RouterCore", "LightVerifier",
+        "LedgerModel",
         "Documents", "Backup", "Audit", "Layout",
         "BuiltinContracts", "NetworkLayout", "Wording", "Wire", "Cryptography",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -458,7 +473,7 @@ let nodeTests = area(
     .testTarget(
       name: "NodeAPITests",
       dependencies: [
-        "TestSupport",
+        "HTTPServer", "TestSupport",
         "NodeAPI", "Listening", "Cryptography", "Wire",
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
@@ -497,7 +512,7 @@ let clientTests = area(
     .testTarget(
       name: "LedgerClientTests",
       dependencies: [
-        "TestSupport",
+        "HTTPServer", "TestSupport",
         "LedgerClient", "BuiltinContracts", "NodeAPI", "Documents", "Cryptography", "Wire",
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -519,7 +534,7 @@ let deskTests = area(
     .testTarget(
       name: "DeskTests",
       dependencies: [
-        "Desk", "BuiltinContracts", "NetworkLayout", "NodeAPI", "Wire", "Cryptography",
+        "Desk", "BuiltinContracts", "NetworkLayout", "HTTPServer", "Wire", "Cryptography",
         "LedgerModel", "TestLedger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
   ])
@@ -558,7 +573,7 @@ let systemTests = area(
     .testTarget(
       name: "EndToEndTests",
       dependencies: [
-        "TestSupport",
+        "HTTPServer", "TestSupport",
         "yilian", "yilian-node", "yilian-router", "yilian-desk", "Workflows", "LedgerClient",
         "LightVerifier", "LedgerModel",
         "NetworkLayout", "NodeAPI", "NodeCore", "Transport", "BuiltinContracts", "Documents",

@@ -100,3 +100,19 @@ public enum AccountContract {
 extension AccountState.Status: RecordStatus {}
 extension AccountState: Recorded {}
 extension AccountOpen: Recording {}
+
+/// The methods that workflows call, with the types of their arguments.
+package enum AccountMethods {
+  private static let contract = AccountContract.contract
+
+  package static let open = MethodHandle<AccountOpen>(contract, "open")
+  package static let close = MethodHandle<RecordStep>(contract, "close")
+  package static let checkIdentity = MethodHandle<AccountCheckIdentity>(contract, "checkIdentity")
+  package static let addTag = MethodHandle<AccountChangeTag>(contract, "addTag")
+  package static let endTag = MethodHandle<AccountChangeTag>(contract, "endTag")
+  package static let setStanding = MethodHandle<AccountSetStanding>(contract, "setStanding")
+  package static let confirmStanding = MethodHandle<AccountStandingStep>(
+    contract, "confirmStanding")
+  package static let endStanding = MethodHandle<AccountStandingStep>(contract, "endStanding")
+  package static let moveEnrolment = MethodHandle<AccountStandingStep>(contract, "moveEnrolment")
+}

@@ -88,3 +88,11 @@ extension ArchiveFacts {
     }
   }
 }
+
+/// The methods that workflows call, with the types of their arguments.
+package enum ArchiveMethods {
+  private static let contract = ArchiveContract.contract
+
+  package static let check = MethodHandle<ArchiveCheckCall>(contract, "check")
+  package static let transfer = MethodHandle<ArchiveHandOver>(contract, "transfer")
+}

@@ -133,3 +133,16 @@ extension String {
   /// U1. Nobody takes such a name before its owner does.
   func checkRandomName(_ field: String) throws(Refusal) { try checkHex(field, bytes: 16) }
 }
+
+/// The methods that workflows call, with the types of their arguments.
+package enum AuthorisationMethods {
+  private static let contract = AuthorisationContract.contract
+
+  package static let request = MethodHandle<AuthorisationRequest>(contract, "request")
+  package static let approve = MethodHandle<AuthorisationDecision>(contract, "approve")
+  package static let accept = MethodHandle<AuthorisationAccept>(contract, "accept")
+  package static let grant = MethodHandle<AuthorisationGrant>(contract, "grant")
+  package static let refuse = MethodHandle<AuthorisationDecision>(contract, "refuse")
+  package static let revoke = MethodHandle<AuthorisationDecision>(contract, "revoke")
+  package static let answer = MethodHandle<AuthorisationAnswer>(contract, "answer")
+}

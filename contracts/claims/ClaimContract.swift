@@ -150,3 +150,13 @@ extension ClaimState: Recorded {
 }
 extension ClaimSubmit: Recording {}
 extension ClaimAssess: Stepping {}
+
+/// The methods that workflows call, with the types of their arguments.
+package enum ClaimMethods {
+  private static let contract = ClaimContract.contract
+
+  package static let submit = MethodHandle<ClaimSubmit>(contract, "submit")
+  package static let update = MethodHandle<ClaimSubmit>(contract, "update")
+  package static let assess = MethodHandle<ClaimAssess>(contract, "assess")
+  package static let approve = MethodHandle<RecordStep>(contract, "approve")
+}

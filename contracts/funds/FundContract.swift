@@ -174,3 +174,17 @@ extension FundReconcile: Stepping {}
 extension FundStop: Reasoned {}
 extension FundCorrect: Reasoned {}
 extension FundSetBudget: Reasoned {}
+
+/// The methods that workflows call, with the types of their arguments.
+package enum FundMethods {
+  private static let contract = FundContract.contract
+
+  package static let add = MethodHandle<FundAdd>(contract, "add")
+  package static let stop = MethodHandle<FundStop>(contract, "stop")
+  package static let release = MethodHandle<FundStop>(contract, "release")
+  package static let order = MethodHandle<RecordStep>(contract, "order")
+  package static let report = MethodHandle<FundReport>(contract, "report")
+  package static let correct = MethodHandle<FundCorrect>(contract, "correct")
+  package static let reconcile = MethodHandle<FundReconcile>(contract, "reconcile")
+  package static let setBudget = MethodHandle<FundSetBudget>(contract, "setBudget")
+}

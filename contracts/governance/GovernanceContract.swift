@@ -1,4 +1,5 @@
 internal import LedgerModel
+package import Wire
 
 /// Joint decisions: organisations propose changes of the registry, vote on them and keep why.
 ///
@@ -21,4 +22,13 @@ public enum GovernanceContract {
 
   public static let contract = Contract(
     name, methods: [propose, vote, withdraw, reportEquivocation], codes: codes)
+}
+
+/// The methods that workflows call, with the types of their arguments.
+package enum GovernanceMethods {
+  private static let contract = GovernanceContract.contract
+
+  package static let propose = MethodHandle<WirePropose>(contract, "propose")
+  package static let vote = MethodHandle<WireCastVote>(contract, "vote")
+  package static let withdraw = MethodHandle<WireWithdraw>(contract, "withdraw")
 }

@@ -65,3 +65,16 @@ public enum InvoiceContract {
     invoices.asset("\(code):\(number)")
   }
 }
+
+/// The methods that workflows call, with the types of their arguments.
+package enum InvoiceMethods {
+  private static let contract = InvoiceContract.contract
+
+  package static let lock = MethodHandle<InvoiceLock>(contract, "lock")
+  package static let unlock = MethodHandle<InvoiceUnlock>(contract, "unlock")
+  package static let post = MethodHandle<InvoicePost>(contract, "post")
+  package static let unpost = MethodHandle<InvoiceUnpost>(contract, "unpost")
+  package static let print = MethodHandle<InvoicePrint>(contract, "print")
+  package static let exchangePaper = MethodHandle<InvoiceExchangePaper>(contract, "exchangePaper")
+  package static let reportPayment = MethodHandle<InvoiceReportPayment>(contract, "reportPayment")
+}

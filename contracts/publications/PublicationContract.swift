@@ -80,3 +80,10 @@ extension PublicationState {
     }
   }
 }
+
+/// The methods that workflows call, with the types of their arguments.
+package enum PublicationMethods {
+  private static let contract = PublicationContract.contract
+
+  package static let setItems = MethodHandle<PublicationSetItems>(contract, "setItems")
+}

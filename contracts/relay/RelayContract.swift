@@ -167,3 +167,11 @@ extension RelayContract {
     AssetID(namespace: "relay.received.key", key: "\(packet.messageType):\(packet.businessKey)")
   }
 }
+
+/// The methods that workflows call, with the types of their arguments.
+package enum RelayMethods {
+  private static let contract = RelayContract.contract
+
+  package static let recognise = MethodHandle<RelayRecognise>(contract, "recognise")
+  package static let revoke = MethodHandle<RelayRevoke>(contract, "revoke")
+}

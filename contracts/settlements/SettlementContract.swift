@@ -144,3 +144,10 @@ extension CallScope {
     }
   }
 }
+
+/// The methods that workflows call, with the types of their arguments.
+package enum SettlementMethods {
+  private static let contract = SettlementContract.contract
+
+  package static let link = MethodHandle<SettlementLink>(contract, "link")
+}

@@ -24,6 +24,8 @@ public struct NodeConnection: Sendable {
   private let isOwner: Bool
   /// Who asks, on which chain; without it a stranger.
   private var asker: (asker: Asker, genesis: Genesis)?
+  /// Answers instead of a node at `url`, for a chain in memory. It gets the path and the body.
+  package var responder: (@Sendable (String, [UInt8]?) async throws(ClientFault) -> [UInt8])?
 
   /// Prepares a connection; nothing is sent before the first question.
   /// - Parameters:
@@ -146,6 +148,7 @@ public struct NodeConnection: Sendable {
   func fetch(
     _ path: String, post body: [UInt8]? = nil, accepting: [UInt] = [200], isPublic: Bool = true
   ) async throws(ClientFault) -> [UInt8] {
+    if let responder { return try await responder(path, body) }
     let deadline = NIODeadline.now() + TimeAmount(timeout)
     let turn = asker?.asker.turn
     let response = try await open(path, post: body, isPublic: isPublic, deadline: deadline)

@@ -2,12 +2,12 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 public import Foundation
+internal import HTTPServer
 internal import Layout
 internal import LedgerClient
 internal import LedgerModel
 public import Logging
 internal import NetworkLayout
-internal import NodeAPI
 internal import Projection
 public import ServiceLifecycle
 internal import Synchronization

@@ -1,8 +1,8 @@
 internal import BuiltinContracts
+internal import HTTPServer
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
-internal import NodeAPI
 internal import Projection
 internal import SwiftProtobuf
 

@@ -1,4 +1,5 @@
 public import Cryptography
+public import HTTPServer
 public import Wire
 
 /// A question as its request has it, and who says that they ask.

@@ -1,8 +1,8 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
-internal import NodeAPI
 internal import NodeCore
 internal import Storage
 internal import Synchronization

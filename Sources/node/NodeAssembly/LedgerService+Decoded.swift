@@ -1,8 +1,8 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Foundation
+internal import HTTPServer
 internal import LedgerModel
-internal import NodeAPI
 internal import SwiftProtobuf
 internal import Wire
 

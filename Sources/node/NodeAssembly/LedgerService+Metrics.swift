@@ -1,5 +1,5 @@
+internal import HTTPServer
 internal import LedgerModel
-internal import NodeAPI
 internal import NodeCore
 internal import Synchronization
 internal import Telemetry

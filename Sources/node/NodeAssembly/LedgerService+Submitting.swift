@@ -1,8 +1,8 @@
 internal import Cryptography
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
 internal import NIOPosix
-internal import NodeAPI
 internal import NodeCore
 internal import Synchronization
 internal import TransactionPool

@@ -3,6 +3,7 @@ internal import Consensus
 internal import Cryptography
 internal import Execution
 public import Foundation
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
 internal import Listening

@@ -2,11 +2,11 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Execution
 internal import Foundation
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
 internal import Logging
 internal import NetworkLayout
-internal import NodeAPI
 internal import NodeCore
 internal import RocksStorage
 internal import Storage

@@ -1,4 +1,4 @@
-internal import NodeAPI
+internal import HTTPServer
 internal import NodeCore
 internal import Synchronization
 

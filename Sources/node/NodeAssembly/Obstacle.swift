@@ -1,4 +1,4 @@
-internal import NodeAPI
+internal import HTTPServer
 internal import NodeCore
 
 /// Why a node cannot get a transaction ordered now, though it answers: its clients go elsewhere.

@@ -1,10 +1,10 @@
 internal import Cryptography
 internal import Foundation
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
 internal import Logging
 internal import NIOPosix
-internal import NodeAPI
 internal import NodeCore
 internal import Synchronization
 internal import Transport

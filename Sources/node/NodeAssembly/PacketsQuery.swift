@@ -1,8 +1,8 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
-internal import NodeAPI
 internal import Wire
 
 /// A member's question for the sealed contents of packets. What may be read of a packet stays so.

@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
 internal import NodeAPI

@@ -1,8 +1,8 @@
 internal import Cryptography
 internal import Foundation
+internal import HTTPServer
 internal import Logging
 internal import NetworkLayout
-internal import NodeAPI
 internal import Transport
 
 /// Applies a changed `node.json` to the running node: all that can be reloaded, or nothing.

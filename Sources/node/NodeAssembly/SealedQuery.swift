@@ -1,8 +1,8 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
-internal import NodeAPI
 internal import Wire
 
 /// A member's question for sealed content that was found to be allowed.

@@ -1,7 +1,7 @@
 internal import Cryptography
+internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
-internal import NodeAPI
 internal import Wire
 
 // Who asks what only a member may.

@@ -1,6 +1,6 @@
 internal import Cryptography
+internal import HTTPServer
 internal import LedgerModel
-internal import NodeAPI
 internal import NodeCore
 internal import Synchronization
 internal import Telemetry

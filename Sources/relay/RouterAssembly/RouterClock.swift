@@ -1,5 +1,4 @@
-internal import Foundation
-internal import Glibc
+internal import Clocks
 internal import RouterCore
 
 extension Router {
@@ -10,9 +9,6 @@ extension Router {
 /// The only place of the router that reads clocks.
 enum RouterClock {
   @Sendable static func now() -> RouterMoment {
-    var time = timespec()
-    unsafe clock_gettime(CLOCK_MONOTONIC, &time)
-    let steady = UInt64(time.tv_sec) * 1_000 + UInt64(time.tv_nsec) / 1_000_000
-    return RouterMoment(wallMs: UInt64(Date().timeIntervalSince1970 * 1_000), steadyMs: steady)
+    RouterMoment(wallMs: ProgramClock.system.nowMs(), steadyMs: ProgramClock.system.steadyMs())
   }
 }

@@ -1,6 +1,6 @@
 internal import Foundation
+internal import HTTPServer
 internal import Logging
-internal import NodeAPI
 internal import RouterCore
 internal import Telemetry
 

@@ -1,7 +1,7 @@
 import BuiltinContracts
 import Cryptography
 import Foundation
-import NodeAPI
+import HTTPServer
 import SwiftProtobuf
 import Testing
 import Wire

@@ -1,6 +1,6 @@
 import Foundation
+import HTTPServer
 import NetworkLayout
-import NodeAPI
 import Testing
 
 @testable import Desk

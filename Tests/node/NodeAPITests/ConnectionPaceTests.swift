@@ -1,7 +1,7 @@
 import NIOCore
 import Testing
 
-@testable import NodeAPI
+@testable import HTTPServer
 
 @Suite("Connection pace")
 struct ConnectionPaceTests {

@@ -3,6 +3,7 @@ import HTTPTypes
 import TestSupport
 import Testing
 
+@testable import HTTPServer
 @testable import NodeAPI
 
 @Suite("docs/openapi.yaml")

@@ -1,5 +1,6 @@
 import AsyncHTTPClient
 import Cryptography
+import HTTPServer
 import NIOCore
 import NodeAPI
 import SwiftProtobuf

@@ -1,5 +1,6 @@
 import AsyncHTTPClient
 import Foundation
+import HTTPServer
 import NIOCore
 import NodeAPI
 import SwiftProtobuf

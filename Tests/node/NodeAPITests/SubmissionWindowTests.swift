@@ -2,6 +2,7 @@ import SwiftProtobuf
 import Testing
 import Wire
 
+@testable import HTTPServer
 @testable import NodeAPI
 
 @Suite("What a stream of submissions has under way")

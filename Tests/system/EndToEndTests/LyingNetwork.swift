@@ -1,3 +1,4 @@
+import HTTPServer
 import LedgerClient
 import LedgerModel
 import LightVerifier

@@ -1,5 +1,6 @@
 import Cryptography
 import GatewayConformance
+import HTTPServer
 import LedgerClient
 import NodeAPI
 import Synchronization

@@ -1,9 +1,9 @@
 internal import BuiltinContracts
 internal import Documents
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
-internal import NodeAPI
 internal import SwiftProtobuf
 internal import Workflows
 

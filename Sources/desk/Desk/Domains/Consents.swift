@@ -1,12 +1,12 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Logging
 internal import NetworkLayout
-internal import NodeAPI
 internal import SwiftProtobuf
 internal import Wire
 internal import Workflows

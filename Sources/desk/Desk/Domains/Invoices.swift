@@ -2,11 +2,11 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
-internal import NodeAPI
 internal import Projection
 internal import SwiftProtobuf
 internal import Synchronization

@@ -1,6 +1,6 @@
+internal import HTTPServer
 internal import LedgerClient
 internal import NetworkLayout
-internal import NodeAPI
 internal import SwiftProtobuf
 internal import Synchronization
 internal import Wire

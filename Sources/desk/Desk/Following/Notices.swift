@@ -1,12 +1,12 @@
 internal import AsyncHTTPClient
 internal import BuiltinContracts
 internal import Foundation
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import NIOCore
 internal import NIOHTTP1
 internal import NetworkLayout
-internal import NodeAPI
 internal import ServiceLifecycle
 internal import Wire
 

@@ -1,7 +1,7 @@
 internal import Cryptography
 internal import Foundation
+internal import HTTPServer
 internal import NetworkLayout
-internal import NodeAPI
 internal import Synchronization
 internal import Workflows
 

@@ -1,9 +1,9 @@
 internal import BuiltinContracts
 internal import Documents
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
-internal import NodeAPI
 internal import Projection
 internal import Wording
 internal import Workflows

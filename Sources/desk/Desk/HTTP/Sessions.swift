@@ -1,5 +1,5 @@
+internal import HTTPServer
 internal import NetworkLayout
-internal import NodeAPI
 
 /// Who is let in, and how often. Times are milliseconds of a clock that is never set back.
 struct Sessions {

@@ -1,5 +1,5 @@
 internal import CWorkbench
-internal import NodeAPI
+internal import HTTPServer
 
 /// The pages for people, which are a part of the program.
 enum Workbench {

@@ -1,6 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
-internal import NodeAPI
+internal import HTTPServer
 
 // The contracts' messages as the desk spells them. The JSON of Protocol Buffers has amounts as
 // texts, digests in Base64, and leaves out what is zero: integrators stumbled over all three.

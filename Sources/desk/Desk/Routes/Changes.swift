@@ -1,7 +1,7 @@
 internal import BuiltinContracts
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
-internal import NodeAPI
 internal import Projection
 
 /// What happened to records after their first event, across all trails. Its openings are the

@@ -1,11 +1,11 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import HTTPServer
 internal import Layout
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
-internal import NodeAPI
 internal import Workflows
 
 // What is sealed in records. Each opening is an event in the record's trail, so these are POST.

@@ -1,11 +1,11 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Foundation
+internal import HTTPServer
 internal import Layout
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
-internal import NodeAPI
 internal import SwiftProtobuf
 internal import Synchronization
 internal import Wire

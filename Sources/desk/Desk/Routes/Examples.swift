@@ -1,4 +1,4 @@
-internal import NodeAPI
+internal import HTTPServer
 
 /// Examples for the OpenAPI document: what real desks were asked in `Tests/desk/DeskStories`, and
 /// what they answered. `YILIAN_WRITE_FIXTURES=1 scripts/test-desk` renews them.

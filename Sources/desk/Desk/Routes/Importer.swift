@@ -3,10 +3,10 @@ internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import Foundation
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
-internal import NodeAPI
 internal import Synchronization
 internal import Wording
 internal import Workflows

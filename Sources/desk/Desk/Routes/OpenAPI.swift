@@ -1,6 +1,6 @@
 internal import BuiltinContracts
+internal import HTTPServer
 internal import LedgerModel
-internal import NodeAPI
 internal import SwiftProtobuf
 
 /// The OpenAPI 3.1 document of the routes. No schema is closed: answers may get further fields.

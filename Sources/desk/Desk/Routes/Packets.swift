@@ -1,9 +1,9 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
-internal import NodeAPI
 internal import Projection
 internal import SwiftProtobuf
 internal import Wire

@@ -1,11 +1,11 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Foundation
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
-internal import NodeAPI
 internal import SwiftProtobuf
 internal import Wire
 internal import Workflows

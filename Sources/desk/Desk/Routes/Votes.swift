@@ -1,10 +1,10 @@
 internal import Foundation
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Logging
 internal import NetworkLayout
-internal import NodeAPI
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording

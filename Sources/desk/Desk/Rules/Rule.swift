@@ -1,8 +1,8 @@
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
-internal import NodeAPI
 
 /// One thing that a rule has to do.
 struct Job: Codable, Hashable, Sendable {

@@ -1,10 +1,10 @@
 internal import BuiltinContracts
 internal import Foundation
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
-internal import NodeAPI
 internal import Synchronization
 
 typealias Rules = DeskConfiguration.Rules

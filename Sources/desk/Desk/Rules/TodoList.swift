@@ -1,8 +1,8 @@
 internal import Foundation
+internal import HTTPServer
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
-internal import NodeAPI
 internal import Synchronization
 internal import Workflows
 

@@ -1,22 +1,22 @@
-internal import HTTPTypes
-internal import HummingbirdCore
+package import HTTPTypes
+package import HummingbirdCore
 
 /// One method on one path, with the parameters it takes and how it is answered.
-struct Route: Sendable {
-  typealias Handler = @Sendable (Call) async throws -> Response
+package struct Route: Sendable {
+  package typealias Handler = @Sendable (Call) async throws -> Response
 
-  let method: HTTPRequest.Method
+  package let method: HTTPRequest.Method
   /// As in docs/openapi.yaml: `/v1/assets/{namespace}/{key}`.
-  let path: String
+  package let path: String
   /// Names of the query parameters, each a whole number.
-  let parameters: [String]
+  package let parameters: [String]
   let handler: Handler
   /// Method and path, as metrics name the route.
   let name: String
 
   private let segments: [Substring]
 
-  init(
+  package init(
     _ method: HTTPRequest.Method, _ path: String, parameters: [String] = [],
     handler: @escaping Handler
   ) {

@@ -1,40 +1,25 @@
-internal import Cryptography
+package import Cryptography
 internal import Foundation
 internal import HTTPTypes
-internal import HummingbirdCore
+package import HummingbirdCore
 internal import Listening
-internal import NIOCore
+package import NIOCore
 internal import NIOPosix
-internal import SwiftProtobuf
+package import SwiftProtobuf
 internal import Wire
 
 /// A request that has found its route.
-struct Call: Sendable {
-  let request: Request
-  let connection: any Channel
+package struct Call: Sendable {
+  package let request: Request
+  package let connection: any Channel
   /// Of the path's placeholders, still percent-encoded, in their order.
   let values: [Substring]
-  let query: Query
+  package let query: Query
   /// The form of the answer.
-  let form: Form
-
-  /// The request as a question, with who asks.
-  func question(body: [UInt8]? = nil) throws(Problem) -> Question {
-    let words = (request.headers[.authorization] ?? "").split(separator: " ")
-    var signed: [UInt8]?
-    if words.first == "Yilian" {
-      guard words.count == 2, let data = Data(base64Encoded: String(words[1])) else {
-        throw .invalidParameter(
-          "authorization", "", remedy: "write Yilian and a SignedQuery in Base64")
-      }
-      signed = data.octets
-    }
-    return Question(
-      signed: signed, target: "\(request.method.rawValue) \(request.head.path ?? "")", body: body)
-  }
+  package let form: Form
 
   /// A placeholder's value as text.
-  func text(_ index: Int, _ name: String) throws(Problem) -> String {
+  package func text(_ index: Int, _ name: String) throws(Problem) -> String {
     let value = String(values[index])
     guard value.utf8.contains(UInt8(ascii: "%")) else { return value }
     guard let text = value.removingPercentEncoding else {
@@ -44,12 +29,12 @@ struct Call: Sendable {
   }
 
   /// A placeholder's value as a whole number.
-  func number(_ index: Int, _ name: String) throws(Problem) -> UInt64 {
+  package func number(_ index: Int, _ name: String) throws(Problem) -> UInt64 {
     try Query.number(name, String(values[index]))
   }
 
   /// A placeholder's value as a digest.
-  func digest(_ index: Int, _ name: String) throws(Problem) -> Digest {
+  package func digest(_ index: Int, _ name: String) throws(Problem) -> Digest {
     let value = String(values[index])
     guard let digest = Digest(hex: value) else {
       throw .invalidParameter(name, value, remedy: "give 64 hexadecimal digits")
@@ -62,7 +47,7 @@ struct Call: Sendable {
   /// Binary bytes are handed on as they came; JSON is encoded anew, and has at most `json` bytes.
   /// The bytes count against `memory` until `use` has returned.
   /// - Throws: `Problem`, or what ended the connection.
-  func withBody<M: Message>(
+  package func withBody<M: Message>(
     _ type: M.Type, limit: Int, json: Int, memory: Quota,
     use: ([UInt8]) async throws -> Response
   ) async throws -> Response {

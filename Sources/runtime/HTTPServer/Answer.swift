@@ -1,17 +1,17 @@
-internal import HTTPTypes
+package import HTTPTypes
 internal import Hummingbird
-internal import HummingbirdCore
-internal import NIOCore
+package import HummingbirdCore
+package import NIOCore
 internal import SwiftProtobuf
-internal import Wire
+package import Wire
 
 /// Makes responses.
-enum Answer {
+package enum Answer {
   /// Larger bodies are written in slices, so that the time to read each can be bounded.
-  static let sliceBytes = 64 * 1_024
+  package static let sliceBytes = 64 * 1_024
 
   /// A message in the form that the client asked for.
-  static func message(
+  package static func message(
     _ message: some WireMessage, as form: Form, status: HTTPResponse.Status = .ok
   ) throws(Problem) -> Response {
     guard let bytes = try? form.encode(message) else { throw .unencodable }
@@ -19,7 +19,7 @@ enum Answer {
   }
 
   /// A problem in the form that the client asked for.
-  static func problem(_ problem: Problem, as form: Form) -> Response {
+  package static func problem(_ problem: Problem, as form: Form) -> Response {
     let bytes =
       switch form {
       case .protobuf: WireProblem(problem).encoded
@@ -42,7 +42,7 @@ enum Answer {
   }
 
   /// Bytes of any media type.
-  static func response(
+  package static func response(
     _ status: HTTPResponse.Status, _ contentType: String, _ bytes: ByteBuffer
   ) -> Response {
     Response(status: status, headers: [.contentType: contentType], body: body(bytes))

@@ -1,7 +1,7 @@
 internal import Foundation
 internal import HTTPTypes
 internal import NIOHTTP1
-internal import Wire
+package import Wire
 
 /// A problem as JSON (RFC 9457); `code` says more than a `type` could, so that is `about:blank`.
 struct ProblemDocument: Codable {
@@ -40,7 +40,7 @@ extension Problem {
 }
 
 extension WireProblem {
-  init(_ problem: Problem) {
+  package init(_ problem: Problem) {
     self.init()
     code = problem.code
     status = UInt32(clamping: problem.status)

@@ -1,7 +1,7 @@
 internal import HummingbirdCore
 
 /// The query parameters of a request: whole numbers, each at most once, and no unknown ones.
-struct Query: Sendable {
+package struct Query: Sendable {
   private let given: [(name: Substring, value: UInt64)]
 
   init(_ request: Request, for route: Route) throws(Problem) {
@@ -25,7 +25,7 @@ struct Query: Sendable {
   }
 
   /// The parameter's value, or `nil` if it was not given.
-  subscript(name: String) -> UInt64? {
+  package subscript(name: String) -> UInt64? {
     given.first { $0.name == name }?.value
   }
 

@@ -27,23 +27,23 @@ extension Problem {
       remedy: "send application/x-protobuf or application/json and say which in Content-Type")
   }
 
-  static func protobufOnly(_ type: String) -> Problem {
+  package static func protobufOnly(_ type: String) -> Problem {
     Problem(
       "request.unsupported_media_type", status: 415, field: "content-type", value: type,
       remedy: "send application/x-protobuf: a stream has no other form")
   }
 
-  static func tooLarge(_ bytes: String, limit: Int) -> Problem {
+  package static func tooLarge(_ bytes: String, limit: Int) -> Problem {
     Problem(
       "request.too_large", status: 413, field: "body", value: bytes,
       remedy: "send at most \(limit) bytes")
   }
 
-  static let emptyBody = Problem(
+  package static let emptyBody = Problem(
     "request.empty_body", status: 400, field: "body", value: "0 bytes",
     remedy: "send the message of this route as the body")
 
-  static func malformedBody(_ message: String, reason: String) -> Problem {
+  package static func malformedBody(_ message: String, reason: String) -> Problem {
     Problem(
       "request.malformed_body", status: 400, field: "body", value: reason,
       remedy: "send one \(message) in the form that Content-Type names")
@@ -55,12 +55,12 @@ extension Problem {
       remedy: "leave it out: \(message) has no such field")
   }
 
-  static func invalidParameter(_ name: String, _ value: String, remedy: String) -> Problem {
+  package static func invalidParameter(_ name: String, _ value: String, remedy: String) -> Problem {
     Problem(
       "request.invalid_parameter", status: 400, field: name, value: value, remedy: remedy)
   }
 
-  static func invalidNumber(_ name: String, _ value: String) -> Problem {
+  package static func invalidNumber(_ name: String, _ value: String) -> Problem {
     invalidParameter(
       name, value, remedy: "give a whole number from 0 to \(UInt64.max) in decimal digits")
   }
@@ -71,13 +71,13 @@ extension Problem {
       remedy: "leave it out: this route has no such parameter")
   }
 
-  static func overloaded(_ field: String, limit: Int) -> Problem {
+  package static func overloaded(_ field: String, limit: Int) -> Problem {
     Problem(
       "node.overloaded", status: 503, field: field, value: "\(limit) in use",
       remedy: "try again later or at another node", retryAfter: 1)
   }
 
-  static let unencodable = Problem(
+  package static let unencodable = Problem(
     "node.internal", status: 500, field: "answer", value: "cannot be encoded",
     remedy: "ask for application/x-protobuf and report this")
 

@@ -13,7 +13,7 @@ public final class RequestMetrics: Sendable {
 
   private let state = Mutex(State())
   /// Refused requests, and refused transactions of shared requests, by code.
-  let refusals = Tally()
+  package let refusals = Tally()
 
   public init() {}
 

@@ -1,14 +1,14 @@
 internal import SwiftProtobuf
-internal import Wire
+package import Wire
 
 /// The two forms in which messages travel: binary protobuf, and its JSON mapping.
-enum Form: Sendable {
+package enum Form: Sendable {
   case protobuf
   case json
 
   /// The form that a `Content-Type` names.
   /// - Returns: `nil` for any other type.
-  init?(contentType: String) {
+  package init?(contentType: String) {
     switch contentType {
     case "application/x-protobuf": self = .protobuf
     case "application/json": self = .json
@@ -34,7 +34,7 @@ enum Form: Sendable {
     self = named.first ?? .json
   }
 
-  var contentType: String {
+  package var contentType: String {
     switch self {
     case .protobuf: "application/x-protobuf"
     case .json: "application/json"
@@ -50,7 +50,7 @@ enum Form: Sendable {
   }
 
   /// Field names are those of the schema, 64-bit integers are strings and bytes are base64.
-  func encode(_ message: some WireMessage) throws -> [UInt8] {
+  package func encode(_ message: some WireMessage) throws -> [UInt8] {
     switch self {
     case .protobuf: return message.encoded
     case .json:

@@ -5,7 +5,7 @@ public import Logging
 internal import NIOCore
 public import ServiceLifecycle
 
-/// Serves a node's client API over HTTP/1.1, or HTTPS if there is a certificate.
+/// Serves routes over HTTP/1.1, or HTTPS if there is a certificate.
 ///
 /// Runs until graceful shutdown or cancellation: requests in progress are then answered, event
 /// streams end. Limits are those of `APIConfiguration.limits`.
@@ -15,37 +15,7 @@ public struct APIServer: Service {
   /// Set for HTTPS.
   private let slot: CertificateSlot?
   /// Set for the client API.
-  private var eventStreams: Quota?
-
-  /// Prepares the server; nothing listens before `run()`.
-  /// - Parameters:
-  ///   - metrics: Counts the requests.
-  ///   - onServerRunning: Called once with the port that was bound.
-  /// - Throws: `APIFault.certificate` if the files of HTTPS cannot be used.
-  public init(
-    service: any NodeService, configuration: APIConfiguration, metrics: RequestMetrics? = nil,
-    logger: Logger, onServerRunning: @escaping @Sendable (_ port: Int) async -> Void = { _ in }
-  ) throws(APIFault) {
-    let routes = NodeRoutes(
-      service: service, limits: configuration.limits, refusals: metrics?.refusals)
-    try self.init(
-      routes: routes.all.filter { configuration.servesMetrics || $0.path != "/metrics" },
-      configuration: configuration, metrics: metrics, logger: logger,
-      onServerRunning: onServerRunning)
-    eventStreams = routes.events.places
-  }
-
-  /// Prepares the operators' listener: metrics, health and status, and nothing of the ledger.
-  /// - Throws: `APIFault.certificate` if the files of HTTPS cannot be used.
-  public init(
-    operating service: any NodeService, configuration: APIConfiguration, logger: Logger
-  ) throws(APIFault) {
-    let paths = ["/metrics", "/healthz", "/readyz", "/v1/status"]
-    let routes = NodeRoutes(service: service, limits: configuration.limits).all
-    try self.init(
-      routes: routes.filter { paths.contains($0.path) }, configuration: configuration,
-      logger: logger, onServerRunning: { _ in })
-  }
+  package var eventStreams: Quota?
 
   /// Prepares a server of pages, which has the same bounds.
   /// - Throws: `APIFault.certificate` if the files of HTTPS cannot be used.
@@ -67,7 +37,7 @@ public struct APIServer: Service {
       onServerRunning: { _ in })
   }
 
-  private init(
+  package init(
     routes: [Route], handler: WebRequest.Handler? = nil, configuration: APIConfiguration,
     metrics: RequestMetrics? = nil, logger: Logger,
     onServerRunning: @escaping @Sendable (_ port: Int) async -> Void

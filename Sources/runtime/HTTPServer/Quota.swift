@@ -1,11 +1,11 @@
-internal import Listening
+package import Listening
 internal import Synchronization
 
 /// An amount that requests share, taken before use and given back when its share is dropped. No
 /// address gets all of it.
-final class Quota: Sendable {
+package final class Quota: Sendable {
   /// A part of the amount; dropping it gives it back, whatever way a request ends.
-  final class Share: Sendable {
+  package final class Share: Sendable {
     private let quota: Quota
     private let amount: Int
     private let caller: Caller
@@ -31,16 +31,16 @@ final class Quota: Sendable {
 
   private let state: Mutex<State>
 
-  init(_ limit: Int) { state = Mutex(State(places: Places(all: limit))) }
+  package init(_ limit: Int) { state = Mutex(State(places: Places(all: limit))) }
 
   /// The amount; shares that were taken outlast a lower one.
-  var limit: Int {
+  package var limit: Int {
     get { state.withLock { $0.places.all } }
     set { state.withLock { $0.places.all = newValue } }
   }
 
   /// Takes `amount`, or nothing and answers `nil` if less is left for the caller.
-  func take(_ amount: Int, for caller: Caller) -> Share? {
+  package func take(_ amount: Int, for caller: Caller) -> Share? {
     let isTaken = state.withLock { state in
       guard state.taken + amount <= state.places.all, state.places.take(amount, for: caller)
       else { return false }
