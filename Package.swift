@@ -222,7 +222,6 @@ let client = area(
       dependencies: [
         "Clocks", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents",
         "NetworkLayout", "Wording", "Wire", "Cryptography",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
   ])
@@ -241,7 +240,6 @@ let desk = area(
         "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
         "Wire", "Cryptography",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -517,6 +515,13 @@ let clientTests = area(
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
+      ]),
+    .testTarget(
+      name: "WorkflowsTests",
+      dependencies: [
+        "Workflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout", "BuiltinContracts",
+        "LedgerStore", "LightVerifier", "LedgerModel", "Storage", "Wording", "Wire", "Cryptography",
+        "TestLedger", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(
       name: "AuditTests",

@@ -2,7 +2,6 @@ internal import Cryptography
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
-internal import LightVerifier
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -31,7 +30,12 @@ struct Failure: Error {
     case let fault as ModelFault: self = .refused("\(fault)")
     case let fault as CryptographyFault: self = .refused("\(fault)")
     case let fault as DocumentFault: self = .refused(FileFault(fault).reason)
-    case let objection as Objection: self = .refused(objection.reason)
+    case let objection as Objection:
+      switch objection.kind {
+      case .refused: self = .refused(objection.reason)
+      case .usage: self = .usage(objection.reason)
+      case .unreachable: self = .unreachable(objection.reason)
+      }
     case let fault as RecordFault: self = .usage(fault.reason)
     default: self = .refused("\(error)")
     }
@@ -47,13 +51,4 @@ struct Failure: Error {
     default: self = .refused("\(fault)")
     }
   }
-}
-
-/// Finds the value that a word names.
-func choice<Value>(_ word: String, _ option: String, of values: [Value]) throws -> Value {
-  guard let value = values.first(where: { "\($0)" == word }) else {
-    throw Failure.usage(
-      "\(option) is '\(word)': use one of \(values.map { "\($0)" }.joined(separator: ", "))")
-  }
-  return value
 }

@@ -2,6 +2,7 @@ internal import Cryptography
 internal import Foundation
 internal import NetworkLayout
 internal import Wire
+internal import Workflows
 
 /// Makes key pairs and writes their encrypted files.
 struct KeyMaker {

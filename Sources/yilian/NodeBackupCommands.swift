@@ -3,8 +3,8 @@ internal import Backup
 internal import Cryptography
 internal import Foundation
 internal import LedgerModel
-internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 extension NodeCommand {
   struct BackUp: ParsableCommand {
@@ -27,8 +27,7 @@ extension NodeCommand {
     @Flag(help: "Begin a backup. Without it the folder must hold one.")
     var new = false
 
-    @Flag(help: "One JSON document on standard output.")
-    var json = false
+    @Flag(help: .json) var json = false
 
     func run() throws {
       let node = try NodeHome(URL(filePath: home, directoryHint: .isDirectory))
@@ -141,8 +140,7 @@ struct BackupSource: ParsableArguments {
   @Option(help: "Of a damaged backup: use only its first so many files, and not backup.json.")
   var files: Int?
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   var backup: BackupFolder { BackupFolder(from, firstFiles: files) }
 
@@ -159,7 +157,7 @@ extension BackupFolder.Index {
   fileprivate func show() {
     guard files > 0 else { return Terminal.print("the node has no block yet") }
     Terminal.print("blocks \(firstHeight) to \(height) of chain \(chain)")
-    Terminal.print("the newest is \(block), of \(TimeText.iso(timeMs))")
+    Terminal.print("the newest is \(block), of \(isoTime(timeMs))")
     guard firstHeight > 1 else { return }
     Terminal.print("older blocks are not in this backup: it begins with the state after them")
   }

@@ -1,64 +1,42 @@
 internal import ArgumentParser
-internal import BuiltinContracts
 internal import LedgerClient
 internal import LedgerModel
-internal import LightVerifier
-internal import SwiftProtobuf
 internal import Wording
 internal import Workflows
 
-/// Submits one call and says what became of it; a refusal is exit code 1, unless the ledger has the
-/// same from before: who repeats a command after a lost answer is done.
-/// - Parameters:
-///   - before: The asset whose trail has the first of such calls, with its arguments as details.
-///   - repeats: Whether a refusal says so by its value.
-func perform(
-  _ call: PreparedCall, by identity: Identity, on ledger: RemoteLedger, done: Words, json: Bool,
-  before asset: AssetID? = nil, repeats: (ReceiptOutcome) -> Bool = { _ in false }
-) async throws {
-  let receipts = try await ledger.submit([call.call], attachments: call.attachments, by: identity)
-  guard let receipt = receipts.first else { throw Failure.refused("the node gave no receipt") }
-  var outcome = ReceiptOutcome(receipt)
-  if repeats(outcome) { (outcome.done, outcome.already) = (true, true) }
-  if outcome.already, let asset,
-    let first = try await ledger.receipt(ofEarlier: call.call, by: identity, in: asset)
-  {
-    outcome = ReceiptOutcome(first)
-    outcome.already = true
-    guard !json else { return try Terminal.json(outcome) }
+/// Submits a plan and says what became of it. A refusal is exit code 1, unless the ledger has the
+/// same from before: a caller who repeats a command after a lost answer is done.
+func perform(_ plan: Plan, in session: Session, done: Words, json: Bool) async throws {
+  guard plan.packet == nil else {
+    let (name, height) = try await session.send(plan)
+    guard !json else { return try Terminal.json(["packet": "\(name)", "height": "\(height)"]) }
     return Terminal.print(
-      "on the ledger already: \(done) at height \(first.height), transaction "
-        + "\(first.transactionID), proven")
+      "\(done) here at height \(height), proven; under way as packet \(name): "
+        + "'yilian packet trace \(name)' shows its way")
   }
+  let (outcome, isEarlier) = try await session.attempt(plan)
   if json { try Terminal.json(outcome) }
   guard outcome.done else { throw Failure.refused(outcome.sentence) }
-  if !json {
-    Terminal.print(
-      outcome.already
-        ? "on the ledger already, proven at height \(receipt.height): \(done)"
-        : "\(done) at height \(receipt.height), transaction \(receipt.transactionID), proven")
+  guard !json else { return }
+  let (height, id) = (outcome.height, outcome.transaction)
+  if isEarlier {
+    Terminal.print("on the ledger already: \(done) at height \(height), transaction \(id), proven")
+  } else if outcome.already {
+    Terminal.print("on the ledger already, proven at height \(height): \(done)")
+  } else {
+    Terminal.print("\(done) at height \(height), transaction \(id), proven")
   }
 }
 
-/// Submits one call.
-/// - Returns: Its receipt.
-/// - Throws: `Failure` if the call is refused.
-func submit(
-  _ call: PreparedCall, by identity: Identity, on ledger: RemoteLedger
-) async throws -> Receipt {
-  let receipts = try await ledger.submit([call.call], attachments: call.attachments, by: identity)
-  guard let receipt = receipts.first else { throw Failure.refused("the node gave no receipt") }
-  let outcome = ReceiptOutcome(receipt)
-  guard outcome.done else { throw Failure.refused(outcome.sentence) }
-  return receipt
+extension ArgumentHelp {
+  static var json: ArgumentHelp { "One JSON document on standard output." }
 }
 
 /// Whether a call is submitted or only tried, and how its outcome is shown.
 struct CallOptions: ParsableArguments {
   @Flag(help: "Only check whether the contract would accept it: nothing is submitted (预演).")
   var rehearse = false
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   private struct Rehearsed: Encodable {
     var accepted: Bool
@@ -67,26 +45,17 @@ struct CallOptions: ParsableArguments {
     var value: String?
   }
 
+  /// Runs a command that consists of one workflow.
   func run(
-    _ call: PreparedCall, by identity: Identity, on ledger: RemoteLedger, done: Words,
-    before asset: AssetID? = nil, repeats: (ReceiptOutcome) -> Bool = { _ in false }
+    _ connection: ConnectionOptions, as member: String? = nil, done: Words,
+    _ plan: (Session) async throws -> Plan
   ) async throws {
-    guard rehearse else {
-      return try await perform(
-        call, by: identity, on: ledger, done: done, json: json, before: asset, repeats: repeats)
-    }
-    try await check([call.call], by: identity, on: ledger)
+    try await connection.act(as: member) { try await run(plan($0), in: $0, done: done) }
   }
 
-  /// Tries calls one after the other, up to the first that would be refused.
-  func check(_ calls: [Transaction.Call], by identity: Identity, on ledger: RemoteLedger)
-    async throws
-  {
-    var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: nowMs())
-    var refused: Receipt.Refused?
-    for call in calls where refused == nil {
-      refused = try await rehearsal.run(call).flatMap { $0.isDoneAlready ? nil : $0 }
-    }
+  func run(_ plan: Plan, in session: Session, done: Words) async throws {
+    guard rehearse else { return try await perform(plan, in: session, done: done, json: json) }
+    let refused = try await session.rehearse(plan).flatMap { $0.isDoneAlready ? nil : $0 }
     if json {
       try Terminal.json(
         Rehearsed(
@@ -95,18 +64,5 @@ struct CallOptions: ParsableArguments {
     }
     if let refused { throw LedgerClientFault(refused) }
     if !json { Terminal.print("the contract would accept it; nothing was submitted") }
-  }
-}
-
-extension RemoteLedger {
-  /// The receipt of the member's earlier call with the same arguments; `nil` if no node holds one.
-  fileprivate func receipt(
-    ofEarlier call: Transaction.Call, by identity: Identity, in asset: AssetID
-  ) async throws -> Receipt? {
-    let event = try await trail(of: asset).fact?.events.last {
-      $0.operation == call.method && $0.details == call.arguments && $0.actor == identity.member
-    }
-    guard let event else { return nil }
-    return try? await receipts(of: event.transactionID).first { $0.callIndex == event.callIndex }
   }
 }

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Cryptography
-internal import Foundation
+internal import FoundationEssentials
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
@@ -25,8 +25,7 @@ extension TransactionCommand {
 
     @OptionGroup var connection: ConnectionOptions
 
-    @Flag(help: "One JSON document on standard output.")
-    var json = false
+    @Flag(help: .json) var json = false
 
     func run() async throws {
       try await withLedger(connection) { ledger in
@@ -80,8 +79,7 @@ extension TransactionCommand {
 
     @OptionGroup var connection: ConnectionOptions
 
-    @Flag(help: "One JSON document on standard output.")
-    var json = false
+    @Flag(help: .json) var json = false
 
     func run() async throws {
       try await withLedger(connection) { ledger in

@@ -4,9 +4,9 @@ internal import Foundation
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Checks a proof bundle offline: with nothing but the genesis document.
 struct VerifyCommand: ParsableCommand {
@@ -20,8 +20,7 @@ struct VerifyCommand: ParsableCommand {
   @Option(help: "The chain's genesis document.")
   var genesis: String
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct Result: Encodable {
     var proven: Bool

@@ -24,8 +24,10 @@ public struct NodeConnection: Sendable {
   private let isOwner: Bool
   /// Who asks, on which chain; without it a stranger.
   private var asker: (asker: Asker, genesis: Genesis)?
-  /// Answers instead of a node at `url`, for a chain in memory. It gets the path and the body.
-  package var responder: (@Sendable (String, [UInt8]?) async throws(ClientFault) -> [UInt8])?
+  private var responder: Responder?
+
+  /// Answers a path and a request's body in the place of a node.
+  package typealias Responder = @Sendable (String, [UInt8]?) async throws(ClientFault) -> [UInt8]
 
   /// Prepares a connection; nothing is sent before the first question.
   /// - Parameters:
@@ -84,6 +86,15 @@ public struct NodeConnection: Sendable {
     self.timeout = timeout
     self.client = client
     isOwner = false
+  }
+
+  /// A connection to a chain in memory: questions reach no socket.
+  package init(responder: @escaping Responder) {
+    url = "memory"
+    timeout = .zero
+    client = .shared
+    isOwner = false
+    self.responder = responder
   }
 
   /// Another node over the same HTTP client: closing one closes both.

@@ -1,12 +1,12 @@
-internal import BuiltinContracts
+package import Clocks
 internal import Cryptography
 internal import Documents
-public import Foundation
+package import Foundation
 internal import HTTPServer
 internal import Layout
 internal import LedgerClient
 internal import LedgerModel
-public import Logging
+package import Logging
 internal import NetworkLayout
 internal import Projection
 public import ServiceLifecycle
@@ -31,8 +31,9 @@ public final class Desk: Service {
   let renderer: LayoutRenderer
   let attempts: Attempts
   let logger: Logger
+  let clock: ProgramClock
   /// Milliseconds since 1970.
-  let nowMs: @Sendable () -> UInt64
+  var nowMs: @Sendable () -> UInt64 { clock.nowMs }
   /// Knows the dialects of the configuration.
   let invoices: InvoiceParser
   let started = ContinuousClock.now
@@ -46,12 +47,12 @@ public final class Desk: Service {
   let uploads = Slots(32)
 
   /// Opens the key and the projection of a home. No node need be up.
-  /// - Parameter nowMs: The wall clock, milliseconds since 1970.
   /// - Throws: What is wrong with a file, or with the database.
-  public init(home: URL, logger: Logger, nowMs: @escaping @Sendable () -> UInt64) throws {
+  package init(home: URL, logger: Logger, clock: ProgramClock) throws {
+    let nowMs = clock.nowMs
     let configuration = try DeskConfiguration(home: home)
     (self.home, self.configuration, self.logger) = (home, configuration, logger)
-    self.nowMs = nowMs
+    self.clock = clock
     invoices = InvoiceParser(
       dialects: try (configuration.dialects ?? []).map { try Dialect(file: home.resolving($0)) })
     for hook in configuration.webhooks ?? [] { try hook.check(home: home) }
@@ -73,7 +74,7 @@ public final class Desk: Service {
       tables: Kind.all.map(\.table) + Packets.both.map(\.table) + [Changes.table])
     renderer = LayoutRenderer(
       styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
-    attempts = Attempts(folder: home.resolving("attempts"))
+    attempts = Attempts(folder: home.resolving("attempts"), nowMs: nowMs)
     let first = try NodeConnection(
       url: configuration.nodes[0],
       ownCertificates: (configuration.nodeCertificates ?? []).map { home.resolving($0).path })
@@ -107,7 +108,10 @@ public final class Desk: Service {
     try outcome.get()
   }
 
-  var today: CalendarDate { CalendarDate(atMs: nowMs()) }
+  var today: CalendarDate { session.today }
+
+  /// The member's session, in which workflows run.
+  var session: Session { Session(ledger, as: identity, clock: clock) }
 
   /// Where files are while they are read.
   var incoming: URL { home.resolving("incoming") }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Clocks
 internal import Console
 internal import Desk
 internal import Foundation
@@ -20,9 +21,6 @@ struct YilianDesk: AsyncParsableCommand {
 
   static func main() async { await runProgram() }
 }
-
-/// The program's clock, which it hands to libraries: milliseconds since 1970.
-@Sendable private func nowMs() -> UInt64 { UInt64(Date().timeIntervalSince1970 * 1_000) }
 
 struct Home: ParsableArguments {
   @Option(help: "The desk's home: the folder with its desk.json.")
@@ -79,7 +77,7 @@ struct Run: AsyncParsableCommand {
   @OptionGroup var log: LogOptions
 
   func run() async throws {
-    let logger = log.start("yilian-desk", nowMs: nowMs)
+    let logger = log.start("yilian-desk", nowMs: ProgramClock.system.nowMs)
     let rotation = await LogRotation(logger)
     do {
       try HomeOwner(ofForeign: home.url)?.refuseRoot()
@@ -88,7 +86,7 @@ struct Run: AsyncParsableCommand {
       else {
         throw LayoutFault.unwritable(path: home.url.path, reason: "another desk runs there")
       }
-      let desk = try Desk(home: home.url, logger: logger, nowMs: nowMs)
+      let desk = try Desk(home: home.url, logger: logger, clock: .system)
       let pidFile = home.url.appending(path: "desk.pid")
       try Data("\(getpid())\n".utf8).write(to: pidFile)
       defer { try? FileManager.default.removeItem(at: pidFile) }

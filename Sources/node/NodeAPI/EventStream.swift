@@ -14,7 +14,6 @@ internal import Wire
 /// slow reader holds no memory. It ends on shutdown and on a problem, which is its last event, and
 /// its connection with it.
 struct EventStream: Sendable {
-  static let contentType = "text/event-stream"
   /// Records asked for at once.
   private static let batch = 64
   /// The longest wait for records, and so for the end on shutdown.
@@ -34,7 +33,7 @@ struct EventStream: Sendable {
     }
     connection.closeFuture.whenComplete { _ in withExtendedLifetime(place) {} }
     return Response(
-      status: .ok, headers: [.contentType: Self.contentType, .cacheControl: "no-store"],
+      status: .ok, headers: [.contentType: Answer.eventStreamType, .cacheControl: "no-store"],
       body: ResponseBody { writer in
         try await write(first, from: position, of: service, on: connection, to: &writer)
         try await writer.finish(nil)

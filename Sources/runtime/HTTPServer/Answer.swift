@@ -9,6 +9,7 @@ package import Wire
 package enum Answer {
   /// Larger bodies are written in slices, so that the time to read each can be bounded.
   package static let sliceBytes = 64 * 1_024
+  package static let eventStreamType = "text/event-stream"
 
   /// A message in the form that the client asked for.
   package static func message(

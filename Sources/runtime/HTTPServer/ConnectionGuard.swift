@@ -66,7 +66,7 @@ final class ConnectionGuard: ChannelDuplexHandler, RemovableChannelHandler {
   func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
     switch unwrapOutboundIn(data) {
     case .head(var head):
-      isStreaming = head.headerFields[.contentType] == EventStream.contentType
+      isStreaming = head.headerFields[.contentType] == Answer.eventStreamType
       pace.partAnswered(now: context.eventLoop.now)
       if pace.isReceiving || isStreaming { endsAfterAnswer = true }
       guard endsAfterAnswer else { return context.write(data, promise: promise) }

@@ -4,7 +4,7 @@ internal import NIOHTTP1
 package import Wire
 
 /// A problem as JSON (RFC 9457); `code` says more than a `type` could, so that is `about:blank`.
-struct ProblemDocument: Codable {
+package struct ProblemDocument: Codable {
   let type: String
   let title: String
   let status: Int
@@ -13,7 +13,7 @@ struct ProblemDocument: Codable {
   let value: String
   let remedy: String
 
-  init(_ problem: Problem) {
+  package init(_ problem: Problem) {
     type = "about:blank"
     title = problem.httpStatus.reasonPhrase
     status = problem.status
@@ -24,7 +24,7 @@ struct ProblemDocument: Codable {
   }
 
   /// Encoding strings and one integer cannot fail; an empty document is answered if it does.
-  var encoded: [UInt8] {
+  package var encoded: [UInt8] {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
     return (try? encoder.encode(self)).map { [UInt8]($0) } ?? Array("{}".utf8)

@@ -30,7 +30,7 @@ package struct Query: Sendable {
   }
 
   /// Reads decimal digits; neither a sign nor space is allowed.
-  static func number(_ name: String, _ text: String) throws(Problem) -> UInt64 {
+  package static func number(_ name: String, _ text: String) throws(Problem) -> UInt64 {
     let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
     guard text.utf8.allSatisfy(digits.contains), let number = UInt64(text) else {
       throw .invalidNumber(name, text)

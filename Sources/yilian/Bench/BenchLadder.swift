@@ -50,7 +50,7 @@ struct BenchLadder {
   var report: Report {
     Report(
       heading: "Load test report",
-      footnote: "Every figure was measured in the run of \(TimeText.iso(startMs)).",
+      footnote: "Every figure was measured in the run of \(isoTime(startMs)).",
       sections: [
         Report.Section(heading: "Conditions", rows: conditions), times, resources,
         Report.Section(heading: "Capacity", sentences: capacity),
@@ -59,7 +59,7 @@ struct BenchLadder {
 
   private var conditions: [[Words]] {
     [
-      ["started", "\(TimeText.iso(startMs))"],
+      ["started", "\(isoTime(startMs))"],
       ["request", "changes the phone number in one account; signed before the clock starts"],
       [
         "user", "one HTTP connection without TLS; sends its next request when the last is answered",

@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import Foundation
-internal import LedgerClient
 
 struct ComplianceCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -26,8 +25,7 @@ struct ReportCompliance: AsyncParsableCommand {
   var maxAgeDays: UInt64 = 365
   @Option(help: "Also write the report here: as PDF if the name ends with .pdf, else as Markdown.")
   var report: String?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in

@@ -1,4 +1,5 @@
 internal import Wording
+internal import Workflows
 
 extension Inventory {
   var report: Report {

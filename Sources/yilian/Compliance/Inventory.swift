@@ -21,7 +21,7 @@ struct Inventory: Encodable {
     let isActive: Bool
   }
 
-  let time = TimeText.iso(nowMs())
+  let time = isoTime(nowMs())
   /// Name, address and version are the node's word.
   let node: String
   let url: String
@@ -118,7 +118,7 @@ private struct KeyDates {
     _ kind: Inventory.Key.Kind, of holder: String, since: UInt64, isActive: Bool = true
   ) -> Inventory.Key {
     Inventory.Key(
-      holder: holder, kind: kind, since: TimeText.iso(since),
+      holder: holder, kind: kind, since: isoTime(since),
       ageDays: (nowMs - min(nowMs, since)) / 86_400_000, isActive: isActive)
   }
 }

@@ -5,6 +5,7 @@ internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// How several organisations found a chain without anybody seeing another's private keys.
 struct FoundCommand: ParsableCommand {

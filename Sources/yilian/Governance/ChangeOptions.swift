@@ -1,12 +1,12 @@
 internal import ArgumentParser
 internal import Cryptography
 internal import Foundation
-internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// What a proposal changes. They take effect in the order in which they stand here; --changes gives
 /// any other.
@@ -87,64 +87,34 @@ struct ChangeOptions: ParsableArguments {
     kinds += try Self.nodes(addValidator, "--add-validator", suite).map { .addValidator($0) }
     kinds += try Self.nodes(addObserver, "--add-observer", suite).map { .addObserver($0) }
     if let addOrganisation {
-      var record = WireOrganisationRecord()
-      record.id = addOrganisation
-      record.name = organisationName ?? addOrganisation
-      record.region = region
-      kinds.append(.addOrganisation(record))
+      kinds.append(
+        .addOrganisation(addOrganisation, name: organisationName ?? addOrganisation, region: region)
+      )
     }
     kinds += suspendOrganisation.map { .suspendOrganisation($0) }
     kinds += reinstateOrganisation.map { .reinstateOrganisation($0) }
     kinds += suspendMember.map { .suspendMember($0) }
     kinds += reinstateMember.map { .reinstateMember($0) }
     if let member = setRoles.first {
-      var roles = WireMemberRoles()
-      roles.member = member
-      roles.roles = Array(setRoles.dropFirst())
-      kinds.append(.setMemberRoles(roles))
+      kinds.append(.setRoles(of: member, Array(setRoles.dropFirst())))
     }
-    if !set.isEmpty || rulesVersion != nil { kinds.append(.setSettings(try settings())) }
+    if !set.isEmpty || rulesVersion != nil {
+      kinds.append(.setSettings(try .changing(set, rulesVersion: rulesVersion)))
+    }
     kinds += distrustCertificate.map { .distrustCertificate($0) }
-    kinds += try certificates().map { .trustCertificate($0) }
-    kinds += try Self.registers(giveInvoices, "--give-invoices", RecordKinds.invoice)
-      .map { .setRegister($0) }
-    kinds += try Self.registers(succeed, "--succeed", Registers.organisation).map {
-      .setRegister($0)
+    kinds += try certificates()
+    kinds += try Self.pairs(giveInvoices, "--give-invoices").map {
+      .give(RecordKinds.invoice, $0, to: $1)
     }
+    kinds += try Self.pairs(succeed, "--succeed").map { .give(Registers.organisation, $0, to: $1) }
     guard give.count.isMultiple(of: 3) else {
       throw Failure.usage("--give needs a kind, a prefix and an organisation")
     }
-    for start in stride(from: 0, to: give.count, by: 3) {
-      kinds += try Self.registers([give[start + 1], give[start + 2]], "--give", give[start])
-        .map { .setRegister($0) }
-    }
-    kinds = try naming(placesIn: kinds, registers)
+    kinds += give.chunks(of: 3).map { .give($0[0], $0[1], to: $0[2]) }
+    let systems = try Self.pairs(setPlace, "--set-place").map { ($0, $1 == "none" ? "" : $1) }
+    kinds = try registers.naming(systems, in: kinds)
     kinds += annul.map { .annulRecord($0) }
-    return try kinds.map { kind in WireChange.with { $0.kind = kind } } + others()
-  }
-
-  /// A range keeps its place when it gets another holder, and its holder when it gets a place.
-  private func naming(
-    placesIn kinds: [WireChange.OneOf_Kind], _ registers: Registers
-  ) throws -> [WireChange.OneOf_Kind] {
-    var places = try Self.registers(setPlace, "--set-place", RecordKinds.invoice)
-      .map { (prefix: $0.prefix, name: $0.organisation == "none" ? "" : $0.organisation) }
-    let given = kinds.map { kind -> WireChange.OneOf_Kind in
-      guard case .setRegister(var range) = kind, range.kind == RecordKinds.invoice else {
-        return kind
-      }
-      let named = places.firstIndex { $0.prefix == range.prefix }.map { places.remove(at: $0).name }
-      range.place = named ?? registers.register(range.kind, for: range.prefix)?.place ?? ""
-      return .setRegister(range)
-    }
-    return try given
-      + places.map { prefix, name in
-        guard var range = registers.register(RecordKinds.invoice, for: prefix) else {
-          throw Failure.usage("nobody records invoices \(prefix)…: see 'yilian register list'")
-        }
-        (range.prefix, range.place) = (prefix, name)
-        return .setRegister(range)
-      }
+    return try kinds.map(WireChange.init) + others()
   }
 
   private static func nodes(
@@ -153,27 +123,14 @@ struct ChangeOptions: ParsableArguments {
     guard words.count.isMultiple(of: 2) else {
       throw Failure.usage("\(option) needs a name and a key: \(words.joined(separator: " "))")
     }
-    return try stride(from: 0, to: words.count, by: 2).map { index in
-      var record = WireValidatorRecord()
-      record.name = words[index]
-      record.signingKey = try signingKey(words[index + 1], suite).data
-      return record
-    }
+    return try words.chunks(of: 2).map { .init($0[0], key: try signingKey($0[1], suite)) }
   }
 
-  private static func registers(
-    _ words: [String], _ option: String, _ kind: String
-  ) throws -> [WireRegister] {
+  private static func pairs(_ words: [String], _ option: String) throws -> [(String, String)] {
     guard words.count.isMultiple(of: 2) else {
       throw Failure.usage("\(option) needs two values: \(words.joined(separator: " "))")
     }
-    return stride(from: 0, to: words.count, by: 2).map { index in
-      WireRegister.with {
-        $0.kind = kind
-        $0.prefix = words[index]
-        $0.organisation = words[index + 1]
-      }
-    }
+    return words.chunks(of: 2).map { ($0[0], $0[1]) }
   }
 
   /// A public key, from a key file or in hexadecimal digits.
@@ -193,52 +150,18 @@ struct ChangeOptions: ParsableArguments {
     }
   }
 
-  private func certificates() throws -> [WireCertificateRecord] {
+  private func certificates() throws -> [WireChange.OneOf_Kind] {
     guard trustCertificate.count.isMultiple(of: 4) else {
       throw Failure.usage(
         "--trust-certificate needs a name, a file, how invoices begin, and their issuer or 'any'")
     }
-    return try stride(from: 0, to: trustCertificate.count, by: 4).map { place in
-      let found = try CertificateFile.read(trustCertificate[place + 1])
+    return try trustCertificate.chunks(of: 4).map { words in
+      let found = try CertificateFile.read(words[1])
       guard found.count == 1 else {
-        throw Failure.usage(
-          "\(trustCertificate[place + 1]) has \(found.count) certificates: use one")
+        throw Failure.usage("\(words[1]) has \(found.count) certificates: use one")
       }
-      var record = WireCertificateRecord()
-      record.name = trustCertificate[place]
-      record.certificate = found[0].data
-      record.prefix = trustCertificate[place + 2]
-      record.issuer = trustCertificate[place + 3] == "any" ? "" : trustCertificate[place + 3]
-      return record
+      return .trust(words[0], found[0], prefix: words[2], issuer: words[3] == "any" ? "" : words[3])
     }
-  }
-
-  /// The settings that change: the others stay as they are.
-  private func settings() throws -> WireSettings {
-    var settings = WireSettings()
-    settings.rulesVersion = rulesVersion ?? 0
-    for word in set {
-      let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
-      guard parts.count == 2, let value = UInt64(parts[1]), value > 0 else {
-        throw Failure.usage("--set is '\(word)': use NAME=NUMBER with a number of 1 or more")
-      }
-      switch parts[0] {
-      case "heartbeat_ms": settings.heartbeatMs = value
-      case "block_calls": settings.blockCalls = value
-      case "block_bytes": settings.blockBytes = value
-      case "pool_transactions_per_member": settings.poolTransactionsPerMember = value
-      case "pool_bytes_per_member": settings.poolBytesPerMember = value
-      default:
-        throw Failure.usage(
-          "--set names '\(parts[0])': use heartbeat_ms, block_calls, block_bytes, "
-            + "pool_transactions_per_member or pool_bytes_per_member")
-      }
-    }
-    // The chain's refusal of a value does not name its bounds; this one does.
-    var all = ChainSettings.standard.wire
-    try all.merge(serializedBytes: settings.serializedBytes() as [UInt8])
-    _ = try ChainSettings(all)
-    return settings
   }
 
   private func others() throws -> [WireChange] {

@@ -2,7 +2,6 @@ internal import ArgumentParser
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
-internal import Workflows
 
 /// Lists who takes part.
 struct ListMembers: AsyncParsableCommand {
@@ -12,8 +11,7 @@ struct ListMembers: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct View: Encodable {
     var member: String

@@ -4,6 +4,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Lists what can be voted on.
 struct ListProposals: AsyncParsableCommand {
@@ -12,8 +13,7 @@ struct ListProposals: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct View: Encodable {
     var proposals: [ProposalView]

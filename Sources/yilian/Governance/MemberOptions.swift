@@ -2,14 +2,11 @@ internal import ArgumentParser
 internal import Cryptography
 internal import Foundation
 internal import LedgerClient
-internal import LedgerModel
-internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
-/// Members that a proposal adds or gives keys. Who is to look persons up gets the chain's index
-/// key, wrapped by a member who has it; another key is wrapped to all who then have it.
+/// Members that a proposal adds or gives keys.
 struct MemberOptions: ParsableArguments {
   @Option(
     help: """
@@ -44,73 +41,15 @@ struct MemberOptions: ParsableArguments {
     guard replaceMemberKey.count.isMultiple(of: 2) else {
       throw Failure.usage("--replace-member-key needs a member and a key file")
     }
-    let suite = ledger.suite
-    let parts = try admit.map { try ChainPart(file: $0, of: suite.id) }
-    let added = try addMember.map { try NewMember(file: $0) }
-    var keys: [WireMemberKeys] = []
-    /// Who of them gets the index key.
-    var keepers: Set<String> = []
-    for index in stride(from: 0, to: replaceMemberKey.count, by: 2) {
-      let member = try await ledger.member(replaceMemberKey[index])
-      let file = URL(filePath: replaceMemberKey[index + 1])
-      let new = try PublicIdentity(file: file)
-      guard new.suite == suite.id else {
-        throw Failure.usage("\(file.path) is of suite \(new.suite.name), not \(suite.id.name)")
-      }
-      if !member.wrappedIndexKey.isEmpty { keepers.insert(member.id) }
-      keys.append(
-        WireMemberKeys.with {
-          $0.member = member.id
-          $0.signingKey = new.signing.encoded.data
-          $0.sealingKey = new.sealing.encoded.data
-        })
-    }
-    for id in giveIndexKey + takeIndexKey {
-      let member = try await ledger.member(id)
-      if giveIndexKey.contains(id) { keepers.insert(id) }
-      keys.append(
-        WireMemberKeys.with { ($0.member, $0.sealingKey) = (id, member.sealingKey.data) })
-    }
-    let needed =
-      !keepers.isEmpty || added.contains(where: \.hasIndexKey)
-      || parts.flatMap(\.participants.members).contains(where: \.indexKey)
-    let index = needed ? try await index(ledger, connection) : nil
-    for place in keys.indices where keepers.contains(keys[place].member) {
-      guard let index else { continue }
-      keys[place].wrappedIndexKey = try index.wrapped(to: keys[place].sealingKey.octets).data
-      keys[place].indexGeneration = UInt32(index.generation)
-    }
-    var changes: [WireChange] = []
-    for part in parts {
-      let registers = try await ledger.registers().0.records + changes.map(\.setRegister)
-      changes += try part.admission(beside: registers, index: index)
-    }
-    changes +=
-      try added.map { member in
-        var record = try member.record(suite)
-        if member.hasIndexKey, let index { try record.receive(index) }
-        return WireChange.with { $0.addMember = record }
-      } + keys.map { keys in WireChange.with { $0.replaceMemberKeys = keys } }
-    guard replaceIndexKey else { return changes }
-    return changes + [
-      try await ledger.newIndexKey(after: changes, by: keeper(on: ledger, connection))
-    ]
-  }
-
-  /// The blind index under the key that others are given.
-  private func index(
-    _ ledger: RemoteLedger, _ connection: ConnectionOptions
-  ) async throws -> BlindIndex {
-    if newIndexKey {
-      let record = try await ledger.indexKey()
-      guard record.keepers.isEmpty else {
-        throw Failure.refused(
-          "\(record.keepers.count) members have the index key: use --replace-index-key")
-      }
-      return BlindIndex(
-        newOfGeneration: UInt8(truncatingIfNeeded: record.generation), suite: ledger.suite)
-    }
-    return try await ledger.blindIndex(for: keeper(on: ledger, connection))
+    var members = MemberChanges()
+    members.parts = try admit.map { try ChainPart(file: $0, of: ledger.suite.id) }
+    members.added = try addMember.map { try NewMember(file: $0) }
+    members.newKeys = replaceMemberKey.chunks(of: 2).map { ($0[0], URL(filePath: $0[1])) }
+    members.giveIndexKey = giveIndexKey
+    members.takeIndexKey = takeIndexKey
+    members.replaceIndexKey = replaceIndexKey
+    members.newIndexKey = newIndexKey
+    return try await members.changes(on: ledger) { try await keeper(on: ledger, connection) }
   }
 
   /// A member who has the index key: the one named, the proposer, or one whose key file is in the
@@ -127,13 +66,5 @@ struct MemberOptions: ParsableArguments {
     throw Failure.usage(
       "the proposer does not have the chain's index key: name the key file of a member who has it "
         + "with --index-key-from, or create the key with --new-index-key if nobody has it yet")
-  }
-}
-
-extension WireMemberRecord {
-  /// Gives the member the index key, wrapped to its sealing key.
-  mutating func receive(_ index: BlindIndex) throws {
-    wrappedIndexKey = try index.wrapped(to: sealingKey.octets).data
-    indexGeneration = UInt32(index.generation)
   }
 }

@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import LedgerClient
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -26,31 +25,22 @@ struct ProposeChanges: AsyncParsableCommand {
   @Flag(help: "Propose it even if the chain then waits for a validator that nobody runs.")
   var force = false
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      guard 1...8_784 ~= deadline else {
-        throw Failure.usage("--deadline is \(deadline): use 1 to 8784 hours (366 days)")
-      }
-      var call = WirePropose()
-      call.proposal = id
-      call.changes = try options.read(ledger.suite, await ledger.registers().registers)
-      call.changes += try await members.read(ledger, connection)
-      guard !call.changes.isEmpty else {
+    try check(deadline: deadline)
+    try await connection.act { session in
+      let ledger = session.ledger
+      var changes = try options.read(ledger.suite, await ledger.registers().registers)
+      changes += try await members.read(ledger, connection)
+      guard !changes.isEmpty else {
         throw Failure.usage("name at least one change: see 'yilian governance propose --help'")
       }
-      try await ledger.checkRules(of: call.changes)
-      call.reason = reason
-      call.deadlineMs = nowMs() + deadline * 3_600_000
-      if !json {
-        for change in call.changes { Terminal.print(change.words) }
-      }
-      try await ledger.checkStandstill(call.changes, force: force)
-      try await perform(
-        ledger.prepareDecision("propose", call), by: connection.identity(), on: ledger,
-        done: "proposed \(id)", json: json)
+      let plan = try await session.propose(
+        id, changes, because: reason, hours: deadline,
+        onStandstill: force ? .warn : .refuseUnlessForced
+      ) { if !json { Terminal.print($0.words) } }
+      try await perform(plan, in: session, done: "proposed \(id)", json: json)
     }
   }
 }
@@ -68,17 +58,12 @@ struct WithdrawProposal: AsyncParsableCommand {
   @Option(help: "The reason, for the voters.")
   var reason = "no longer wanted"
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      var call = WireWithdraw()
-      call.proposal = id
-      call.reason = reason
-      try await perform(
-        ledger.prepareDecision("withdraw", call), by: connection.identity(), on: ledger,
-        done: "withdrew \(id)", json: json)
+    try await connection.act { session in
+      let plan = session.withdraw(proposal: id, because: reason)
+      try await perform(plan, in: session, done: "withdrew \(id)", json: json)
     }
   }
 }

@@ -23,8 +23,7 @@ struct ListRegisters: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct View: Encodable {
     struct Entry: Encodable {

@@ -4,6 +4,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Shows which validators are proven to have lied.
 struct ShowEvidence: AsyncParsableCommand {
@@ -13,8 +14,7 @@ struct ShowEvidence: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct View: Encodable {
     struct SignedVote: Encodable {
@@ -76,7 +76,7 @@ extension ShowEvidence.View.Lie {
     self.votes = votes.map(ShowEvidence.View.SignedVote.init)
     reporter = event.actor
     height = event.height
-    time = TimeText.iso(event.timeMs)
+    time = isoTime(event.timeMs)
     transaction = event.transactionID.hex
   }
 }

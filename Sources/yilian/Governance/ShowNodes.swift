@@ -3,6 +3,7 @@ internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 /// Shows who votes on blocks and who follows, as proven now.
 struct ShowNodes: AsyncParsableCommand {
@@ -11,8 +12,7 @@ struct ShowNodes: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct View: Encodable {
     struct Node: Encodable {

@@ -1,7 +1,5 @@
 internal import ArgumentParser
-internal import Cryptography
 internal import LedgerClient
-internal import LedgerModel
 internal import Wire
 internal import Wording
 internal import Workflows
@@ -16,8 +14,7 @@ struct ShowProposal: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -34,8 +31,7 @@ struct ShowPending: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct View: Encodable {
     struct Decision: Encodable {
@@ -75,5 +71,39 @@ struct ShowPending: AsyncParsableCommand {
       Terminal.print(table: rows)
     }
     Terminal.print("proven", view.proven.words)
+  }
+}
+
+extension ProposalView {
+  func show() {
+    var rows: [[Words]] = [
+      ["proposal", "\(id)"],
+      [
+        "status",
+        decidedHeight.map { "\(status.words), decided at height \($0)" } ?? status.words,
+      ],
+    ]
+    if let obstacle { rows.append(["obstacle", obstacle]) }
+    rows += [
+      ["proposer", "\(proposer), \(organisation)"],
+      ["reason", "\(reason)"],
+      ["deadline", "\(deadline)"],
+    ]
+    for (index, change) in changes.enumerated() {
+      rows.append([index == 0 ? "changes" : "", "\(index + 1). \(change)"])
+    }
+    for (index, ballot) in ballots.enumerated() {
+      rows.append([
+        index == 0 ? "votes" : "",
+        ballot.approve
+          ? "yes from \(ballot.organisation), by \(ballot.member)"
+          : "no from \(ballot.organisation), by \(ballot.member)",
+      ])
+    }
+    rows += [
+      ["count", count],
+      ["proven", proven.words],
+    ]
+    Terminal.print(table: rows)
   }
 }

@@ -1,7 +1,4 @@
 internal import ArgumentParser
-internal import LedgerClient
-internal import LedgerModel
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -27,44 +24,23 @@ struct VoteOnProposal: AsyncParsableCommand {
   @Flag(help: "Vote yes even if the chain then waits for a validator that nobody runs.")
   var force = false
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      let (proposal, view) = try await ledger.readProposal(id)
+    try await connection.act { session in
+      let (proposal, view) = try await session.ledger.readProposal(id)
       if !json { view.show() }
-      if answer == .yes { try await ledger.checkRules(of: proposal.changes) }
-      if answer == .yes, proposal.status == .open {
-        try await ledger.checkStandstill(proposal.changes, force: force)
-        try await ledger.checkIndexKey(of: proposal.changes, for: connection)
-      }
-      var call = WireCastVote()
-      call.proposal = id
-      call.changes = proposal.changes
-      call.approve = answer == .yes
-      call.opinion = opinion ?? (answer == .yes ? "in favour" : "against")
+      let plan = try await session.vote(
+        on: id, proposal, approves: answer == .yes,
+        opinion: opinion ?? (answer == .yes ? "in favour" : "against"),
+        onStandstill: force ? .warn : .refuseUnlessForced
+      ) { try await connection.keeper(on: session.ledger) }
       try await perform(
-        ledger.prepareDecision("vote", call), by: identity, on: ledger,
-        done: answer == .yes ? "voted yes on \(id)" : "voted no on \(id)", json: json)
+        plan, in: session, done: answer == .yes ? "voted yes on \(id)" : "voted no on \(id)",
+        json: json)
       guard !json else { return }
-      let (_, after) = try await ledger.readProposal(id)
+      let (_, after) = try await session.ledger.readProposal(id)
       Terminal.print("\(id) is \(after.status.words): \(after.count)")
     }
-  }
-}
-
-extension RemoteLedger {
-  /// A proposal, proven, and how it stands.
-  func readProposal(_ id: String) async throws -> (WireProposal, ProposalView) {
-    let (proposal, answer) = try await proposal(id)
-    guard let proposal else {
-      throw Failure.refused(
-        "there is no proposal \(id): its absence is proven at \(answer.header.stateInWords)")
-    }
-    return (
-      proposal, ProposalView(id, proposal, roster: try await roster(), at: answer.header)
-    )
   }
 }

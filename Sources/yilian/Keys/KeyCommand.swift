@@ -65,8 +65,7 @@ extension KeyCommand {
     @Argument(help: "The key file.")
     var file: String
 
-    @Flag(help: "One JSON document on standard output.")
-    var json = false
+    @Flag(help: .json) var json = false
 
     struct View: Encodable {
       var name: String

@@ -23,8 +23,7 @@ extension KeyCommand {
     @Option(help: "Days before the end of that time from which a key is due.")
     var warnDays: UInt16 = 30
 
-    @Flag(help: "One JSON document on standard output.")
-    var json = false
+    @Flag(help: .json) var json = false
 
     struct View: Encodable {
       enum Status: String, Encodable {
@@ -63,8 +62,8 @@ extension KeyCommand {
         : end <= now ? .overdue : end <= now + UInt64(warnDays) * Self.dayMs ? .due : .good
       return View(
         name: holder.name, role: holder.role, signingKey: holder.keys[0].hex,
-        registered: TimeText.iso(sinceMs), ageDays: (now - since) / Self.dayMs,
-        rotateBy: TimeText.iso(end), status: status)
+        registered: isoTime(sinceMs), ageDays: (now - since) / Self.dayMs,
+        rotateBy: isoTime(end), status: status)
     }
 
     private func show(_ views: [View]) {

@@ -1,9 +1,7 @@
-internal import Cryptography
-internal import Foundation
+internal import Clocks
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 internal import Workflows
@@ -102,111 +100,15 @@ extension ChainsNetwork {
     }
     do {
       for chain in manifest.chains {
-        try await decide(chain.name, ledgers)
+        try await ManifestLinks(manifest, in: folder).decide(
+          on: chain.name, among: ledgers, clock: .system, by: folder.chain(chain.name).governors
+        ) { Terminal.print("\(chain.name): \($0.inShort), by decision \($1)") }
       }
     } catch {
       for ledger in ledgers.values { await ledger.connection.close() }
       throw error
     }
     for ledger in ledgers.values { await ledger.connection.close() }
-  }
-
-  private func decide(_ chain: String, _ ledgers: [String: RemoteLedger]) async throws {
-    guard let ledger = ledgers[chain] else { return }
-    let decision = JointDecision(ledger: ledger) { _ in }
-    try await decision.awaitOthers()
-    let missing = try await missing(chain, ledger, ledgers)
-    guard !missing.isEmpty else { return }
-    let governors = try await folder.chain(chain).governors(on: ledger)
-    for start in stride(from: 0, to: missing.count, by: Governance.changesPerProposal) {
-      let end = min(start + Governance.changesPerProposal, missing.count)
-      let id = "join-\(randomBytes(4).hex)"
-      let changes = Array(missing[start..<end])
-      try await decision.propose(
-        id, changes, because: "as the manifest says", hours: 1, by: governors)
-      try await decision.vote(id, by: governors)
-      try await decision.awaitEffect(id)
-      for change in changes { Terminal.print("\(chain): \(change.inShort), by decision \(id)") }
-    }
-  }
-
-  /// Chains that this one does not trust yet and should, then channels that it does not have yet.
-  private func missing(
-    _ chain: String, _ ledger: RemoteLedger, _ ledgers: [String: RemoteLedger]
-  ) async throws -> [WireChange] {
-    var links: [WireChange] = []
-    let registers = try await ledger.registers().registers
-    var shared: [WireChange] = []
-    var openings: [WireChange] = []
-    for other in manifest.chains.map(\.name) {
-      let channels = manifest.channels.filter {
-        $0.chains.contains(chain) && $0.other(than: chain) == other
-      }
-      guard !channels.isEmpty, let remote = ledgers[other] else { continue }
-      if try await ledger.trustedChain(remote.genesis.chainID).record == nil {
-        var record = try await remote.anchor()
-        record.revision = 1
-        record.trustingMs = ChainTrust.standardMs
-        links.append(WireChange.with { $0.trustChain = record })
-      }
-      for register in try await registers.following(
-        remote.registers().registers, of: remote.genesis, on: ledger.genesis)
-      {
-        shared.append(WireChange.with { $0.setRegister = register })
-      }
-      for channel in channels where try await ledger.terms(channel.id).terms == nil {
-        let terms = try terms(channel, from: chain, to: other, ledger, remote)
-        openings.append(WireChange.with { $0.setChannel = terms })
-      }
-    }
-    for channel in manifest.channels where channel.chains == [chain] {
-      guard let place = channel.place, let gateway = channel.gateway,
-        try await ledger.terms(channel.id).terms == nil
-      else { continue }
-      var terms = try terms(channel, from: chain, ledger)
-      terms.lead(to: place, through: gateway, suite: ledger.suite)
-      openings.append(WireChange.with { $0.setChannel = terms })
-    }
-    return links + shared + openings
-  }
-
-  /// What terms say whatever the other end is.
-  private func terms(
-    _ channel: ChainsManifest.Channel, from chain: String, _ ledger: RemoteLedger
-  ) throws -> WireChannelRecord {
-    var terms = WireChannelRecord()
-    terms.id = channel.id
-    terms.localChain = ledger.genesis.chainID.bytes.data
-    terms.messageTypes = channel.messageTypes
-    terms.window = channel.window
-    terms.maxTimeoutMs = channel.maxTimeoutHours * 3_600_000
-    terms.grounds = try (channel.grounds ?? []).filter { $0.chain == chain }.map { ground in
-      try WireGround.with {
-        $0.kind = try choice(
-          ground.kind ?? RecordKinds.invoice, "grounds.kind",
-          of: [RecordKinds.invoice] + RecordKinds.forwarded)
-        $0.recipient = ground.recipient
-        $0.region = ground.region ?? ""
-        $0.purpose = ground.purpose
-      }
-    }
-    return terms
-  }
-
-  private func terms(
-    _ channel: ChainsManifest.Channel, from chain: String, to other: String,
-    _ ledger: RemoteLedger, _ remote: RemoteLedger
-  ) throws -> WireChannelRecord {
-    var terms = try terms(channel, from: chain, ledger)
-    terms.remoteChain = remote.genesis.chainID.bytes.data
-    terms.mechanism = channel.mechanismOrDefault
-    terms.carriers = manifest.carriers(of: chain)
-    terms.remoteRouters = try manifest.routers(of: other, for: channel).map { router in
-      let home = folder.home(ofRouter: router.name)
-      let configuration = try RouterConfiguration(home: home)
-      return try WireRouterRecord(keyFile: home.appending(path: configuration.key))
-    }
-    return terms
   }
 }
 

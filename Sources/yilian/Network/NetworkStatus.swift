@@ -3,7 +3,6 @@ internal import LedgerClient
 internal import NetworkLayout
 internal import Wire
 internal import Wording
-internal import Workflows
 
 extension NetworkCommand {
   struct Status: AsyncParsableCommand {
@@ -24,8 +23,7 @@ extension NetworkCommand {
     @Flag(help: "Show in one line per node why the chain does not advance.")
     var why = false
 
-    @Flag(help: "One JSON document on standard output.")
-    var json = false
+    @Flag(help: .json) var json = false
 
     func validate() throws {
       guard (dir == nil) != nodes.isEmpty else {

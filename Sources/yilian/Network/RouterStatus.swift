@@ -2,6 +2,7 @@ internal import Foundation
 internal import LedgerClient
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// The status of a router, as it reports itself.
 struct RouterStatus: Codable {
@@ -172,7 +173,7 @@ extension RouterStatus.Gateway.Lane {
   fileprivate var reasons: [Words] {
     var reasons: [Words] = []
     if let why {
-      reasons.append("stalled since \(TimeText.iso(sinceMs ?? 0)): \(Words(finished: why))")
+      reasons.append("stalled since \(isoTime(sinceMs ?? 0)): \(Words(finished: why))")
     } else if reached == false {
       reasons.append("\(from) has not been reached yet")
     } else if let pending, pending > 0 {

@@ -20,8 +20,7 @@ struct ReadCommand: ParsableCommand {
 
   @OptionGroup var dialects: DialectOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() throws {
     let reader = FileReader(invoices: try dialects.parser())

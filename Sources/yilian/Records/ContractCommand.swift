@@ -3,6 +3,7 @@ internal import BuiltinContracts
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wording
+internal import Workflows
 
 struct ContractCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -18,8 +19,7 @@ struct ShowContract: ParsableCommand {
 
   @Argument(help: "The contract. (default: a line for each)")
   var name: String?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() throws {
     let all = BuiltinContracts.all.map(ContractView.init)

@@ -1,10 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -22,35 +19,14 @@ struct ForwardRecord<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Kind>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Kind.recorder)
-      // The other chain must learn of an annulled record too.
-      let (value, _) = try await ledger.existingValue(name.asset)
-      guard let record = BuiltinContracts.record(value, in: name.asset.namespace),
-        let route = RecordRoute(record, named: name.record)
-      else { return }
-      var body = RecordForwarded.with {
-        ($0.record, $0.version) = (name.record, record.head.version)
+    try await connection.act(as: Kind.recorder) { session in
+      guard let plan = try await session.forward(name.asset, over: crossing.needed()) else {
+        return
       }
-      var packet = try crossing.neededPacket(route.messageType, body)
-      var content: [UInt8]?
-      if route.isInForce, !record.head.contents.isEmpty {
-        repeat {
-          body.copy += 1
-          packet.body = body.encoded.data
-        } while try await ledger.isSent(packet)
-        let use = try await ledger.openUnlessPublic(
-          [name.asset], for: packet.purpose, at: packet.channel, by: identity)
-        content = try await ledger.pack(
-          name.asset, into: &packet, under: use, by: identity, timeMs: nowMs())
-      }
-      try await cross(
-        packet, content: content, by: identity, on: ledger, done: "forwarded \(name.record)",
-        json: json)
+      try await perform(plan, in: session, done: "forwarded \(name.record)", json: json)
     }
   }
 }
@@ -74,46 +50,22 @@ struct AdoptRecord<Kind: RecordDomain>: AsyncParsableCommand {
   var owner: String?
   @Option(help: "The person's identity number.")
   var person: String?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Kind.recorder)
-      let asset = Kind.asset(try await recordName(on: ledger))
-      let (record, header) = try await ledger.existingRecord(asset)
+    try await connection.act(as: Kind.recorder) { session in
+      let asset = Kind.asset(try await session.recordName(name))
+      let (record, header) = try await session.ledger.existingRecord(asset)
       guard !record.head.origin.adopted else {
         if person != nil { Terminal.error("'yilian \(Kind.name) attribute' names the person now") }
         guard !json else { return try Terminal.json(RecordView(asset.key, record, at: header)) }
         return Terminal.print("\(asset.key) is adopted already")
       }
-      guard record.head.packet != nil else {
-        throw Failure.refused("no contents of \(asset.key) came from another chain")
-      }
-      var draft = RecordDraft.with { $0.owner = owner ?? "" }
-      if let person {
-        let tag = try await ledger.blindIndex(for: identity).person(person)
-        draft.subjects.subjects = [RecordSubject.with { $0.tag = tag.bytes.data }]
-      }
-      let reason = opening.reason("\(Kind.name) adopt", by: identity)
-      let use = try await ledger.openUnlessPublic(
-        [asset], for: reason.purpose, at: reason.operator, by: identity)
-      try await perform(
-        ledger.prepareAdoption(
-          of: asset, record.head, as: draft, under: use, by: identity, timeMs: nowMs()),
-        by: identity, on: ledger, done: "adopted \(asset.key)", json: json)
+      let plan = try await session.adopt(
+        asset, record.head, owner: owner, person: person,
+        for: opening.purpose ?? "\(Kind.name) adopt",
+        at: opening.person.name ?? session.identity.member)
+      try await perform(plan, in: session, done: "adopted \(asset.key)", json: json)
     }
-  }
-
-  private func recordName(on ledger: RemoteLedger) async throws -> String {
-    guard let packet = PacketName(argument: name),
-      try await ledger.terms(packet.channel).terms != nil
-    else { return name }
-    let received = try await ledger.message(
-      RelayReceivedPacket.self, of: RelayContract.received(packet.channel, packet.sequence))
-    guard let body = received.message?.packet.body.octets,
-      let forwarded = try? RecordForwarded(strict: body, limit: Limits.valueBytes)
-    else { throw Failure.refused("packet \(packet) brought no record: see 'yilian packet list'") }
-    return forwarded.record
   }
 }

@@ -1,19 +1,10 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
-internal import Documents
-internal import Foundation
-internal import LedgerClient
-internal import LedgerModel
-internal import LightVerifier
-internal import NetworkLayout
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
 /// Records what files say, of any size, in signed batches.
-struct ImportRecords<Kind: RecordDomain>: AsyncParsableCommand {
+struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "import",
@@ -29,7 +20,7 @@ struct ImportRecords<Kind: RecordDomain>: AsyncParsableCommand {
   @Argument(help: "Files, ZIP archives, or folders with everything in them.")
   var paths: [String]
   @OptionGroup var connection: ConnectionOptions
-  @OptionGroup var reading: Kind.Reading
+  @OptionGroup var flags: Kind.Options
   @Option(help: "The member who owns the records (default: the one who imports).")
   var owner: String?
   @Option(
@@ -63,7 +54,7 @@ struct ImportRecords<Kind: RecordDomain>: AsyncParsableCommand {
       if !json { records.show = { Terminal.print($0, $1) } }
       records.progress = { Terminal.progress("\($0)") }
       records.readsNamedFiles = true
-      outcome = try await records.run(list, reading: reading)
+      outcome = try await records.run(list, reading: flags.reading)
     }
     if json { try Terminal.json(outcome) }
     let summary: Words =

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
+internal import Clocks
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
@@ -44,8 +44,7 @@ struct ListRecords<Kind: RecordDomain>: AsyncParsableCommand {
   var from: UInt32?
   @Option(help: "The last day, yyyymmdd. (default: the first)")
   var to: UInt32?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   /// Help shows only the parties that this kind has lists of.
   private static func shown(for party: String, help: String) -> ArgumentHelp {
@@ -111,10 +110,9 @@ struct ListRecords<Kind: RecordDomain>: AsyncParsableCommand {
 
   private func listed(in lists: [AssetID], on ledger: RemoteLedger) async throws -> ListedRecords {
     guard lists.isEmpty else { return try await ledger.records(of: Kind.name, in: lists) }
-    let identity = try connection.identity(default: Kind.recorder)
-    var owner = AccountOwner()
-    (owner.person, owner.unit) = (person, unit)
-    let tags = try await owner.tags(for: identity, on: ledger)
+    let session = Session(
+      ledger, as: try connection.identity(default: Kind.recorder), clock: .system)
+    let tags = try await session.tags(of: person.map(AccountOwner.person) ?? .unit(unit ?? ""))
     return try await ledger.records(of: Kind.name, in: year ?? 0, concerning: tags)
   }
 

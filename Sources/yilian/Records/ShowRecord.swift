@@ -32,8 +32,7 @@ struct ShowRecord<Kind: RecordDomain>: AsyncParsableCommand {
   @Flag(help: "Only the facts: leave the sealed contents closed.")
   var facts = false
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in

@@ -1,10 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
-internal import LedgerClient
 internal import LedgerModel
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -16,6 +12,8 @@ struct ReasonOptions: ParsableArguments {
     name: .customLong("operator"),
     help: "Who decided: a staff number or a desk, not a person's name.")
   var person: String?
+
+  var value: Decision { Decision(reason: reason, by: person) }
 }
 
 /// What every step says beside its record.
@@ -24,12 +22,7 @@ struct StepOptions: ParsableArguments {
   @Option(help: "The version that the decision is based on. (default: the newest)")
   var basedOn: UInt32?
 
-  func step(_ record: String, _ head: RecordHead) -> RecordStep {
-    RecordStep.with {
-      ($0.record, $0.version) = (record, basedOn ?? head.version)
-      ($0.reason, $0.operator) = (why.reason ?? "", why.person ?? "")
-    }
-  }
+  var value: Decision { Decision(reason: why.reason, by: why.person, basedOn: basedOn) }
 }
 
 /// Takes a step that a kind declares, such as `yilian settlement revoke 460100:S1`.
@@ -60,13 +53,12 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
   }
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Kind.recorder)
-      let (record, header) = try await ledger.existingRecord(name.asset)
-      let call = decision.step(name.record, record.head)
-      let status = type(of: record).inWords(Kind.contract.method(step)?.transition?.to ?? "")
+    guard let method = Kind.contract.method(step) else { return }
+    try await connection.act(as: Kind.recorder) { session in
+      let (record, header) = try await session.ledger.existingRecord(name.asset)
+      let status = type(of: record).inWords(method.transition?.to ?? "")
       // Who repeats a command after a lost answer is done.
-      if record.statusInWords == status, record.head.hands.last == identity.member {
+      if session.hasTaken(method, with: record) {
         guard !options.json else {
           return try Terminal.json(RecordView(name.record, record, at: header))
         }
@@ -74,9 +66,8 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
           "on the ledger already, proven at height \(header.executed.height): "
             + "\(name.record) is \(status)")
       }
-      try await options.run(
-        ledger.prepare(Kind.name, step, call), by: identity, on: ledger,
-        done: "\(name.record) is \(status)")
+      let plan = session.step(step, with: name.asset, record.head, decision.value)
+      try await options.run(plan, in: session, done: "\(name.record) is \(status)")
     }
   }
 }
@@ -94,11 +85,7 @@ struct AnnulRecord<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      try await options.run(
-        ledger.prepare(Kind.name, Annulment.method, RecordAnnul.with { $0.record = name.record }),
-        by: connection.identity(), on: ledger, done: "annulled \(name.record)")
-    }
+    try await options.run(connection, done: "annulled \(name.record)") { $0.annul(name.asset) }
   }
 }
 
@@ -116,11 +103,9 @@ struct AddRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Kind.recorder)
-      let call = try await ledger.prepareReader(reader, of: name.asset, by: identity)
-      try await options.run(
-        call, by: identity, on: ledger, done: "\(reader) may read \(name.record)")
+    try await options.run(connection, as: Kind.recorder, done: "\(reader) may read \(name.record)")
+    {
+      try await $0.addReader(reader, to: name.asset)
     }
   }
 }
@@ -140,14 +125,9 @@ struct RemoveRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      var call = RecordRemoveReader()
-      call.record = name.record
-      call.member = reader
-      try await options.run(
-        ledger.prepare(Kind.name, "removeReader", call),
-        by: connection.identity(default: Kind.recorder), on: ledger,
-        done: "\(reader) may no longer read \(name.record)")
+    let done: Words = "\(reader) may no longer read \(name.record)"
+    try await options.run(connection, as: Kind.recorder, done: done) {
+      $0.removeReader(reader, from: name.asset)
     }
   }
 }
@@ -166,24 +146,13 @@ struct AttributeRecord<Kind: RecordDomain>: AsyncParsableCommand {
 
   @OptionGroup var name: RecordName<Kind>
   @OptionGroup var connection: ConnectionOptions
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Kind.recorder)
-      let tag = try await owner.tags(for: identity, on: ledger).first ?? .zero
-      let call = RecordAttribute.with {
-        $0.record = name.record
-        $0.subjects.subjects = [
-          RecordSubject.with {
-            ($0.part, $0.tag) = (owner.unit == nil ? .person : .unit, tag.bytes.data)
-          }
-        ]
-      }
-      try await options.run(
-        ledger.prepare(Kind.name, "attribute", call), by: identity, on: ledger,
-        done: "named whom \(name.record) concerns")
+    let done: Words = "named whom \(name.record) concerns"
+    try await options.run(connection, as: Kind.recorder, done: done) {
+      try await $0.attribute(name.asset, to: owner.value)
     }
   }
 }

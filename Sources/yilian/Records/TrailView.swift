@@ -10,6 +10,7 @@ internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// How much of a trail is shown, and where its proof goes.
 struct TrailOptions: ParsableArguments {
@@ -19,8 +20,7 @@ struct TrailOptions: ParsableArguments {
   @Option(help: "Write the self-contained proof here; check it with 'yilian verify'.")
   var bundle: String?
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func validate() throws {
     if let most, most < 1 { throw ValidationError("--most is \(most): use 1 or more.") }
@@ -84,7 +84,7 @@ struct TrailView: Encodable {
         event.operation == "use"
         ? try? AuthorisationReason(strict: event.details, limit: Limits.valueBytes) : nil
       return Event(
-        sequence: event.sequence, time: TimeText.iso(event.timeMs), height: event.height,
+        sequence: event.sequence, time: isoTime(event.timeMs), height: event.height,
         operation: event.operation, message: Self.message(of: event), actor: event.actor,
         transaction: event.transactionID.hex, digest: digest.hex, purpose: reason?.purpose,
         operator: reason?.operator, details: Self.details(of: event))

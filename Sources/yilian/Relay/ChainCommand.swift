@@ -4,7 +4,6 @@ internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 internal import Workflows
@@ -13,13 +12,6 @@ struct ChainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "chain", abstract: "Lets this chain trust another.",
     subcommands: [LinkChain.self])
-}
-
-/// For how long another chain's newest known header is believed.
-enum ChainTrust {
-  static let dayMs: UInt64 = 24 * 3_600_000
-  static let standardDays: UInt64 = 30
-  static let standardMs = standardDays * dayMs
 }
 
 /// A joint decision to believe another chain's headers.
@@ -50,8 +42,7 @@ struct LinkChain: AsyncParsableCommand {
   @Option(help: "Hours for voting, at block time.")
   var deadline: UInt64 = 168
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func validate() throws {
     guard 7...366 ~= trustingDays else {
@@ -92,26 +83,15 @@ struct LinkChain: AsyncParsableCommand {
         Terminal.print("already trusted, revision \(known.revision): use --again to trust it again")
       }
     } else {
-      let revision = (known?.revision ?? 0) + 1
-      let record = try await record(genesis, other, revision, after: nil)
-      view = TrustView(record)
-      let decision = JointDecision(ledger: ledger) { if !json { Terminal.print($0) } }
-      let outcome = try await decision.settle(
-        "trust-\(genesis.name.prefix(24))-\(genesis.chainID.hex.prefix(8))-\(revision)",
-        [WireChange.with { $0.trustChain = record }],
-        because: "to exchange packets with \(genesis.name)", hours: deadline,
-        by: try await connection.governors(on: ledger),
-        agrees: { changes in
-          guard changes.count == 1, let proposed = changes.first?.trustChain else { return false }
-          return try await proposed
-            == self.record(genesis, other, revision, after: proposed.after)
-        },
-        show: { changes in
-          guard let proposed = changes.first?.trustChain else { return }
-          view = TrustView(proposed)
-          if !json { view.show() }
-        })
-      view.decision = outcome
+      view = TrustView(WireChainRecord(first: genesis))
+      let decision = try await JointDecision(on: ledger, json: json).trust(
+        genesis, through: other, revision: (known?.revision ?? 0) + 1, days: trustingDays,
+        hours: deadline, by: connection.governors(on: ledger)
+      ) { record in
+        view = TrustView(record)
+        if !json { view.show() }
+      }
+      view.decision = decision
     }
     if let other {
       view.trustsBack = try await other.trustedChain(ledger.genesis.chainID).record != nil
@@ -124,26 +104,6 @@ struct LinkChain: AsyncParsableCommand {
           + "there as well"
       )
     }
-  }
-
-  /// What is proven here of the other chain, to be believed above a height.
-  private func record(
-    _ genesis: Genesis, _ other: RemoteLedger?, _ revision: UInt64, after height: UInt64?
-  ) async throws -> WireChainRecord {
-    var record: WireChainRecord
-    if let other {
-      record = try await other.anchor(at: height)
-    } else {
-      record = WireChainRecord(first: genesis)
-      guard nowMs() < genesis.timeMs + trustingDays * ChainTrust.dayMs else {
-        throw Failure.usage(
-          "\(genesis.name) was founded more than \(trustingDays) days ago: name one of its nodes "
-            + "with --chain-node, to trust it from its newest header on")
-      }
-    }
-    record.revision = revision
-    record.trustingMs = trustingDays * ChainTrust.dayMs
-    return record
   }
 }
 
@@ -174,7 +134,7 @@ struct TrustView: Encodable {
     revision = record.revision
     epoch = record.epoch
     after = record.after
-    time = TimeText.iso(record.timeMs)
+    time = isoTime(record.timeMs)
     trustingDays = record.trustingMs / ChainTrust.dayMs
     validators = record.validators.map {
       Validator(name: $0.name, key: $0.signingKey.octets.hex)

@@ -3,6 +3,7 @@ internal import Cryptography
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// How far the other chain is followed.
 struct ClientView: Encodable {
@@ -36,7 +37,7 @@ struct ClientView: Encodable {
     epoch = client?.epoch ?? record.epoch
     height = client?.height ?? record.after
     let timeMs = client?.timeMs ?? record.timeMs
-    time = TimeText.iso(timeMs)
+    time = isoTime(timeMs)
     ageMs = nowMs - min(nowMs, timeMs)
     trustingDays = record.trustingMs / ChainTrust.dayMs
     isFollowed = client != nil
@@ -62,7 +63,7 @@ struct ChannelView: Encodable {
       self.packet = "\(packet.channel):\(packet.sequence)"
       messageType = packet.messageType
       recipient = packet.recipient
-      timeout = TimeText.iso(packet.timeoutMs)
+      timeout = isoTime(packet.timeoutMs)
       timeoutMs = packet.timeoutMs
     }
   }

@@ -22,12 +22,9 @@ struct IdentityCommand: ParsableCommand {
 
 /// A statement with the signatures that it has so far, in a file that members pass on.
 struct StatementFile {
-  var message = RelayRecognise()
+  let message: RelayRecognise
 
-  init(_ statement: [UInt8], remoteSignature: [UInt8]) {
-    message.statement = statement.data
-    message.remoteSignature = remoteSignature.data
-  }
+  init(_ message: RelayRecognise) { self.message = message }
 
   init(_ path: String) throws {
     do {
@@ -80,8 +77,7 @@ struct StateIdentity: AsyncParsableCommand {
   var out: String
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var otherChain: OtherChainOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func validate() throws {
     guard 1...366 ~= days else { throw ValidationError("--days is \(days): use 1 to 366.") }
@@ -92,41 +88,19 @@ struct StateIdentity: AsyncParsableCommand {
   }
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      let own = try await ledger.member(identity.member)
-      let (terms, answer) = try await ledger.terms(channel)
-      guard let terms else { throw Failure.noChannel(channel, answer.header) }
-      let chain = terms.remoteChain.octets
+    try await connection.act { session in
+      let chain = try await session.ledger.existingTerms(channel).remoteChain.octets
       try await withOther(otherChain, of: chain, beside: connection.dir) { other in
         guard let other else { throw Failure.otherChainMissing(chain) }
-        let known = try await other.identity(of: own.id, from: terms.localChain.octets).identity
-        var statement = RelayIdentityStatement()
-        let (version, overflow) = (known?.version ?? 0).addingReportingOverflow(1)
-        guard !overflow else {
-          throw Failure.refused(
-            "\(own.id) has revoked all versions there: use another member of this chain")
-        }
-        statement.version = version
-        statement.remoteChain = terms.localChain
-        statement.remoteMember = own.id
-        statement.remoteKey = own.signingKey.data
-        statement.localChain = terms.remoteChain
-        statement.localMember = member
-        statement.localKey = try await other.member(member).signingKey.data
-        statement.scope = scope
-        statement.validFromMs = nowMs()
-        statement.validUntilMs = statement.validFromMs + days * ChainTrust.dayMs
-        let bytes = statement.encoded
-        let file = StatementFile(
-          bytes, remoteSignature: try ledger.sign(statement: bytes, by: identity))
-        try file.write(to: out)
+        let (statement, message) = try await session.state(
+          being: member, on: other, scope: scope, days: days)
+        try StatementFile(message).write(to: out)
         let view = StatementView(statement)
         if json { return try Terminal.json(view) }
         view.show()
         Terminal.print(
-          "signed by \(own.id) in \(out): \(member) accepts it on \(other.genesis.name) with "
-            + "'yilian identity recognise \(out)'")
+          "signed by \(statement.remoteMember) in \(out): \(member) accepts it on "
+            + "\(other.genesis.name) with 'yilian identity recognise \(out)'")
       }
     }
   }
@@ -149,32 +123,26 @@ struct RecogniseIdentity: AsyncParsableCommand {
   var wait: UInt64 = 60
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var otherChain: OtherChainOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      var call = try StatementFile(file).message
-      let statement = try StatementFile(file).statement(in: file)
-      guard statement.localMember == identity.member else {
+    try await connection.act { session in
+      let signed = try StatementFile(file)
+      let statement = try signed.statement(in: file)
+      guard statement.localMember == session.identity.member else {
         throw Failure.usage(
           "\(file) is about \(statement.localMember): only that member can accept it")
       }
       if !json { StatementView(statement).show() }
-      call.localSignature =
-        try ledger.sign(statement: call.statement.octets, by: identity).data
       let chain = statement.remoteChain.octets
-      try await withOther(otherChain, of: chain, beside: connection.dir) { other in
+      let plan = try await withOther(otherChain, of: chain, beside: connection.dir) { other in
         guard let other else { throw Failure.otherChainMissing(chain) }
-        let evidence = HeaderEvidence(ledger: ledger, other: other)
-        let router = try await connection.router(on: ledger)
-        (call.header, call.proof) = try await evidence.registration(
-          of: statement.remoteMember, router: router, within: .seconds(wait))
+        return try await session.recognise(
+          signed.message, of: statement.remoteMember, on: other,
+          router: connection.router(on: session.ledger), waitSeconds: wait)
       }
-      try await perform(
-        ledger.prepareRelay("recognise", call), by: identity, on: ledger,
-        done: "\(statement.remoteMember) is recognised as \(statement.localMember)", json: json)
+      let done: Words = "\(statement.remoteMember) is recognised as \(statement.localMember)"
+      try await perform(plan, in: session, done: done, json: json)
     }
   }
 }
@@ -182,5 +150,19 @@ struct RecogniseIdentity: AsyncParsableCommand {
 extension Failure {
   static func otherChainMissing(_ chain: [UInt8]) -> Failure {
     .usage("chain \(chain.hex) is not found: name it with --other DIR, or --other URL GENESIS")
+  }
+}
+
+extension ConnectionOptions {
+  /// A router of this chain whose key is in the folder, if there is one.
+  func router(on ledger: RemoteLedger) async throws -> Identity? {
+    guard let dir else { return nil }
+    let folder = NetworkFolder(dir)
+    for id in try folder.readManifest().members {
+      let member = try await ledger.member(id)
+      guard member.roles.contains(RelayContract.router), !member.isSuspended else { continue }
+      return try Identity.open(folder.key(of: id), passphrase: folder.passphrase)
+    }
+    return nil
   }
 }

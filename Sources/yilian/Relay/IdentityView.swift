@@ -3,6 +3,7 @@ internal import Cryptography
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// What a statement of identity says.
 struct StatementView: Encodable {
@@ -26,8 +27,8 @@ struct StatementView: Encodable {
     localMember = statement.localMember
     localKey = statement.localKey.octets.hex
     scope = statement.scope
-    validFrom = TimeText.iso(statement.validFromMs)
-    validUntil = TimeText.iso(statement.validUntilMs)
+    validFrom = isoTime(statement.validFromMs)
+    validUntil = isoTime(statement.validUntilMs)
   }
 
   func show() {
@@ -76,8 +77,8 @@ struct IdentityView: Encodable {
         statement: StatementView(recognition.statement),
         state: recognition.state(
           isNewest: index == newest, localKey: localKey, timeMs: header.timeMs),
-        recognised: TimeText.iso(recognition.recognisedMs),
-        revoked: recognition.revokedMs == 0 ? nil : TimeText.iso(recognition.revokedMs))
+        recognised: isoTime(recognition.recognisedMs),
+        revoked: recognition.revokedMs == 0 ? nil : isoTime(recognition.revokedMs))
     }
     proven = ProvenState(header)
   }

@@ -27,7 +27,7 @@ struct OtherChainOptions: ParsableArguments {
     switch other.count {
     case 1: ledger = try await NetworkFolder(other[0]).ledger()
     case 2:
-      ledger = try await RemoteLedger.open(
+      ledger = try await NodeAddress.open(
         [NodeAddress(other[0])], genesis: URL(filePath: other[1]))
     default:
       guard let dir, let folder = try Self.folder(of: chainID, beside: dir) else { return nil }

@@ -1,10 +1,9 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
-internal import Wire
 internal import Wording
+internal import Workflows
 
 struct PacketCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -14,26 +13,6 @@ struct PacketCommand: ParsableCommand {
       SendPacket.self, CallMethod.self, ListPackets.self, ShowPacket.self, TracePacket.self,
       VerifyPacket.self, SendDocument.self, OpenPacket.self, BenchPackets.self,
     ])
-}
-
-/// CHANNEL:SEQUENCE; a channel's id may have colons itself.
-struct PacketName: ExpressibleByArgument, CustomStringConvertible {
-  let channel: String
-  let sequence: UInt64
-
-  init(channel: String, sequence: UInt64) {
-    (self.channel, self.sequence) = (channel, sequence)
-  }
-
-  init?(argument: String) {
-    guard let colon = argument.lastIndex(of: ":"), colon != argument.startIndex,
-      let sequence = UInt64(argument[argument.index(after: colon)...]), sequence > 0
-    else { return nil }
-    channel = String(argument[..<colon])
-    self.sequence = sequence
-  }
-
-  var description: String { "\(channel):\(sequence)" }
 }
 
 /// Which way packets pass: each direction of a channel counts its own.
@@ -61,8 +40,7 @@ struct ListPackets: AsyncParsableCommand {
   @Option(help: "Maximum number of packets in each direction, 1 to 1000.")
   var limit: UInt64 = 20
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct View: Encodable {
     var sent: [PacketView]
@@ -76,8 +54,7 @@ struct ListPackets: AsyncParsableCommand {
 
   func run() async throws {
     try await withLedger(connection) { ledger in
-      let (terms, answer) = try await ledger.terms(channel)
-      guard terms != nil else { throw Failure.noChannel(channel, answer.header) }
+      _ = try await ledger.existingTerms(channel)
       let (state, last) = try await ledger.message(
         RelayChannelState.self, of: RelayContract.channel(channel))
       var view = View(sent: [], received: [], proven: ProvenState(last.header))
@@ -129,8 +106,7 @@ struct ShowPacket: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var direction: DirectionOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in

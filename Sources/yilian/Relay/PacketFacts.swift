@@ -1,4 +1,3 @@
-internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -20,7 +19,7 @@ protocol PacketFacts: Sendable {
 
 /// Asks a node, and keeps what it answered.
 final class AskedFacts: PacketFacts {
-  private let ledger: RemoteLedger
+  let ledger: RemoteLedger
   private let kept = Mutex(WireChainProofs())
 
   init(_ ledger: RemoteLedger) { self.ledger = ledger }
@@ -54,10 +53,6 @@ final class AskedFacts: PacketFacts {
     let answer = try await ledger.headerProof(at: height)
     kept.withLock { $0.headers.append(answer.proof) }
     return answer.header
-  }
-
-  func refusals(until end: UInt64?, since timeMs: UInt64) async throws -> [PacketTrace.Refused] {
-    try await ledger.refusals(until: end, since: timeMs)
   }
 }
 

@@ -3,6 +3,7 @@ internal import Cryptography
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// The way of a packet over both chains.
 struct PacketTrace: Encodable {
@@ -51,7 +52,7 @@ struct PacketTrace: Encodable {
   mutating func add(_ step: Words, _ event: AssetEvent, on chain: String, _ detail: Words) {
     steps.append(
       Step(
-        chain: chain, step: step, time: TimeText.iso(event.timeMs), height: event.height,
+        chain: chain, step: step, time: isoTime(event.timeMs), height: event.height,
         by: event.actor, transaction: event.transactionID.hex, detail: detail))
   }
 

@@ -6,6 +6,7 @@ internal import RouterCore
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 // Who opened the packet's content on its way and sealed it anew. No contract checks the signatures.
 
@@ -29,7 +30,7 @@ extension PacketTracer {
       }
       trace.steps.append(
         PacketTrace.Step(
-          chain: chain.genesis.name, step: "re-encrypted", time: TimeText.iso(body.timeMs),
+          chain: chain.genesis.name, step: "re-encrypted", time: isoTime(body.timeMs),
           height: nil, by: body.router, transaction: nil,
           detail: "from \(body.suiteIn) to \(body.suiteOut), by the router's clock"))
       trace.expect(

@@ -1,5 +1,4 @@
 internal import BuiltinContracts
-internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -22,7 +21,7 @@ extension PacketTracer {
   }
 }
 
-extension RemoteLedger {
+extension AskedFacts {
   /// Most records of a log that are looked through for refusals.
   private static let recordsMax: UInt64 = 20_000
   /// Most refusals of a chain that are shown.
@@ -33,11 +32,11 @@ extension RemoteLedger {
     until end: UInt64?, since timeMs: UInt64
   ) async throws -> [PacketTrace.Refused] {
     var last = end ?? 0
-    if end == nil { last = try await newestHeader()?.executed.logSize ?? 0 }
+    if end == nil { last = try await ledger.newestHeader()?.executed.logSize ?? 0 }
     var found: [PacketTrace.Refused] = []
     for position in try await candidates(until: last).suffix(Self.shownMax).reversed() {
-      let receipt = try await receipt(at: position)
-      guard try await provenHeader(at: receipt.height).timeMs >= timeMs else { break }
+      let receipt = try await ledger.receipt(at: position)
+      guard try await ledger.provenHeader(at: receipt.height).timeMs >= timeMs else { break }
       let outcome = ReceiptOutcome(receipt)
       if let index = found.firstIndex(where: {
         $0.sentence == outcome.sentence && $0.by == receipt.member && $0.method == receipt.method
@@ -57,7 +56,8 @@ extension RemoteLedger {
   private func candidates(until end: UInt64) async throws -> [UInt64] {
     var positions: [UInt64] = []
     guard end > 0 else { return [] }
-    for try await item in try await connection.events(from: end - min(end, Self.recordsMax)) {
+    for try await item in try await ledger.connection.events(from: end - min(end, Self.recordsMax))
+    {
       if item.kind == .receipt, let receipt = try? Receipt(decoding: item.record.octets),
         receipt.contract == RelayContract.name, !receipt.isDone
       {

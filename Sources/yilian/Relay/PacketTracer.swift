@@ -5,6 +5,7 @@ internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Follows a packet by what both chains prove.
 struct PacketTracer {

@@ -3,6 +3,7 @@ internal import Cryptography
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// A packet as one chain has it.
 struct PacketView: Encodable {
@@ -53,7 +54,7 @@ struct PacketView: Encodable {
     schema = packet.schema == 0 ? "" : "\(packet.schema)/\(packet.schemaVersion)"
     sender = packet.sender
     recipient = packet.recipient
-    timeout = TimeText.iso(packet.timeoutMs)
+    timeout = isoTime(packet.timeoutMs)
     policy = packet.policy
     purpose = packet.purpose
     businessKey = packet.businessKey

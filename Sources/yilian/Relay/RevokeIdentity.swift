@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import LedgerClient
-internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Ends a recognition, on this chain or on the other.
 struct RevokeIdentity: AsyncParsableCommand {
@@ -28,8 +28,7 @@ struct RevokeIdentity: AsyncParsableCommand {
   var timeoutSeconds: UInt64 = 3_600
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var otherChain: OtherChainOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func validate() throws {
     guard (member == nil) != (to == nil) else {
@@ -40,37 +39,22 @@ struct RevokeIdentity: AsyncParsableCommand {
   }
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      let (terms, answer) = try await ledger.terms(channel)
-      guard let terms else { throw Failure.noChannel(channel, answer.header) }
-      guard let member else { return try await tell(ledger, identity, terms) }
-      var call = RelayRevoke()
-      call.remoteChain = terms.remoteChain
-      call.remoteMember = member
+    try await connection.act { session in
+      let terms = try await session.ledger.existingTerms(channel)
+      if let member {
+        let plan = session.revokeRecognition(of: member, terms)
+        return try await perform(
+          plan, in: session, done: "\(member) is no longer recognised", json: json)
+      }
+      let version =
+        if let signed { signed } else { try await recognised(session.identity.member, terms) }
+      var crossing = Crossing(over: channel, to: to ?? "")
+      crossing.timeoutSeconds = timeoutSeconds
+      crossing.purpose = "identity"
       try await perform(
-        ledger.prepareRelay("revoke", call), by: identity, on: ledger,
-        done: "\(member) is no longer recognised", json: json)
+        session.revokeStatements(upTo: version, over: crossing), in: session,
+        done: "sent the revocation of statements up to version \(version)", json: json)
     }
-  }
-
-  private func tell(
-    _ ledger: RemoteLedger, _ identity: Identity, _ terms: WireChannelRecord
-  ) async throws {
-    var revoke = RelayRevokeIdentity()
-    revoke.version =
-      if let signed { signed } else { try await recognised(identity.member, terms) }
-    var crossing = CrossingOptions()
-    crossing.channel = channel
-    crossing.to = to
-    crossing.timeoutSeconds = timeoutSeconds
-    let purpose = "identity"
-    crossing.why = purpose
-    crossing.policy = "default"
-    guard let packet = crossing.packet("identity.revoke", revoke) else { return }
-    try await cross(
-      packet, content: nil, by: identity, on: ledger,
-      done: "sent the revocation of statements up to version \(revoke.version)", json: json)
   }
 
   /// The newest version that the other chain knows.

@@ -35,8 +35,7 @@ extension RouterCommand {
     @Flag(help: "Show in one line per channel what it waits for.")
     var why = false
 
-    @Flag(help: "One JSON document on standard output.")
-    var json = false
+    @Flag(help: .json) var json = false
 
     func validate() throws {
       guard (dir == nil) != (home == nil) else {

@@ -1,11 +1,9 @@
 internal import ArgumentParser
-internal import BuiltinContracts
 internal import Foundation
-internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
-internal import Wire
 internal import Wording
+internal import Workflows
 
 struct SendPacket: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
@@ -29,36 +27,26 @@ struct SendPacket: AsyncParsableCommand {
   var policy = "default"
   @Option(help: "Seconds within which it must be received.")
   var timeoutSeconds: UInt64 = 3_600
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func validate() throws { try checkTimeout(seconds: timeoutSeconds) }
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
+    try await connection.act { session in
       let content = try Files.read(URL(filePath: file))
       guard content.count <= Self.contentMax else {
         throw Failure.usage("\(file) has \(content.count) bytes: send at most \(Self.contentMax)")
       }
-      var notice = RelayNotice()
-      notice.matter = matter
-      var packet = RelayPacket()
-      packet.channel = channel
-      packet.messageType = "notice"
-      packet.schema = 1
-      packet.schemaVersion = 1
-      packet.recipient = to
-      packet.timeoutMs = timeMs(inSeconds: timeoutSeconds)
-      packet.policy = policy
-      packet.purpose = purpose
-      packet.businessKey = businessKey
-      packet.body = notice.encoded.data
-      let (name, receipt) = try await submit(packet, content: content, by: identity, on: ledger)
+      var crossing = Crossing(over: channel, to: to)
+      crossing.timeoutSeconds = timeoutSeconds
+      crossing.purpose = purpose
+      crossing.policy = policy
+      let (name, height) = try await session.send(
+        session.notice(content, matter: matter, key: businessKey, over: crossing))
       if json {
-        try Terminal.json(["packet": "\(name)", "height": "\(receipt.height)"])
+        try Terminal.json(["packet": "\(name)", "height": "\(height)"])
       } else {
-        Terminal.print("sent packet \(name) at height \(receipt.height)")
+        Terminal.print("sent packet \(name) at height \(height)")
       }
     }
   }

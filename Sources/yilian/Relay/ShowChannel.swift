@@ -19,13 +19,11 @@ struct ShowChannel: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var otherChain: OtherChainOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
-      let (terms, answer) = try await ledger.terms(id)
-      guard let terms else { throw Failure.noChannel(id, answer.header) }
+      let terms = try await ledger.existingTerms(id)
       let remote = terms.remoteChain.octets
       let view = try await withOther(otherChain, of: remote, beside: connection.dir) { other in
         try await ChannelView(terms, on: ledger, other: other, nowMs: nowMs())
@@ -39,7 +37,8 @@ extension ChannelView {
   init(
     _ terms: WireChannelRecord, on ledger: RemoteLedger, other: RemoteLedger?, nowMs: UInt64
   ) async throws {
-    let client = terms.leadsToPlace ? nil : try await ledger.client(of: terms, nowMs: nowMs)
+    let client =
+      terms.leadsToPlace ? nil : try await Self.client(of: terms, on: ledger, nowMs: nowMs)
     let (state, answer) = try await ledger.message(
       RelayChannelState.self, of: RelayContract.channel(terms.id))
     self.init(
@@ -52,7 +51,7 @@ extension ChannelView {
       }
     }
     if let other {
-      let (answers, there) = try await other.state(ifItAnswers: terms.id)
+      let (answers, there) = try await Self.state(of: terms.id, ifAnswering: other)
       if let there { waitingHere = there.sent - min(received, there.sent) }
       if !answers { unreachable = other.genesis.name }
     }
@@ -60,14 +59,14 @@ extension ChannelView {
   }
 }
 
-extension RemoteLedger {
+extension ChannelView {
   /// A channel's state, unless no node answers: what the other chain knows is shown all the same.
-  fileprivate func state(
-    ifItAnswers channel: String
+  fileprivate static func state(
+    of channel: String, ifAnswering ledger: RemoteLedger
   ) async throws -> (answers: Bool, state: RelayChannelState?) {
     do {
       let asset = RelayContract.channel(channel)
-      return (true, try await message(RelayChannelState.self, of: asset).message)
+      return (true, try await ledger.message(RelayChannelState.self, of: asset).message)
     } catch {
       guard case .node = error else { throw error }
       return (false, nil)
@@ -75,39 +74,18 @@ extension RemoteLedger {
   }
 
   /// How far the chain at the other end is followed.
-  fileprivate func client(
-    of terms: WireChannelRecord, nowMs: UInt64
+  fileprivate static func client(
+    of terms: WireChannelRecord, on ledger: RemoteLedger, nowMs: UInt64
   ) async throws -> ClientView {
-    let (record, _) = try await message(
+    let (record, _) = try await ledger.message(
       WireChainRecord.self, of: TrustedChain.asset(terms.remoteChain.octets))
     guard let record else {
       throw Failure.refused("chain \(terms.remoteChain.octets.hex) is not trusted")
     }
-    let client = try await message(
+    let client = try await ledger.message(
       RelayClient.self,
       of: RelayContract.client(record.chainID.octets, revision: record.revision)
     ).message
     return ClientView(record, client, nowMs: nowMs)
-  }
-
-  /// Most packets that are looked at to find those that are not settled: the widest window.
-  private static let lookBack = UInt64(Channel.window.upperBound)
-
-  /// Packets that are not settled, the newest first: all, or as many as are among the newest.
-  func unsettled(
-    on channel: String, sent: UInt64, count: UInt32
-  ) async throws -> [RelaySentPacket] {
-    var found: [RelaySentPacket] = []
-    var newest = sent
-    while found.count < Int(count), newest > 0, sent - newest < Self.lookBack {
-      let assets = (0..<min(newest, UInt64(count))).map {
-        RelayContract.sent(channel, newest - $0)
-      }
-      found += try await messages(RelaySentPacket.self, of: assets).compactMap { packet in
-        packet.flatMap { $0.state == .sent ? $0 : nil }
-      }
-      newest -= UInt64(assets.count)
-    }
-    return found
   }
 }

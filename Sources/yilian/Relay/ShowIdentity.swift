@@ -1,10 +1,10 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Shows which member a member of another chain acts as.
 struct ShowIdentity: AsyncParsableCommand {
@@ -17,15 +17,13 @@ struct ShowIdentity: AsyncParsableCommand {
   @Option(help: "A channel to the other chain.")
   var channel: String
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
-      let (terms, answer) = try await ledger.terms(channel)
-      guard let terms else { throw Failure.noChannel(channel, answer.header) }
+      let terms = try await ledger.existingTerms(channel)
       let chain = terms.remoteChain.octets
-      let (identity, header) = try await ledger.identityView(of: member, from: chain)
+      let (identity, header) = try await IdentityView.read(of: member, from: chain, on: ledger)
       guard let view = identity else {
         throw Failure.refused(
           "\(member) is not recognised here: proven at \(header.stateInWords)")
@@ -46,14 +44,13 @@ struct ListIdentities: AsyncParsableCommand {
       """)
 
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
       var views: [IdentityView] = []
       for (chain, member) in try await names(on: ledger) {
-        let view = try await ledger.identityView(of: member, from: chain).view
+        let view = try await IdentityView.read(of: member, from: chain, on: ledger).view
         if let view { views.append(view) }
       }
       if json { return try Terminal.json(views) }
@@ -84,18 +81,18 @@ struct ListIdentities: AsyncParsableCommand {
   }
 }
 
-extension RemoteLedger {
+extension IdentityView {
   /// As whom a member of another chain is recognised here, proven; `nil` if nothing was ever said
   /// of it.
   /// - Returns: Also the height at which that is proven.
-  fileprivate func identityView(
-    of member: String, from chain: [UInt8]
+  fileprivate static func read(
+    of member: String, from chain: [UInt8], on ledger: RemoteLedger
   ) async throws -> (view: IdentityView?, header: BlockHeader) {
-    let (identity, answer) = try await self.identity(of: member, from: chain)
+    let (identity, answer) = try await ledger.identity(of: member, from: chain)
     guard let identity else { return (nil, answer.header) }
     var key: [UInt8]?
     if let newest = identity.recognitions.last {
-      key = try await self.member(newest.statement.localMember).signingKey
+      key = try await ledger.member(newest.statement.localMember).signingKey
     }
     let view = IdentityView(
       identity, of: member, from: chain, localKey: key, header: answer.header)

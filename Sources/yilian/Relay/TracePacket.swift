@@ -1,12 +1,10 @@
 internal import ArgumentParser
-internal import BuiltinContracts
-internal import Cryptography
 internal import Foundation
-internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Follows a packet over both chains.
 struct TracePacket: AsyncParsableCommand {
@@ -30,13 +28,11 @@ struct TracePacket: AsyncParsableCommand {
   @Option(help: "Write the self-contained proof here; check it with 'yilian packet verify'.")
   var bundle: String?
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
-      let (terms, answer) = try await ledger.terms(packet.channel)
-      guard let terms else { throw Failure.noChannel(packet.channel, answer.header) }
+      let terms = try await ledger.existingTerms(packet.channel)
       guard !terms.leadsToPlace else {
         throw Failure.usage(
           "\(terms.place) is a system without a chain: see 'yilian packet show \(packet)'")

@@ -3,9 +3,9 @@ internal import Foundation
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// Checks the saved proof of a packet offline: with nothing but the genesis documents.
 struct VerifyPacket: AsyncParsableCommand {
@@ -23,8 +23,7 @@ struct VerifyPacket: AsyncParsableCommand {
   @Option(help: "The genesis document of the chain that received it.")
   var destination: String
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     do {

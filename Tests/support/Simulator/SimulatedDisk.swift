@@ -1,6 +1,6 @@
 package import Storage
 internal import Synchronization
-package import TestLedger
+internal import TestLedger
 package import TestSupport
 
 /// A disk that loses what was not synced when the power goes.

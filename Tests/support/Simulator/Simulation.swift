@@ -6,7 +6,7 @@ internal import NodeCore
 internal import Storage
 internal import Synchronization
 internal import TestLedger
-package import TestSupport
+internal import TestSupport
 
 /// A whole network under one clock: the real machines, ledgers and contracts, and a world around
 /// them that is as bad as the options say.

@@ -1,3 +1,4 @@
+package import BuiltinContracts
 package import Cryptography
 internal import Execution
 package import LedgerModel
@@ -18,11 +19,13 @@ package struct TestLedger {
   /// Numbers of the validators in office, by epoch.
   package private(set) var office: [[Int]]
   private let bounds: IndexBounds
+  private let contracts: [Contract]
 
   package init(
     _ world: TestWorld, store: any KeyValueStore = MemoryStore(),
-    bounds: IndexBounds = IndexBounds()
+    bounds: IndexBounds = IndexBounds(), contracts: [Contract] = [Notes.contract]
   ) throws {
+    self.contracts = contracts
     self.bounds = bounds
     let genesisState = BlockExecutor.genesisState(world.genesis)
     self.world = world
@@ -36,7 +39,7 @@ package struct TestLedger {
 
   /// The same after a restart, on this store or a copy of it.
   package func reopened(on store: (any KeyValueStore)? = nil) throws -> TestLedger {
-    var again = try TestLedger(world, store: store ?? self.store, bounds: bounds)
+    var again = try TestLedger(world, store: store ?? self.store, bounds: bounds, contracts: contracts)
     again.results = results
     again.office = office
     return again
@@ -103,7 +106,7 @@ package struct TestLedger {
     on other: Ledger? = nil
   ) throws -> BlockResult {
     let state = other ?? ledger
-    var result = try BlockExecutor(suite: world.suite, contracts: [Notes.contract]).execute(
+    var result = try BlockExecutor(suite: world.suite, contracts: contracts).execute(
       transactions, height: block.header.height, timeMs: block.header.timeMs,
       logSize: state.executed.logSize, state: state)
     if let next { result.nextEpoch = try world.validators(next) }

@@ -1,6 +1,6 @@
 package import Cryptography
 package import LedgerModel
-internal import Wire
+package import Wire
 
 /// A chain for tests: its genesis document and every private key, all from constant secrets, so
 /// that a run can be repeated byte for byte where signatures are deterministic (`intl`).
@@ -18,8 +18,10 @@ package struct TestWorld: Sendable {
   private let memberKey: PrivateKey
   private let strangerKey: PrivateKey
 
+  /// - Parameter founding: Changes the genesis document before it is fixed.
   package init(
-    _ suiteID: SuiteID = .intl, validators: Int = 1, name: String = "test-chain"
+    _ suiteID: SuiteID = .intl, validators: Int = 1, name: String = "test-chain",
+    founding: (inout WireGenesis) throws -> Void = { _ in }
   ) throws {
     let suite = suiteID.suite
     func key(_ number: Int, _ use: KeyUse = .signing) throws -> PrivateKey {
@@ -53,6 +55,7 @@ package struct TestWorld: Sendable {
     member.signingKey = memberKey.publicKey.encoded.data
     member.sealingKey = try key(101, .sealing).publicKey.encoded.data
     wire.members = [member]
+    try founding(&wire)
     genesis = try Genesis(document: Genesis.document(wire))
   }
 

@@ -2,7 +2,6 @@ internal import BuiltinContracts
 internal import Documents
 internal import HTTPServer
 internal import LedgerClient
-internal import LedgerModel
 internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Workflows
@@ -39,18 +38,10 @@ extension Desk {
     for fact in Publications.contract.facts where fact.isInteger {
       facts[fact.name] = try call.number(fact.name).map { .number($0) }
     }
-    let known = try await ledger.record(Publications.asset(call.key)).record
-    var put = PublicationPut()
-    put.facts = try .init(serializedBytes: facts.encoded(as: PublicationFacts.protoMessageName))
-    (put.draft.name, put.draft.operator) = (call.key, call.user.name)
-    put.draft.version = known?.head.version ?? 0
-    let prepared = ledger.preparePublic(
-      known == nil ? "put" : "update", of: Publications.name, put,
-      documents: [PlainContent(schema: 0, call.body)])
-    let transaction = try await ledger.sign(
-      prepared.call, attachments: prepared.attachments, by: identity)
-    log(transaction, by: call)
-    return try await ledger.answer(submitting: transaction)
+    let given = try facts.encoded(as: PublicationFacts.protoMessageName)
+    let plan = try await session.publish(
+      call.key, .init(serializedBytes: given), documents: [call.body], by: call.user.name)
+    return try await answer(call, submitting: session.sign(plan))
   }
 
   private func importCatalogue(_ call: Call) async throws -> WebResponse {

@@ -7,7 +7,6 @@ internal import LedgerModel
 internal import LightVerifier
 internal import Logging
 internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wire
 internal import Workflows
 
@@ -35,9 +34,11 @@ extension Desk {
     answer: .shape(["code": .string, "expiresMs": .whole])
   ) { desk, call in
     let end = desk.nowMs() + AuthorisationContract.Limit.codeMs
-    let account = try await call.owner().name(for: desk.identity, on: desk.ledger)
-    let code = try await withoutPseudonym {
-      try await desk.ledger.issueCode(for: account, by: desk.identity)
+    let code: String
+    do { code = try await desk.session.issueCode(for: call.owner()) } catch let fault
+      as LedgerClientFault
+    {
+      throw fault.withoutPseudonym
     }
     desk.logger.info("issued a code", metadata: ["operator": "\(call.user.name)"])
     return WebResponse(["code": .text(code), "expiresMs": .number(end)])
@@ -46,7 +47,7 @@ extension Desk {
   private func find(_ call: Call) async throws -> WebResponse {
     let owner = try call.owner()
     logger.info("looks a person up", metadata: ["operator": "\(call.user.name)"])
-    let tags = try await owner.tags(for: identity, on: ledger)
+    let tags = try await session.tags(of: owner)
     let now = today.number / 10_000
     var lists: [(kind: String, year: UInt32, asset: AssetID)] = []
     for kind in Kind.all
@@ -67,7 +68,7 @@ extension Desk {
         "namespace": .text(list.asset.namespace), "key": .text(list.asset.key),
       ]
     }
-    let account = try await owner.name(for: identity, on: ledger)
+    let account = try await session.account(of: owner)
     return WebResponse(["account": .text(account), "lists": .list(described)])
   }
 
@@ -89,16 +90,12 @@ extension Desk {
     guard call.fields["authorisation"] != nil else {
       return try await ledger.open([record], because: reason, named: name, by: identity)
     }
-    let use = AuthorisationContract.asset(
-      ofUse: try await ledger.ask(
-        for: ["\(record)"], under: String(call.text("authorisation").prefix(64)), because: reason,
-        named: name, by: identity))
-    let state = try await ledger.wait(seconds: Self.patience, for: use) {
-      (state: AuthorisationUseState) in state.status != .asked
-    }
-    switch state?.status {
+    let (use, status) = try await session.ask(
+      for: ["\(record)"], under: String(call.text("authorisation").prefix(64)), purpose: purpose,
+      by: call.user.name, named: name, waitSeconds: Self.patience)
+    switch status {
     case .answered: return use
-    case nil:
+    case .asked:
       throw Problem(
         "desk.not_answered", status: 504, field: "use", value: use.key,
         remedy: "the record's owner has not answered yet: retry with the same Idempotency-Key")
@@ -139,30 +136,10 @@ extension Rule {
         && job.records.contains { state.keys(of: $0) == nil }
     },
     perform: { desk, job in
-      do throws(LedgerClientFault) {
-        _ = try await desk.ledger.answer(
-          job.use, trusting: desk.rules.current.registrars, by: desk.identity)
-      } catch {
-        // No retry mends these, and a rival could fill the to-do list with them.
-        switch error {
-        case .refused("authorisation.expired", _, _, _):
-          try await desk.deny(job.use, because: "expired")
-        case .refused("authorisation.not_asked", _, _, _),
-          .refused("authorisation.outside_scope", _, _, _):
-          try await desk.deny(job.use, because: "changed")
-        default: throw error
-        }
-      }
+      try await desk.session.answer(
+        job.use, trusting: desk.rules.current.registrars, deniesStale: true)
     },
-    decline: { desk, job in try await desk.deny(job.use, because: "owner") })
-}
-
-extension Desk {
-  fileprivate func deny(_ use: AssetID, because reason: String) async throws {
-    let answer = AuthorisationAnswer.with { ($0.name, $0.denied) = (use.key, reason) }
-    try await ledger.submitOne(
-      ledger.prepare(AuthorisationContract.name, "answer", answer), by: identity)
-  }
+    decline: { desk, job in try await desk.session.deny(job.use, because: "owner") })
 }
 
 extension Job {
@@ -178,35 +155,35 @@ extension Step {
     case "use", "issueCode": return nil
     case "request":
       step.fields.append(("code", .string))
-      step.prepare = { desk, call, _ in try await Self.request(call, desk) }
+      step.workflow = { desk, call, asset in try await Self.request(asset, call, desk) }
     case "accept":
       step.fields = [("person", .string), ("unit", .string), ("records", .array(.string))]
-      step.prepare = { desk, call, asset in try await Self.accept(asset, call, desk) }
+      step.workflow = { desk, call, asset in try await Self.accept(asset, call, desk) }
     case "refuse", "revoke":
       step.roles = [["clerk", "registrar", "reviewer"]]
-      step.prepare = { desk, call, asset in
+      step.workflow = { desk, call, asset in
         let facts = try await Self.facts(of: asset, desk)
         let own = try await desk.ledger.member(desk.identity.member).organisation
         // A clerk gives up what the member was granted, and nobody else's consent.
         if facts.grantee != own || method.name == "refuse" { try call.user.need(facts.deciders) }
-        return call.fields
+        return nil
       }
     default: break
     }
     return step
   }
 
-  private static func request(_ call: Call, _ desk: Desk) async throws -> JSON {
-    let grantee = try await desk.ledger.member(desk.identity.member).organisation
-    var facts: JSON = ["grantee": .text(grantee), "outlet": "COUNTER"]
-    if call.fields["code"] != nil {
-      guard let digest = desk.ledger.digest(ofCode: try call.text("code")) else {
-        throw Problem.invalid(
-          "code", "", remedy: "codes of this chain begin \(desk.ledger.codePrefix)")
-      }
-      facts = facts + ["code": .text(digest.hex), "outlet": "QR_CODE"]
+  private static func request(_ asset: AssetID, _ call: Call, _ desk: Desk) async throws -> Plan {
+    let digest = try call.fields["code"].flatMap { _ in
+      desk.ledger.digest(ofCode: try call.text("code"))
     }
-    return ["facts": facts + (call.fields["facts"] ?? [:])]
+    guard call.fields["code"] == nil || digest != nil else {
+      throw Problem.invalid(
+        "code", "", remedy: "codes of this chain begin \(desk.ledger.codePrefix)")
+    }
+    return try await desk.session.requestConsent(
+      asset.key, call.read(AuthorisationRequest.self).facts, code: digest,
+      namesOutlet: call.fields["facts"]?["outlet"] != nil)
   }
 
   private static func facts(of asset: AssetID, _ desk: Desk) async throws -> AuthorisationFacts {
@@ -216,39 +193,20 @@ extension Step {
   }
 
   /// Unless the caller says otherwise, a consent names the records that it covers.
-  private static func accept(_ asset: AssetID, _ call: Call, _ desk: Desk) async throws -> JSON {
-    let (ledger, identity) = (desk.ledger, desk.identity)
+  private static func accept(_ asset: AssetID, _ call: Call, _ desk: Desk) async throws -> Plan {
     let facts = try await facts(of: asset, desk)
     try call.user.need(facts.deciders)
-    guard facts.custodian.isEmpty else { return ["records": call.fields["records"] ?? []] }
-    let owner = try call.owner()
-    let account = try await owner.name(for: identity, on: ledger)
-    // Only a person whose identity was checked for this request is looked up: otherwise a registrar
-    // could learn of anybody's records by trying days.
-    try await withoutPseudonym {
-      let accept = AuthorisationAccept.with { ($0.name, $0.account) = (asset.key, account) }
-      _ = try await desk.rehearse(ledger.prepare(AuthorisationContract.name, "accept", accept).call)
-    }
-    var json: JSON = ["account": .text(account)]
-    json["records"] = call.fields["records"]
-    guard json["records"] == nil, facts.records.isEmpty else { return json }
-    let records = try await ledger.records(
-      coveredBy: facts, concerning: owner.tags(for: identity, on: ledger),
-      untilYear: desk.today.number / 10_000)
-    guard 1...AuthorisationContract.Limit.records ~= records.count else {
+    let records = try call.read(AuthorisationAccept.self).records
+    do {
+      return try await desk.session.acceptConsent(
+        asset.key, facts, naming: call.fields["records"] == nil ? .covered : .records(records),
+        checksIdentityFirst: true, owner: call.owner
+      ).plan
+    } catch let unfit as UnfitRecordCount {
       throw Problem.invalid(
-        "records", .number(records.count),
+        "records", .number(unfit.count),
         remedy: "a consent names 1 to 64 records of the person: ask for other days, or give a list")
     }
-    return json + ["records": .texts(records)]
-  }
-}
-
-/// A refusal names the account, which only keepers may look up.
-private func withoutPseudonym<Value>(_ work: () async throws -> Value) async throws -> Value {
-  do { return try await work() } catch LedgerClientFault.refused(let code, let field, _, let remedy)
-  {
-    throw LedgerClientFault.refused(code: code, field: field, value: "", remedy: remedy)
   }
 }
 
@@ -259,10 +217,8 @@ extension AuthorisationFacts {
 
 extension Call {
   fileprivate func owner() throws(Problem) -> AccountOwner {
-    var owner = AccountOwner()
-    let isUnit = fields["unit"] != nil
-    if isUnit { try fields.allow(["unit", "records"]) }
-    (owner.person, owner.unit) = isUnit ? (nil, try text("unit")) : (try text("person"), nil)
-    return owner
+    guard fields["unit"] != nil else { return .person(try text("person")) }
+    try fields.allow(["unit", "records"])
+    return .unit(try text("unit"))
   }
 }

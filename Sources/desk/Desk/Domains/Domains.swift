@@ -15,13 +15,15 @@ extension Kind {
     var kind = self
     switch name {
     case Accounts.name: (kind.importer, kind.roles) = (Importer(Accounts.self), .only(.keeper))
-    case Archives.name: (kind.importer, kind.hasLayout) = (Importer(Archives.self), true)
+    case Archives.name: (kind.importer, kind.hasLayout) = (.archives, true)
     case Publications.name:
       kind.importer = Importer(Publications.self)
       kind.furtherRoutes = [Desk.publishingRoute, Desk.catalogueRoute]
-    case Settlements.name: (kind.importer, kind.hasLayout) = (Importer(Settlements.self), true)
+    case Settlements.name: (kind.importer, kind.hasLayout) = (.settlements, true)
     case Claims.name: (kind.importer, kind.roles) = (Importer(Claims.self), Self.money)
-    case Funds.name: (kind.importer, kind.roles) = (Importer(Funds.self), Self.money)
+    case Funds.name:
+      (kind.importer, kind.roles) = (Importer(Funds.self), Self.money)
+      kind.steps = steps.map(\.ofBatch)
     case Statements.name: (kind.importer, kind.roles) = (Importer(Statements.self), Self.money)
     case Payments.name, Budgets.name: kind.roles = Self.money
     case InvoiceContract.name:
@@ -57,4 +59,51 @@ extension Desk {
 
 extension Rule {
   static let ofDomains = [answerUses, linkLate, feedback]
+}
+
+extension Importer {
+  static let archives = Importer(
+    Archives.self,
+    [
+      .init(
+        name: "place",
+        description: "The place of the authority that gave the number (档号): six digits."
+      ) { $0.place = $1 },
+      .init(
+        name: "category",
+        description: "The category: insured, contribution, transfer, change or matter."
+      ) { $0.category = $1 },
+      .init(name: "channel", description: "By which channel the matter was handled (办理渠道).") {
+        $0.channel = $1
+      },
+      .init(name: "about", description: "Whom the files are about: an identity number.") {
+        $0.about = $1
+      },
+      .init(
+        name: "checked",
+        description: "They passed the check for filing (四性检测): record that as well.", isFlag: true
+      ) { reading, _ in reading.checked = true },
+    ])
+
+  static let settlements = Importer(
+    Settlements.self,
+    [
+      .init(name: "carePlace", description: "The area of care (就医地), if the files do not say.") {
+        $0.carePlace = $1
+      },
+      .init(
+        name: "enrolmentPlace",
+        description: "The area of the insurance (参保地), if the files do not say."
+      ) { $0.enrolmentPlace = $1 },
+      .init(
+        name: "institution",
+        description: "The institution's code (定点医药机构编号), if the files do not say."
+      ) { $0.institution = $1 },
+      .init(
+        name: "institutionName",
+        description: "The institution's name (定点医药机构名称), if the files do not say."
+      ) { $0.institutionName = $1 },
+      .init(name: "insurance", description: "The kind of insurance (险种), if the files do not say.")
+      { $0.insurance = $1 },
+    ])
 }

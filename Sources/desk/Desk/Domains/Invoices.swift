@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
@@ -8,9 +7,7 @@ internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
 internal import Projection
-internal import SwiftProtobuf
 internal import Synchronization
-internal import Wire
 internal import Workflows
 
 extension Importer {
@@ -69,7 +66,7 @@ extension Desk {
     case .print(let found): return invoice(found.reference, found.totalAmount, found.issueDate)
     case let content:
       let nothing = FileFolder(paths: { [] }, open: { _ in nil }, digest: { _, _ in nil })
-      let records = try? Settlements.Reading.parse([]).records(in: content, beside: nothing)
+      let records = try? Settlements.Reading().records(in: content, beside: nothing)
       guard let put = records?.first?.call as? SettlementPut else { throw Problem.otherKind }
       return [
         "kind": .text(Settlements.name), "key": .text(put.draft.name),
@@ -90,29 +87,15 @@ extension Desk {
       let links = try await blocking { try self.links(of: arrived.assets) }
       let invoices = try await visible(
         links.map { AssetID(namespace: InvoiceContract.name, key: $0.invoice) })
-      var places: [String: [String]] = [:]
-      for value in invoices.values {
-        let invoice = try ledger.invoiceState(value.value)
-        guard !invoice.hasLink, invoice.head.owner == identity.member, invoice.facts.amountFen > 0
-        else { continue }
-        places[value.asset.key] = invoice.facts.placesOfCare
+      for (settlement, invoice) in try await session.link(links, among: invoices.values) {
+        let invoice = AssetID(namespace: InvoiceContract.name, key: invoice)
+        try await follow(Job(.linkLate, [invoice, Settlements.asset(settlement)]))
       }
-      var calls: [Transaction.Call] = []
-      for link in links {
-        guard let own = places[link.invoice] else { continue }
-        if own.contains(String(link.record.prefix(6))) {
-          calls.append(ledger.prepare(Settlements.name, "link", link).call)
-        } else {
-          let invoice = AssetID(namespace: InvoiceContract.name, key: link.invoice)
-          try await follow(Job(.linkLate, [invoice, Settlements.asset(link.record)]))
-        }
-      }
-      if !calls.isEmpty { _ = try await ledger.submit(calls, by: identity) }
     }
   }
 
   /// With the newest records that name these. The projection only suggests them.
-  private func links(of records: [AssetID]) throws -> [SettlementLink] {
+  private func links(of records: [AssetID]) throws -> [(settlement: String, invoice: String)] {
     let invoices = records.filter { $0.namespace == InvoiceContract.name }.map(\.key)
     let settlements = records.filter { $0.namespace != InvoiceContract.name }.map(\.key)
     let numbers = settlements.map { String($0.drop { $0 != ":" }.dropFirst()) }
@@ -125,7 +108,7 @@ extension Desk {
     for (settlement, number) in zip(settlements, numbers) {
       pairs += ofNumber[number, default: []].map { (settlement, $0) }
     }
-    return pairs.map { pair in SettlementLink.with { ($0.record, $0.invoice) = pair } }
+    return pairs
   }
 }
 
@@ -140,10 +123,7 @@ extension Rule {
     },
     perform: { desk, job in
       let keys = job.assets.map(\.key)
-      let link = SettlementLink.with {
-        ($0.invoice, $0.record) = (keys.first ?? "", keys.last ?? "")
-      }
-      try await desk.ledger.submitOne(
-        desk.ledger.prepare(Settlements.name, "link", link), by: desk.identity)
+      try await desk.session.submit(
+        desk.session.link(settlement: keys.last ?? "", to: keys.first ?? ""))
     })
 }

@@ -3,7 +3,6 @@ internal import Foundation
 internal import HTTPServer
 internal import NetworkLayout
 internal import Synchronization
-internal import Workflows
 
 /// Requests with an idempotency key: each happens once, and who repeats it gets the first outcome.
 ///
@@ -35,10 +34,12 @@ final class Attempts: Sendable {
   private static let keptSeconds: TimeInterval = 7 * 86_400
 
   private let folder: URL
+  private let nowMs: @Sendable () -> UInt64
   private let running = Mutex<Set<String>>([])
 
-  init(folder: URL) {
+  init(folder: URL, nowMs: @escaping @Sendable () -> UInt64) {
     self.folder = folder
+    self.nowMs = nowMs
   }
 
   /// Answers a call, unless that was done under its key. What `answer` throws is no outcome.
@@ -76,7 +77,7 @@ final class Attempts: Sendable {
     for name in (try? files.contentsOfDirectory(atPath: folder.path)) ?? [] {
       let path = folder.appending(path: name).path
       guard let time = try? files.attributesOfItem(atPath: path)[.modificationDate] as? Date,
-        -time.timeIntervalSinceNow > Self.keptSeconds
+        Double(nowMs() / 1_000) - time.timeIntervalSince1970 > Self.keptSeconds
       else { continue }
       try? files.removeItem(atPath: path)
     }

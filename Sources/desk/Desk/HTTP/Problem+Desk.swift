@@ -132,13 +132,4 @@ extension LedgerClientFault {
     default: false
     }
   }
-
-  /// Whether the member may not ask for something that it named.
-  var isNotPermitted: Bool {
-    if case .node(.refused(let report)) = self {
-      report.code == "query.not_permitted"
-    } else {
-      false
-    }
-  }
 }

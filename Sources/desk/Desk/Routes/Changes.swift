@@ -3,6 +3,7 @@ internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import Projection
+internal import Workflows
 
 /// What happened to records after their first event, across all trails. Its openings are the
 /// reading log (查阅记录).

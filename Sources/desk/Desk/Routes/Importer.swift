@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
@@ -103,7 +102,7 @@ extension Desk {
     try? await blocking { try FileManager.default.removeItem(at: folder) }
     let value = try outcome.get()
     var receipts: [JSON] = []
-    for id in submitted.withLock({ $0 }) { receipts.append(try await ledger.receipt(of: id)) }
+    for id in submitted.withLock({ $0 }) { receipts.append(try await receipt(of: id)) }
     return (value, receipts)
   }
 
@@ -137,25 +136,26 @@ extension Desk {
 }
 
 extension Importer {
-  /// For a kind on the common pattern. The options of its command are parameters here.
-  init<Domain: RecordDomain>(_: Domain.Type) {
-    let options = Mirror(reflecting: Domain.Reading()).children.map { child in
-      (name: String((child.label ?? "").dropFirst()), isFlag: child.value is Flag<Bool>)
-    }
-    let help = JSON.read(Array(Domain.Reading._dumpHelp().utf8))?["command"]?["arguments"]
-    var parameters = JSON(options.map { ($0.name, $0.isFlag ? .boolean : .string) })
-    if case .list(let arguments) = help {
-      for (option, argument) in zip(options, arguments) {
-        parameters[option.name]?["description"] = argument["abstract"]
-      }
-    }
+  /// A parameter of an import, for what files leave out.
+  struct Parameter<Reading>: Sendable {
+    let name: String
+    let description: String
+    var isFlag = false
+    let set: @Sendable (inout Reading, String) -> Void
+  }
+
+  /// For a kind on the common pattern.
+  init<Domain: RecordDomain>(_: Domain.Type, _ options: [Parameter<Domain.Reading>] = []) {
+    var parameters = JSON(
+      options.map {
+        ($0.name, ($0.isFlag ? JSON.boolean : .string) + ["description": .text($0.description)])
+      })
     if Domain.contract.method("update") != nil { parameters["update"] = .boolean }
     self.init(roles: Domain.beginning?.roles ?? [], parameters: parameters) {
       list, ledger, desk, call in
-      let arguments = try options.compactMap { name, isFlag in
-        let option = "--" + name.map { $0.isUppercase ? "-\($0.lowercased())" : "\($0)" }.joined()
-        if isFlag { return try call.flag(name) ? option : nil }
-        return call.query[name]?.text.flatMap { $0.isEmpty ? nil : "\(option)=\($0)" }
+      var reading = Domain.Reading()
+      for option in options where try !option.isFlag || call.flag(option.name) {
+        if let text = call.query[option.name]?.text, !text.isEmpty { option.set(&reading, text) }
       }
       var rows: [Row] = []
       var records = RecordImport(
@@ -174,7 +174,7 @@ extension Importer {
       records.show = { subject, note in
         if subject == "note", !rows.isEmpty { rows[rows.count - 1].notes.append("\(note)") }
       }
-      _ = try await records.run(list, reading: Domain.Reading.parse(arguments))
+      _ = try await records.run(list, reading: reading)
       return rows
     }
   }

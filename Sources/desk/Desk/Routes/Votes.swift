@@ -1,11 +1,8 @@
-internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
-internal import LightVerifier
 internal import Logging
 internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 internal import Workflows
@@ -68,26 +65,12 @@ extension Desk {
     guard let proposal = try await ledger.proposal(call.key).state else {
       throw Problem.absent(call.key)
     }
-    if approves { try await checkYes(to: proposal.changes) }
-    let governor = try await governor()
-    let ledger = ledger.asked(by: Asker(nowMs: nowMs) { governor })
     // The changes of a proposal never change, so these are the ones that the operator has read.
-    let vote = WireCastVote.with {
-      ($0.proposal, $0.changes) = (call.key, proposal.changes)
-      ($0.approve, $0.opinion) = (approves, opinion)
-    }
-    let transaction = try await ledger.sign(ledger.prepareDecision("vote", vote).call, by: governor)
-    log(transaction, by: call)
-    return try await ledger.answer(submitting: transaction)
-  }
-
-  /// Refuses what would stop the chain or lose its persons. Only the command line can insist.
-  private func checkYes(to changes: [WireChange]) async throws {
-    try await ledger.checkRules(of: changes)
-    if let (reason, stopsChain) = try await ledger.absentValidators(after: changes), stopsChain {
-      throw Objection(reason)
-    }
-    try await ledger.checkIndexKey(of: changes, for: identity)
+    let plan = try await session.vote(
+      on: call.key, proposal, approves: approves, opinion: opinion, onStandstill: .refuse
+    ) { identity }
+    let voter = Session(ledger, as: try await governor(), clock: clock)
+    return try await answer(call, submitting: voter.sign(plan))
   }
 
   /// Opened for each vote: the key may be on a medium that is there only then.

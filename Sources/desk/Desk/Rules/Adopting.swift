@@ -11,12 +11,8 @@ extension Rule {
     name: "adopt", role: .clerk, retries: false, isAutomatic: { _ in true },
     isDue: { desk, job in try await !desk.arrivals(among: job.assets).isEmpty },
     perform: { desk, job in
-      let (ledger, identity) = (desk.ledger, desk.identity)
       for (asset, head) in try await desk.arrivals(among: job.assets) {
-        let use = try await ledger.openUnlessPublic([asset], for: "adopt", at: "desk", by: identity)
-        try await ledger.submitOne(
-          ledger.prepareAdoption(of: asset, head, under: use, by: identity, timeMs: desk.nowMs()),
-          by: identity)
+        try await desk.session.submit(desk.session.adopt(asset, head, for: "adopt", at: "desk"))
       }
     })
 }

@@ -3,6 +3,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
+internal import Workflows
 
 /// One thing that a rule has to do.
 struct Job: Codable, Hashable, Sendable {

@@ -1,11 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
 internal import Documents
-internal import LedgerClient
 internal import LedgerModel
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -21,22 +17,33 @@ struct AccountCommand: ParsableCommand {
     ])
 }
 
+extension Accounts: ImportedDomain {}
+
+/// Whose account it is.
+struct OwnerOptions: ParsableArguments {
+  @Option(help: "The person's identity number, or a phone number or code that their account has.")
+  var person: String?
+  @Option(help: "The unit's code.")
+  var unit: String?
+
+  func validate() throws {
+    guard (person == nil) != (unit == nil) else {
+      throw ValidationError("Name either the person with --person or the unit with --unit.")
+    }
+  }
+
+  var value: AccountOwner { person.map(AccountOwner.person) ?? .unit(unit ?? "") }
+}
+
 /// Options of every command about an account.
 struct AccountOptions: ParsableArguments {
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var options: CallOptions
 
-  /// Calls a method with the account's name.
-  func call(
-    _ method: String, done: Words, _ arguments: (_ account: String) throws -> any Message
-  ) async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      let name = try await owner.name(for: identity, on: ledger)
-      try await options.run(
-        ledger.prepare(AccountContract.name, method, try arguments(name)), by: identity, on: ledger,
-        done: done)
+  func run(_ change: AccountChange, done: Words) async throws {
+    try await options.run(connection, as: Accounts.recorder, done: done) {
+      try await $0.change(accountOf: owner.value, change)
     }
   }
 }
@@ -52,14 +59,7 @@ struct OpenAccount: AsyncParsableCommand {
   var insurance = ""
 
   func run() async throws {
-    try await account.call("open", done: "opened the account") { name in
-      AccountOpen.with {
-        $0.draft.name = name
-        $0.facts.type = account.owner.unit == nil ? .idCard : .unitCode
-        $0.facts.place = place
-        $0.facts.insurance = insurance
-      }
-    }
+    try await account.run(.open(region: place, insurance: insurance), done: "opened the account")
   }
 }
 
@@ -72,18 +72,7 @@ struct CloseAccount: AsyncParsableCommand {
   var reason = ""
 
   func run() async throws {
-    try await withLedger(account.connection) { ledger in
-      let identity = try account.connection.identity(default: Accounts.recorder)
-      let name = try await account.owner.name(for: identity, on: ledger)
-      let asset = AssetID(namespace: AccountContract.name, key: name)
-      var call = RecordStep()
-      call.record = name
-      call.version = try await ledger.existingRecord(asset).record.head.version
-      call.reason = reason
-      try await account.options.run(
-        ledger.prepare(AccountContract.name, "close", call), by: identity, on: ledger,
-        done: "closed the account")
-    }
+    try await account.run(.close(reason: reason), done: "closed the account")
   }
 }
 
@@ -94,16 +83,14 @@ struct ShowAccount: AsyncParsableCommand {
     abstract: "Shows an account, proven: standings, lists, the latest identity check.",
     discussion: "What it does not show is not so: that somebody is on no black list, for example.")
 
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      let name = try await owner.name(for: identity, on: ledger)
-      let (record, header) = try await ledger.existingRecord(Accounts.asset(name))
+    try await connection.act(as: Accounts.recorder) { session in
+      let name = try await session.account(of: owner.value)
+      let (record, header) = try await session.ledger.existingRecord(Accounts.asset(name))
       let outline = try Outline(record, json ? .json : .people, without: ["head"])
       if json { return try Terminal.json(outline) }
       Terminal.print("account", "\(name)")
@@ -118,16 +105,15 @@ struct ShowAccountTrail: AsyncParsableCommand {
     commandName: "trail",
     abstract: "Shows the history of an account, proven; can save the proof.")
 
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var trail: TrailOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      let name = try await owner.name(for: identity, on: ledger)
+    try await connection.act(as: Accounts.recorder) { session in
+      let name = try await session.account(of: owner.value)
       try await trail.show(
-        AssetID(namespace: AccountContract.name, key: name), called: "account", on: ledger)
+        AssetID(namespace: AccountContract.name, key: name), called: "account", on: session.ledger)
     }
   }
 }
@@ -150,15 +136,9 @@ struct CheckIdentity: AsyncParsableCommand {
   func run() async throws {
     let means = try choice(means, "--means", of: AccountIdentityCheck.Means.allCases)
     let outcome = try choice(outcome, "--outcome", of: AccountIdentityCheck.Outcome.allCases)
-    try await account.call("checkIdentity", done: "recorded the check: \(self.outcome)") { name in
-      AccountCheckIdentity.with {
-        $0.record = name
-        $0.check.means = means
-        $0.check.outcome = outcome
-        $0.check.provider = provider
-        $0.check.purpose = purpose
-      }
-    }
+    try await account.run(
+      .checkIdentity(means, outcome, provider: provider, purpose: purpose),
+      done: "recorded the check: \(self.outcome)")
   }
 }
 
@@ -182,16 +162,8 @@ struct TagAccount: AsyncParsableCommand {
   }
 
   func run() async throws {
-    try await withLedger(account.connection) { ledger in
-      let identity = try account.connection.identity(default: Accounts.recorder)
-      let index = try await ledger.blindIndex(for: identity)
-      var call = AccountChangeTag()
-      call.record = try await account.owner.name(for: identity, on: ledger)
-      call.tag.kind = phone == nil ? .insuredCode : .phone
-      call.tag.tag = (phone.map(index.phone) ?? index.insuredPerson(insuredCode ?? "")).hex
-      try await account.options.run(
-        ledger.prepare(AccountContract.name, end ? "endTag" : "addTag", call), by: identity,
-        on: ledger, done: end ? "ended the tag" : "added the tag")
-    }
+    try await account.run(
+      .tag(phone == nil ? .insuredCode : .phone, phone ?? insuredCode ?? "", ends: end),
+      done: end ? "ended the tag" : "added the tag")
   }
 }

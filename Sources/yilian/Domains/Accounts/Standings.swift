@@ -1,12 +1,8 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
-internal import Documents
-internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
-internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 internal import Workflows
@@ -22,15 +18,8 @@ struct StandingName: ParsableArguments {
   @Argument(help: "The number, unique within the kind.")
   var number: String
 
-  func step(of account: String, because reason: String) throws -> AccountStandingStep {
-    let kind = try kindValue()
-    return AccountStandingStep.with {
-      ($0.record, $0.kind, $0.number, $0.reason) = (account, kind, number, reason)
-    }
-  }
-
-  func kindValue() throws -> AccountStanding.Kind {
-    try choice(kind, "KIND", of: AccountStanding.Kind.allCases)
+  func entry() throws -> AccountChange.Entry {
+    (try choice(kind, "KIND", of: AccountStanding.Kind.allCases), number)
   }
 }
 
@@ -60,21 +49,15 @@ struct SetStanding: AsyncParsableCommand {
   var chosen = false
 
   func run() async throws {
-    let kind = try standing.kindValue()
-    try await account.call("setStanding", done: "set \(standing.kind) \(standing.number)") { name in
-      AccountSetStanding.with {
-        $0.record = name
-        $0.standing.kind = kind
-        $0.standing.number = standing.number
-        $0.standing.place = place
-        $0.standing.fromDate = from
-        $0.standing.untilDate = to
-        $0.standing.scope = scope
-        $0.standing.institution = institution
-        $0.standing.chosen = chosen
-      }
+    let entry = try standing.entry()
+    try await account.run(
+      .set(
+        entry, region: place, from: from, until: to, scope: scope, institution: institution,
+        isChosen: chosen),
+      done: "set \(standing.kind) \(standing.number)")
+    if entry.kind.needsAnother {
+      Terminal.error("it counts once another member runs 'account confirm'")
     }
-    if kind.needsAnother { Terminal.error("it counts once another member runs 'account confirm'") }
   }
 }
 
@@ -89,10 +72,9 @@ struct ConfirmStanding: AsyncParsableCommand {
   var reason = ""
 
   func run() async throws {
-    let done: Words = "confirmed \(standing.kind) \(standing.number)"
-    try await account.call("confirmStanding", done: done) {
-      try standing.step(of: $0, because: reason)
-    }
+    try await account.run(
+      .confirm(standing.entry(), reason: reason),
+      done: "confirmed \(standing.kind) \(standing.number)")
   }
 }
 
@@ -107,10 +89,8 @@ struct EndStanding: AsyncParsableCommand {
   var reason = ""
 
   func run() async throws {
-    let done: Words = "ended \(standing.kind) \(standing.number)"
-    try await account.call("endStanding", done: done) {
-      try standing.step(of: $0, because: reason)
-    }
+    try await account.run(
+      .end(standing.entry(), reason: reason), done: "ended \(standing.kind) \(standing.number)")
   }
 }
 
@@ -124,9 +104,7 @@ struct MoveEnrolment: AsyncParsableCommand {
   var to: String
 
   func run() async throws {
-    try await account.call("moveEnrolment", done: "moved to enrolment \(to)") { name in
-      AccountStandingStep.with { ($0.record, $0.kind, $0.number) = (name, .enrolment, to) }
-    }
+    try await account.run(.move(toEnrolment: to), done: "moved to enrolment \(to)")
   }
 }
 
@@ -138,41 +116,17 @@ struct ShareStanding: AsyncParsableCommand {
     discussion: "Its recipient reads it with 'yilian packet open', and sets the standing there.")
 
   @OptionGroup var standing: StandingName
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    let kind = try standing.kindValue()
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      let name = try await owner.name(for: identity, on: ledger)
-      let account = try await ledger.existingRecord(Accounts.asset(name)).record as? AccountState
-      guard
-        let found = account?.standings.first(where: {
-          $0.kind == kind && $0.number == standing.number
-        })
-      else { throw Failure.refused("the account has no \(standing.kind) \(standing.number)") }
-      let key = ledger.suite.hash(Array("\(name):\(kind):\(found.number)".utf8).span)
-      try await crossing.send(
-        document: owner.document(found), "standing.share", key: String(key.hex.prefix(32)),
-        by: identity, on: ledger, json: json)
+    let entry = try standing.entry()
+    try await connection.act(as: Accounts.recorder) { session in
+      let (key, plan) = try await session.share(entry, of: owner.value, over: crossing.needed())
+      try await perform(plan, in: session, done: "forwarded \(key)", json: json)
     }
-  }
-}
-
-extension AccountOwner {
-  /// JSON that names the person or unit beside a value: tags mean nothing on other chains.
-  func document(_ value: any Message) throws -> [UInt8] {
-    struct Document: Encodable {
-      var person: String?
-      var unit: String?
-      var value: Outline
-    }
-    let document = Document(person: person, unit: unit, value: try Outline(value, .json))
-    return Array(try JSONEncoder().encode(document))
   }
 }
 
@@ -187,8 +141,7 @@ struct ListStandings: AsyncParsableCommand {
   @Argument(help: "The place: six digits.")
   var place: String
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct Answer: Encodable {
     var accounts: [String]

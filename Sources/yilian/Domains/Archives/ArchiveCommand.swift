@@ -1,12 +1,5 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
-internal import Documents
-internal import Foundation
-internal import LedgerClient
-internal import LedgerModel
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -35,23 +28,9 @@ struct CheckArchive: AsyncParsableCommand {
 
   func run() async throws {
     let stage = try choice(stage, "--stage", of: ArchiveCheck.Stage.allCases)
-    for word in not {
-      _ = try choice(word, "--not", of: ["authentic", "complete", "usable", "secure"])
-    }
-    try await withLedger(connection) { ledger in
-      let call = ArchiveCheckCall.with {
-        $0.record = name.record
-        $0.check.stage = stage
-        $0.check.authentic = !not.contains("authentic")
-        $0.check.complete = !not.contains("complete")
-        $0.check.usable = !not.contains("usable")
-        $0.check.secure = !not.contains("secure")
-        $0.check.problems = problem
-      }
-      try await options.run(
-        ledger.prepare(Archives.name, "check", call),
-        by: connection.identity(default: Archives.recorder), on: ledger,
-        done: "checked \(name.record)")
+    let lacking = try not.map { try choice($0, "--not", of: Archives.qualities) }
+    try await options.run(connection, as: Archives.recorder, done: "checked \(name.record)") {
+      $0.check(archive: name.record, at: stage, lacking: lacking, problems: problem)
     }
   }
 }
@@ -72,20 +51,33 @@ struct TransferArchive: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Archives.recorder)
-      let step = decision.step(name.record, try await ledger.existingRecord(name.asset).record.head)
-      // The new owner gets the keys that a reader would.
-      let reader = try await ledger.prepareReader(to, of: name.asset, by: identity)
-      let keys = try RecordAddReader(strict: reader.call.arguments, limit: Limits.argumentBytes)
-        .keys
-      let call = ArchiveHandOver.with {
-        ($0.record, $0.version, $0.reason) = (step.record, step.version, step.reason)
-        ($0.operator, $0.statement, $0.owner, $0.keys) = (step.operator, statement, to, keys)
-      }
-      try await options.run(
-        ledger.prepare(Archives.name, "transfer", call), by: identity, on: ledger,
-        done: "\(to) owns \(name.record)")
+    try await options.run(connection, as: Archives.recorder, done: "\(to) owns \(name.record)") {
+      try await $0.transfer(archive: name.record, to: to, statement: statement, decision.value)
+    }
+  }
+}
+
+extension Archives: ImportedDomain {
+  struct Options: ImportOptions {
+    @Option(help: "The place of the authority that gave the number (档号): six digits.")
+    var place = ""
+    @Option(help: "The category: insured, contribution, transfer, change or matter.")
+    var category = "matter"
+    @Option(help: "By which channel the matter was handled (办理渠道).")
+    var channel = "窗口"
+    @Option(help: "Whom the files are about: an identity number.")
+    var about: String?
+    @Flag(help: "They passed the check for filing (四性检测): record that as well.")
+    var checked = false
+
+    var reading: Reading {
+      var reading = Reading()
+      reading.place = place
+      reading.category = category
+      reading.channel = channel
+      reading.about = about
+      reading.checked = checked
+      return reading
     }
   }
 }

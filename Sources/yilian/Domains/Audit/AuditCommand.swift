@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Audit
+internal import Clocks
 internal import Cryptography
 internal import Documents
 internal import Foundation
@@ -80,8 +81,8 @@ struct ExportAudit: AsyncParsableCommand {
 
   private func tags(for identity: Identity, on ledger: RemoteLedger) async throws -> [[UInt8]] {
     guard needsIndexKey else { return tag.compactMap { [UInt8](hex: $0) } }
-    let owner = try AccountOwner.parse([person.map { "--person=\($0)" } ?? "--unit=\(unit ?? "")"])
-    return try await owner.tags(for: identity, on: ledger).map(\.bytes)
+    let owner = person.map(AccountOwner.person) ?? .unit(unit ?? "")
+    return try await Session(ledger, as: identity, clock: .system).tags(of: owner).map(\.bytes)
   }
 }
 
@@ -141,8 +142,7 @@ struct VerifyAudit: ParsableCommand {
 struct AuditOutput: ParsableArguments {
   @Option(help: "Also write the report here: as PDF if the name ends with .pdf, else as Markdown.")
   var report: String?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func show(_ view: AuditView) throws {
     if let report { try view.report.write(to: report, isSecret: true) }

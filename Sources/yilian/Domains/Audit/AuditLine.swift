@@ -70,7 +70,7 @@ struct AuditLine: Encodable {
   }
 
   private init(_ entry: AuditEntry) {
-    (position, time, member) = (entry.position, TimeText.iso(entry.timeMs), entry.member)
+    (position, time, member) = (entry.position, isoTime(entry.timeMs), entry.member)
     switch entry.fact {
     case .event(let event):
       (height, transaction) = (event.height, event.transactionID.hex)

@@ -1,4 +1,5 @@
 internal import Wording
+internal import Workflows
 
 extension AuditView {
   /// Entries that a report lists, and characters of each reason: they fit the pages of a PDF file.

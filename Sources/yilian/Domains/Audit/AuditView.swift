@@ -4,6 +4,7 @@ internal import Foundation
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 /// A verified export as it is shown: what it proves, and what it cannot.
 struct AuditView: Encodable {
@@ -136,8 +137,8 @@ extension AuditView.Scope {
       kinds: isOfPerson ? scope.kinds : [],
       years: isOfPerson ? [scope.fromYear, scope.untilYear] : [],
       member: scope.member.isEmpty ? nil : scope.member,
-      from: scope.fromMs == 0 ? nil : TimeText.iso(scope.fromMs),
-      until: scope.untilMs == 0 ? nil : TimeText.iso(scope.untilMs))
+      from: scope.fromMs == 0 ? nil : isoTime(scope.fromMs),
+      until: scope.untilMs == 0 ? nil : isoTime(scope.untilMs))
   }
 }
 
@@ -145,7 +146,7 @@ extension AuditView.Incident {
   fileprivate init?(_ findings: AuditFindings) {
     guard let incident = findings.incident, let affected = findings.affected else { return nil }
     self.init(
-      summary: incident.summary, discovered: TimeText.iso(incident.discoveredMs),
+      summary: incident.summary, discovered: isoTime(incident.discoveredMs),
       measures: incident.measures, persons: affected.persons, unattributed: affected.unattributed)
   }
 }

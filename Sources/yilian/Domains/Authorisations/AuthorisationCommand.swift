@@ -1,13 +1,9 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
 internal import Documents
-internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
-internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 internal import Workflows
@@ -31,7 +27,9 @@ struct ApproveAuthorisation: AsyncParsableCommand {
 
   @OptionGroup var decision: ConsentDecision
 
-  func run() async throws { try await decision.run("approve", done: "approved \(decision.number)") }
+  func run() async throws {
+    try await decision.run(AuthorisationMethods.approve, done: "approved \(decision.number)")
+  }
 }
 
 struct RefuseAuthorisation: AsyncParsableCommand {
@@ -40,7 +38,9 @@ struct RefuseAuthorisation: AsyncParsableCommand {
 
   @OptionGroup var decision: ConsentDecision
 
-  func run() async throws { try await decision.run("refuse", done: "refused \(decision.number)") }
+  func run() async throws {
+    try await decision.run(AuthorisationMethods.refuse, done: "refused \(decision.number)")
+  }
 }
 
 struct RevokeAuthorisation: AsyncParsableCommand {
@@ -50,7 +50,9 @@ struct RevokeAuthorisation: AsyncParsableCommand {
 
   @OptionGroup var decision: ConsentDecision
 
-  func run() async throws { try await decision.run("revoke", done: "revoked \(decision.number)") }
+  func run() async throws {
+    try await decision.run(AuthorisationMethods.revoke, done: "revoked \(decision.number)")
+  }
 }
 
 struct ConsentDecision: ParsableArguments {
@@ -61,12 +63,9 @@ struct ConsentDecision: ParsableArguments {
   var reason = ""
   @OptionGroup var options: CallOptions
 
-  func run(_ method: String, done: Words) async throws {
-    try await withLedger(connection) { ledger in
-      let call = AuthorisationDecision.with { ($0.name, $0.reason) = (number, reason) }
-      try await options.run(
-        ledger.prepare(AuthorisationContract.name, method, call),
-        by: connection.identity(default: Accounts.recorder), on: ledger, done: done)
+  func run(_ method: MethodHandle<AuthorisationDecision>, done: Words) async throws {
+    try await options.run(connection, as: Accounts.recorder, done: done) {
+      $0.decideConsent(number, method, reason: reason)
     }
   }
 }
@@ -79,8 +78,7 @@ struct ShowAuthorisation: AsyncParsableCommand {
   @Argument(help: "The authorisation's number.")
   var number: String
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -114,19 +112,17 @@ struct ListAuthorisations: AsyncParsableCommand {
     commandName: "list",
     abstract: "Lists a person's consents of the last 30 years, proven to be complete.")
 
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
+    try await connection.act(as: Accounts.recorder) { session in
       let now = today().number / 10_000
       // Lists go by the year in which a consent ends.
-      let consents = try await ledger.records(
+      let consents = try await session.ledger.records(
         of: [AuthorisationContract.name], in: (now - 29)...(now + 2),
-        concerning: owner.tags(for: identity, on: ledger)
+        concerning: session.tags(of: owner.value)
       ).map { ($0.asset.key, try AuthorisationState(strict: $0.value, limit: Limits.valueBytes)) }
       guard !json else {
         return try Terminal.json(
@@ -140,7 +136,7 @@ struct ListAuthorisations: AsyncParsableCommand {
           "\(number)",
           "\(Schema.inWords("\(state.status)", of: AuthorisationState.protoMessageName))",
           "\(state.facts.grantee)", "\(state.facts.purpose)",
-          "\(state.used)", "\(TimeText.iso(state.facts.expiresMs))",
+          "\(state.used)", "\(isoTime(state.facts.expiresMs))",
         ])
       }
       Terminal.print(table: rows)
@@ -156,35 +152,15 @@ struct ShareAuthorisation: AsyncParsableCommand {
 
   @Argument(help: "The authorisation's number.")
   var number: String
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      let (state, answer) = try await ledger.message(
-        AuthorisationState.self, of: AuthorisationContract.asset(number))
-      let account = try await owner.name(for: identity, on: ledger)
-      guard let state, state.grantedMs > 0,
-        answer.fact?.subjects?.subjects.first?.tag.octets.hex == account
-      else { throw Failure.refused("this person did not grant \(number)") }
-      try await crossing.send(
-        document: owner.document(state),
-        state.status == .granted ? "authorisation.put" : "authorisation.revoke", key: number,
-        by: identity, on: ledger, json: json)
+    try await connection.act(as: Accounts.recorder) { session in
+      let plan = try await session.shareConsent(number, of: owner.value, over: crossing.needed())
+      try await perform(plan, in: session, done: "forwarded \(number)", json: json)
     }
-  }
-}
-
-extension RemoteLedger {
-  /// The authorisation, which must be there.
-  func authorisation(
-    _ number: String
-  ) async throws -> (state: AuthorisationState, header: BlockHeader) {
-    let (value, header) = try await existingValue(AuthorisationContract.asset(number))
-    return (try AuthorisationState(strict: value, limit: Limits.valueBytes), header)
   }
 }

@@ -1,12 +1,8 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Clocks
 internal import Cryptography
-internal import Documents
 internal import LedgerClient
-internal import LedgerModel
-internal import LightVerifier
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -29,14 +25,12 @@ struct ScopeOptions: ParsableArguments {
   @Option(help: "Where the person consents (渠道): counter, widget, qrCode, app or terminal.")
   var outlet: String?
 
-  func facts(for grantee: String) throws -> AuthorisationFacts {
-    try AuthorisationFacts.with {
-      ($0.grantee, $0.kinds, $0.records, $0.purpose) = (grantee, kinds, record, purpose)
-      ($0.fromDate, $0.untilDate, $0.uses) = (from, to, uses)
-      $0.expiresMs = timeMs(inSeconds: min(days, 366) * 86_400)
-      $0.outlet = try choice(
-        outlet ?? "counter", "--outlet", of: AuthorisationFacts.Outlet.allCases)
-    }
+  func facts(custodian: String = "", levels: UInt32 = 0) throws -> AuthorisationFacts {
+    .init(
+      kinds: kinds, records: record, from: from, until: to, purpose: purpose,
+      expiresMs: ProgramClock.system.timeMs(inSeconds: min(days, 366) * 86_400), uses: uses,
+      outlet: try choice(outlet ?? "counter", "--outlet", of: AuthorisationFacts.Outlet.allCases),
+      custodian: custodian, levels: levels)
   }
 }
 
@@ -49,14 +43,12 @@ struct IssueCode: AsyncParsableCommand {
       this person can then consent, and the code alone opens nothing.
       """)
 
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      let account = try await owner.name(for: identity, on: ledger)
-      Terminal.print("\(try await ledger.issueCode(for: account, by: identity))")
+    try await connection.act(as: Accounts.recorder) { session in
+      Terminal.print("\(try await session.issueCode(for: owner.value))")
     }
   }
 }
@@ -78,25 +70,19 @@ struct RequestAuthorisation: AsyncParsableCommand {
   var custodian = ""
   @Option(help: "Approvals at the custodian before its consent, 0 to 4 (审批级数).")
   var levels: UInt32 = 0
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      var request = AuthorisationRequest.with { $0.name = randomBytes(16).hex }
-      request.facts = try await scope.facts(for: ledger.member(identity.member).organisation)
-      (request.facts.custodian, request.facts.levels) = (custodian, levels)
-      if let code {
-        guard let digest = ledger.digest(ofCode: code) else {
-          throw Failure.usage("--code is not of this chain: its codes begin \(ledger.codePrefix)")
-        }
-        request.facts.code = digest.bytes.data
-        if scope.outlet == nil { request.facts.outlet = .qrCode }
+    try await connection.act { session in
+      let (number, ledger) = (randomBytes(16).hex, session.ledger)
+      let digest = code.flatMap(ledger.digest(ofCode:))
+      guard code == nil || digest != nil else {
+        throw Failure.usage("--code is not of this chain: its codes begin \(ledger.codePrefix)")
       }
-      try await begin(
-        request.name, ledger.prepare(AuthorisationContract.name, "request", request), by: identity,
-        on: ledger, done: "asked: authorisation \(request.name)", json: json)
+      let plan = try await session.requestConsent(
+        number, scope.facts(custodian: custodian, levels: levels), code: digest,
+        namesOutlet: scope.outlet != nil)
+      try await begin(number, plan, in: session, done: "asked: authorisation \(number)", json: json)
     }
   }
 }
@@ -122,23 +108,18 @@ struct AcceptAuthorisation: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      let facts = try await ledger.authorisation(number).state.facts
-      var call = AuthorisationAccept.with { $0.name = number }
-      if facts.custodian.isEmpty {
-        var owner = AccountOwner()
-        (owner.person, owner.unit) = (person, unit)
-        guard (person == nil) != (unit == nil) else {
-          throw Failure.usage("Name either the person with --person or the unit with --unit.")
+    try await connection.act(as: Accounts.recorder) { session in
+      let facts = try await session.ledger.authorisation(number).state.facts
+      let (plan, records) = try await naming.explained {
+        try await session.acceptConsent(number, facts, naming: $0, checksIdentityFirst: false) {
+          guard (person == nil) != (unit == nil) else {
+            throw Failure.usage("Name either the person with --person or the unit with --unit.")
+          }
+          return person.map(AccountOwner.person) ?? .unit(unit ?? "")
         }
-        call.account = try await owner.name(for: identity, on: ledger)
-        call.records = try await naming.records(of: owner, for: facts, identity, on: ledger)
       }
-      try await options.run(
-        ledger.prepare(AuthorisationContract.name, "accept", call), by: identity, on: ledger,
-        done: "granted \(number)")
-      if !options.json { for record in call.records { Terminal.print("\(record)") } }
+      try await options.run(plan, in: session, done: "granted \(number)")
+      if !options.json { for record in records { Terminal.print("\(record)") } }
     }
   }
 }
@@ -149,7 +130,7 @@ struct GrantAuthorisation: AsyncParsableCommand {
     commandName: "grant",
     abstract: "Registers a verified identity check and a consent without a request (授权).")
 
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @Option(help: "The organisation that may read (授权单位).")
   var grantee: String
   @OptionGroup var scope: ScopeOptions
@@ -159,27 +140,18 @@ struct GrantAuthorisation: AsyncParsableCommand {
   @Option(help: "Who checked.")
   var provider: String
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     let means = try choice(means, "--means", of: AccountIdentityCheck.Means.allCases)
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      var grant = AuthorisationGrant.with { $0.name = randomBytes(16).hex }
-      grant.account = try await owner.name(for: identity, on: ledger)
-      let facts = try scope.facts(for: grantee)
-      grant.facts = facts
-      grant.facts.records += try await naming.records(of: owner, for: facts, identity, on: ledger)
-      let check = AccountCheckIdentity.with {
-        ($0.record, $0.check.purpose) = (grant.account, grant.name)
-        ($0.check.means, $0.check.outcome, $0.check.provider) = (means, .verified, provider)
+    try await connection.act(as: Accounts.recorder) { session in
+      let number = randomBytes(16).hex
+      let plan = try await naming.explained {
+        try await session.grantConsent(
+          number, scope.facts(), of: owner.value, to: grantee, naming: $0, checkedBy: means,
+          provider: provider)
       }
-      _ = try await submit(
-        ledger.prepare(Accounts.name, "checkIdentity", check), by: identity, on: ledger)
-      try await begin(
-        grant.name, ledger.prepare(AuthorisationContract.name, "grant", grant), by: identity,
-        on: ledger, done: "granted \(grant.name)", json: json)
+      try await begin(number, plan, in: session, done: "granted \(number)", json: json)
     }
   }
 }
@@ -189,36 +161,31 @@ struct NamingOption: ParsableArguments {
   @Flag(help: "Name no records: the consent covers later ones too, whose names the reader knows.")
   var unnamed = false
 
-  /// What the person has of the kinds and days, from proven lists; none if the facts name some.
-  fileprivate func records(
-    of owner: AccountOwner, for facts: AuthorisationFacts, _ identity: Identity,
-    on ledger: RemoteLedger
-  ) async throws -> [String] {
-    guard !unnamed, facts.records.isEmpty else { return [] }
-    let records = try await ledger.records(
-      coveredBy: facts, concerning: owner.tags(for: identity, on: ledger),
-      untilYear: today().number / 10_000)
-    guard 1...AuthorisationContract.Limit.records ~= records.count else {
+  /// Runs a workflow with this naming, and words its objection to the number of records.
+  fileprivate func explained<Value>(_ work: (ConsentNaming) async throws -> Value) async throws
+    -> Value
+  {
+    do { return try await work(unnamed ? .records([]) : .covered) } catch let unfit
+      as UnfitRecordCount
+    {
       throw Failure.refused(
-        "the person has \(records.count) such records, and a consent names 1 to 64: ask for other "
+        "the person has \(unfit.count) such records, and a consent names 1 to 64: ask for other "
           + "days, or use --unnamed")
     }
-    return records
   }
 }
 
 /// Submits the call that begins an authorisation. Programs get its number as well.
 private func begin(
-  _ number: String, _ call: PreparedCall, by identity: Identity, on ledger: RemoteLedger,
-  done: Words, json: Bool
+  _ number: String, _ plan: Plan, in session: Session, done: Words, json: Bool
 ) async throws {
   guard json else {
-    return try await perform(call, by: identity, on: ledger, done: done, json: false)
+    return try await perform(plan, in: session, done: done, json: false)
   }
   struct Begun: Encodable {
     var authorisation: String
     var receipt: ReceiptOutcome
   }
-  let receipt = try await submit(call, by: identity, on: ledger)
+  let receipt = try await session.submit(plan)
   try Terminal.json(Begun(authorisation: number, receipt: ReceiptOutcome(receipt)))
 }

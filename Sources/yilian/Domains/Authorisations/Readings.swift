@@ -5,9 +5,7 @@ internal import Documents
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
-internal import LightVerifier
 internal import NetworkLayout
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -33,8 +31,8 @@ struct ReadUnderAuthorisation: AsyncParsableCommand {
   var files: String?
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
+    try await connection.act { session in
+      let ledger = session.ledger
       let state = try await ledger.authorisation(number).state
       let names = records.isEmpty ? state.facts.records : records
       guard !names.isEmpty else {
@@ -43,14 +41,19 @@ struct ReadUnderAuthorisation: AsyncParsableCommand {
           : Failure.refused(
             "authorisation \(number) names no records: it is \(state.status), not granted")
       }
-      let use = try await ledger.ask(
-        for: names, under: number, because: person.reason(state.facts.purpose, by: identity),
-        by: identity)
-      try await wait(for: use, on: ledger)
+      let (use, status) = try await session.ask(
+        for: names, under: number, purpose: state.facts.purpose, by: person.name,
+        named: randomBytes(16).hex, waitSeconds: Self.patience)
+      guard status == .answered else {
+        throw Failure.refused(
+          status == .asked
+            ? "the owners of the records have not answered use \(use.key) yet: they run 'yilian "
+              + "authorisation serve'" : "an owner of the records does not release their keys")
+      }
       for (place, name) in names.enumerated() {
         guard let asset = AssetID(named: name) else { continue }
         let opened = try await ledger.files(
-          of: asset, under: AuthorisationContract.asset(ofUse: use), by: identity, timeMs: nowMs())
+          of: asset, under: use, by: session.identity, timeMs: nowMs())
         for (part, bytes) in opened.enumerated() {
           guard let files else { break }
           let file = "\(place + 1)\(part == 0 ? "" : "-\(part)").\(FileForm(bytes).nameExtension)"
@@ -62,20 +65,6 @@ struct ReadUnderAuthorisation: AsyncParsableCommand {
         for line in OutlineText.lines(outline) { Terminal.print("\(line)") }
       }
     }
-  }
-
-  private func wait(for use: String, on ledger: RemoteLedger) async throws {
-    let asset = AuthorisationContract.asset(ofUse: use)
-    let state = try await ledger.wait(seconds: Self.patience, for: asset) {
-      (use: AuthorisationUseState) in use.status != .asked
-    }
-    guard state?.status != .answered else { return }
-    guard state == nil else {
-      throw Failure.refused("an owner of the records does not release their keys")
-    }
-    throw Failure.refused(
-      "the owners of the records have not answered use \(use) yet: they run 'yilian authorisation "
-        + "serve'")
   }
 }
 
@@ -99,22 +88,21 @@ struct ServeAuthorisations: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
+    try await connection.act { session in
       // Repeating is harmless, so no transaction need be kept.
-      var own = ledger
-      own.submitting = { (_, submit) async throws(LedgerClientFault) in try await submit() }
-      let (answering, log) = (
-        own, LogFollower("authorisations", identity.member, connection, of: ledger)
-      )
+      var own = session
+      own.ledger.submitting = { (_, submit) async throws(LedgerClientFault) in try await submit() }
+      let answering = own
+      let log = LogFollower(
+        "authorisations", session.identity.member, connection, of: session.ledger)
       let namespace = AuthorisationContract.asset(ofUse: "").namespace
       try await untilSignalled {
         try await log.run { position in
-          let (uses, next) = try await answering.news(
+          let (uses, next) = try await answering.ledger.news(
             from: position, in: [namespace], most: Self.roundCount)
           for use in uses {
             do {
-              if try await answering.answer(use, trusting: registrars, by: identity) {
+              if try await answering.answer(use, trusting: registrars, deniesStale: false) {
                 Terminal.print("released keys for use \(use.key)")
               }
             } catch LedgerClientFault.refused(let code, let field, let value, let remedy)
@@ -140,36 +128,15 @@ struct ListReadings: AsyncParsableCommand {
     commandName: "readings",
     abstract: "Lists who read a person's records, when and why, proven to be complete.")
 
-  @OptionGroup var owner: AccountOwner
+  @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The year of the records. (default: the last 30 years)")
   var year: UInt32?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
-
-  struct Reading: Encodable {
-    var time: String
-    var record: String
-    var member: String
-    var purpose: String
-    var `operator`: String
-  }
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Accounts.recorder)
-      let tags = try await owner.tags(for: identity, on: ledger)
-      let now = today().number / 10_000
-      let kinds = BuiltinContracts.all.map(\.name).filter { kind in
-        BuiltinContracts.assets(in: kind)?.hasContents ?? false
-      }
-      var readings: [Reading] = []
-      for record in try await ledger.records(
-        of: kinds, in: (year ?? now - 29)...(year ?? now), concerning: tags)
-      {
-        readings += try await self.readings(of: record.asset, on: ledger)
-      }
-      readings.sort { ($0.time, $0.record) < ($1.time, $1.record) }
+    try await connection.act(as: Accounts.recorder) { session in
+      let readings = try await session.accesses(of: owner.value, in: year)
       if json { return try Terminal.json(readings) }
       var rows: [[Words]] = [["TIME", "RECORD", "MEMBER", "OPENED FOR"]]
       for reading in readings {
@@ -179,18 +146,6 @@ struct ListReadings: AsyncParsableCommand {
         ])
       }
       Terminal.print(table: rows)
-    }
-  }
-
-  private func readings(
-    of record: AssetID, on ledger: RemoteLedger
-  ) async throws -> [Reading] {
-    let events = try await ledger.trail(of: record).fact?.events ?? []
-    return try events.filter { $0.operation == "use" }.map { event in
-      let reason = try AuthorisationReason(strict: event.details, limit: Limits.valueBytes)
-      return Reading(
-        time: TimeText.iso(event.timeMs), record: "\(record)", member: event.actor,
-        purpose: reason.purpose, operator: reason.operator)
     }
   }
 }

@@ -1,10 +1,6 @@
 internal import ArgumentParser
-internal import BuiltinContracts
-internal import LedgerClient
-internal import LedgerModel
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
+internal import Workflows
 
 /// A joint decision that a wrong invoice counts no longer, carried out as soon as it is made.
 struct AnnulInvoice: AsyncParsableCommand {
@@ -22,27 +18,15 @@ struct AnnulInvoice: AsyncParsableCommand {
   var reason = "it is wrong"
   @Option(help: "Hours for voting, at block time.")
   var deadline: UInt64 = 168
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
-      let governors = try await connection.governors(on: ledger)
-      let asset = InvoiceContract.asset(code: invoice.code, number: invoice.number)
-      let change = WireChange.with { $0.annulRecord = "\(asset)" }
-      if try await ledger.annulment(of: asset) == nil {
-        let decision = JointDecision(ledger: ledger) { if !json { Terminal.print($0) } }
-        let view = try await decision.settle(
-          "annul-\(asset.key.prefix(40))", [change], because: reason, hours: deadline,
-          by: governors, agrees: { $0 == [change] }, show: { _ in })
-        if let missing = view.missing { throw Failure.refused(missing) }
-      }
-      guard let governor = governors.first else { return }
-      var call = RecordAnnul()
-      call.record = asset.key
-      try await perform(
-        ledger.prepare(Annulment.method, call), by: governor.identity(), on: ledger,
-        done: "annulled \(invoice.text)", json: json)
+      let annulment = try await JointDecision(on: ledger, json: json)
+        .annul(
+          invoice.asset, because: reason, hours: deadline, by: connection.governors(on: ledger))
+      guard let (plan, session) = annulment else { return }
+      try await perform(plan, in: session, done: "annulled \(invoice.text)", json: json)
     }
   }
 }

@@ -1,8 +1,6 @@
 internal import ArgumentParser
-internal import Documents
 internal import Foundation
 internal import LedgerClient
-internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -35,8 +33,7 @@ struct ImportInvoices: AsyncParsableCommand {
   @Option(help: "Write a line for each refused file here, as CSV for a spreadsheet.")
   var report: String?
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     var rows: [ImportRow] = []

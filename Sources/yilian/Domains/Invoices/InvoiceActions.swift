@@ -1,11 +1,6 @@
 internal import ArgumentParser
-internal import BuiltinContracts
-internal import Cryptography
+internal import Clocks
 internal import Documents
-internal import LedgerClient
-internal import LedgerModel
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -25,29 +20,14 @@ struct LockInvoice: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      try await genuineness.check(invoice, on: ledger)
-      guard 1...10_080 ~= minutes else {
-        throw Failure.usage("--minutes is \(minutes): use 1 to 10080 (7 days)")
-      }
-      var call = InvoiceLock()
-      call.code = invoice.code
-      call.number = invoice.number
-      call.purpose = purpose
-      call.expiresMs = nowMs() + minutes * 60_000
-      var act = InvoiceRemoteLock()
-      act.code = call.code
-      act.number = call.number
-      act.purpose = purpose
-      act.expiresMs = call.expiresMs
-      if let packet = crossing.packet("invoice.lock", act) {
-        return try await crossing.send(
-          packet, content: nil, by: connection.identity(), on: ledger,
-          done: "locked \(invoice.text) for \(minutes) min", options)
-      }
-      try await options.run(
-        ledger.prepare("lock", call), by: connection.identity(), on: ledger,
-        done: "locked \(invoice.text) for \(minutes) min")
+    guard 1...10_080 ~= minutes else {
+      throw Failure.usage("--minutes is \(minutes): use 1 to 10080 (7 days)")
+    }
+    try await options.run(connection, done: "locked \(invoice.text) for \(minutes) min") {
+      try await genuineness.check(invoice, on: $0.ledger)
+      let lock = InvoiceAct.lock(
+        purpose: purpose, expiresMs: $0.clock.timeMs(inSeconds: minutes * 60))
+      return try await $0.act(lock, on: invoice.value, over: crossing.value)
     }
   }
 }
@@ -61,25 +41,10 @@ struct UnlockInvoice: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      var call = InvoiceUnlock()
-      call.code = invoice.code
-      call.number = invoice.number
-      if crossing.channel != nil {
-        var act = InvoiceRemoteUnlock()
-        act.code = call.code
-        act.number = call.number
-        act.expiresMs =
-          try await ledger.invoice(code: call.code, number: call.number).state?.hold.expiresMs ?? 0
-        if let packet = crossing.packet("invoice.unlock", act) {
-          return try await crossing.send(
-            packet, content: nil, by: connection.identity(), on: ledger,
-            done: "asked to unlock \(invoice.text)", options)
-        }
-      }
-      try await options.run(
-        ledger.prepare("unlock", call), by: connection.identity(), on: ledger,
-        done: "unlocked \(invoice.text)")
+    let done: Words =
+      crossing.value == nil ? "unlocked \(invoice.text)" : "asked to unlock \(invoice.text)"
+    try await options.run(connection, done: done) {
+      try await $0.act(.unlock, on: invoice.value, over: crossing.value)
     }
   }
 }
@@ -98,33 +63,12 @@ struct PostInvoice: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      try await genuineness.check(invoice, on: ledger)
-      guard let fen = Fen(yuan: amount) else {
-        throw Failure.usage("--amount is '\(amount)': use yuan with at most two decimals")
-      }
-      var call = InvoicePost()
-      call.code = invoice.code
-      call.number = invoice.number
-      call.amountFen = fen.rawValue
-      call.postingID = posting
-      let identity = try connection.identity()
-      var act = InvoiceRemotePost()
-      act.code = call.code
-      act.number = call.number
-      act.amountFen = call.amountFen
-      act.postingID = posting
-      if crossing.channel != nil {
-        act.unit = try await ledger.member(identity.member).organisation
-      }
-      if let packet = crossing.packet("invoice.post", act) {
-        return try await crossing.send(
-          packet, content: nil, by: identity, on: ledger,
-          done: "posted \(fen) yuan of \(invoice.text)", options)
-      }
-      try await options.run(
-        ledger.prepare("post", call), by: identity, on: ledger,
-        done: "posted \(fen) yuan of \(invoice.text)", before: invoice.asset)
+    let fen = try fen(amount)
+    try await options.run(connection, done: "posted \(Fen(rawValue: fen)) yuan of \(invoice.text)")
+    {
+      try await genuineness.check(invoice, on: $0.ledger)
+      return try await $0.act(
+        .post(fen: fen, posting: posting), on: invoice.value, over: crossing.value)
     }
   }
 }
@@ -140,27 +84,12 @@ struct UnpostInvoice: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      var call = InvoiceUnpost()
-      call.code = invoice.code
-      call.number = invoice.number
-      call.postingID = posting
-      let identity = try connection.identity()
-      if crossing.channel != nil {
-        var act = InvoiceRemoteUnpost()
-        act.code = call.code
-        act.number = call.number
-        act.unit = try await ledger.member(identity.member).organisation
-        act.postingID = posting
-        if let packet = crossing.packet("invoice.unpost", act) {
-          return try await crossing.send(
-            packet, content: nil, by: identity, on: ledger,
-            done: "asked to revoke posting \(posting) of \(invoice.text)", options)
-        }
-      }
-      try await options.run(
-        ledger.prepare("unpost", call), by: connection.identity(), on: ledger,
-        done: "revoked posting \(posting) of \(invoice.text)")
+    let done: Words =
+      crossing.value == nil
+      ? "revoked posting \(posting) of \(invoice.text)"
+      : "asked to revoke posting \(posting) of \(invoice.text)"
+    try await options.run(connection, done: done) {
+      try await $0.act(.unpost(posting: posting), on: invoice.value, over: crossing.value)
     }
   }
 }
@@ -173,13 +102,8 @@ struct PrintInvoice: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      var call = InvoicePrint()
-      call.code = invoice.code
-      call.number = invoice.number
-      try await options.run(
-        ledger.prepare("print", call), by: connection.identity(), on: ledger,
-        done: "recorded a print of \(invoice.text)")
+    try await options.run(connection, done: "recorded a print of \(invoice.text)") {
+      $0.recordPrint(of: invoice.value)
     }
   }
 }
@@ -196,18 +120,9 @@ struct ExchangePaper: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      var call = InvoiceExchangePaper()
-      call.code = invoice.code
-      call.number = invoice.number
-      call.paperCode = paperCode
-      call.paperNumber = paperNumber
-      try await options.run(
-        ledger.prepare("exchangePaper", call), by: connection.identity(), on: ledger,
-        done: "exchanged \(invoice.text) for paper \(paperCode) \(paperNumber)",
-        repeats: {
-          $0.code == "invoice.already_exchanged" && $0.value == "\(paperCode):\(paperNumber)"
-        })
+    let done: Words = "exchanged \(invoice.text) for paper \(paperCode) \(paperNumber)"
+    try await options.run(connection, done: done) {
+      $0.exchange(invoice.value, forPaper: (paperCode, paperNumber))
     }
   }
 }
@@ -222,11 +137,8 @@ struct AuthoriseInvoice: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      let call = try await ledger.prepareReader(grantee, of: invoice.asset, by: identity)
-      try await options.run(
-        call, by: identity, on: ledger, done: "\(grantee) may read \(invoice.text)")
+    try await options.run(connection, done: "\(grantee) may read \(invoice.text)") {
+      try await $0.addReader(grantee, to: invoice.asset)
     }
   }
 }
@@ -241,13 +153,8 @@ struct RevokeInvoice: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      var call = RecordRemoveReader()
-      call.record = invoice.asset.key
-      call.member = grantee
-      try await options.run(
-        ledger.prepare("removeReader", call), by: connection.identity(), on: ledger,
-        done: "\(grantee) may no longer read \(invoice.text)")
+    try await options.run(connection, done: "\(grantee) may no longer read \(invoice.text)") {
+      $0.removeReader(grantee, from: invoice.asset)
     }
   }
 }
@@ -266,28 +173,14 @@ struct AttributeInvoice: AsyncParsableCommand {
   @OptionGroup var dialects: DialectOptions
   @Option(help: "The person's identity number, if the file has none.")
   var person: String?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      let index = try await ledger.blindIndex(for: identity)
-      let use = try await ledger.open(
-        [invoice.asset], because: opening.reason("invoice attribute", by: identity), by: identity)
-      let (_, file) = try await ledger.read(
-        code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
-      var call = RecordAttribute()
-      call.record = invoice.asset.key
-      call.subjects = index.subjects(of: try dialects.parser().parse(file))
-      if let person {
-        call.subjects.subjects = [
-          RecordSubject.with { $0.tag = index.person(person).bytes.data }
-        ]
-      }
-      try await perform(
-        ledger.prepare("attribute", call), by: identity, on: ledger,
-        done: "named whom \(invoice.text) concerns", json: json)
+    try await connection.act { session in
+      let plan = try await session.attribute(
+        invoice: invoice.asset, parser: dialects.parser(), person: person,
+        for: opening.purpose ?? "invoice attribute", by: opening.person.name)
+      try await perform(plan, in: session, done: "named whom \(invoice.text) concerns", json: json)
     }
   }
 }

@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
-internal import LedgerClient
+internal import Documents
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 struct InvoiceCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -28,6 +28,15 @@ struct InvoiceName: ParsableArguments {
   var number: String
 
   var text: String { "\(code) \(number)" }
+  var value: InvoiceNumber { (code, number) }
 
   var asset: AssetID { InvoiceContract.asset(code: code, number: number) }
+}
+
+/// The value of --amount.
+func fen(_ amount: String) throws -> Int64 {
+  guard let fen = Fen(yuan: amount) else {
+    throw Failure.usage("--amount is '\(amount)': use yuan with at most two decimals")
+  }
+  return fen.rawValue
 }

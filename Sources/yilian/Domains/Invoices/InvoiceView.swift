@@ -82,7 +82,7 @@ struct InvoiceView: Encodable {
     if let hold = state.hold(atMs: header.timeMs) {
       lockedBy = hold.holder + Self.foreign(hold.chain.octets)
       lockPurpose = hold.purpose
-      lockExpires = TimeText.iso(hold.expiresMs)
+      lockExpires = isoTime(hold.expiresMs)
     }
     if state.fundFen > 0 { fundYuan = "\(Fen(rawValue: state.fundFen))" }
     postedYuan = "\(Fen(rawValue: state.postedFen))"
@@ -100,7 +100,7 @@ struct InvoiceView: Encodable {
         settled: posting.chain.isEmpty ? state.isSettled(posting) : nil, obstacle: posting.obstacle,
         payment: posting.hasPayment
           ? Payment(
-            time: TimeText.iso(payment.timeMs), yuan: "\(Fen(rawValue: payment.amountFen))",
+            time: isoTime(payment.timeMs), yuan: "\(Fen(rawValue: payment.amountFen))",
             transaction: payment.transaction) : nil)
     }
     readers = state.head.readers.map { $0.member + Self.foreign($0.chain.octets) }
@@ -109,7 +109,7 @@ struct InvoiceView: Encodable {
       let use = state.use
       postedAtOriginYuan = "\(Fen(rawValue: use.postedFen))"
       if use.lockedUntilMs > header.timeMs {
-        lockedAtOriginUntil = TimeText.iso(use.lockedUntilMs)
+        lockedAtOriginUntil = isoTime(use.lockedUntilMs)
       }
     }
     proven = ProvenState(header)

@@ -1,11 +1,10 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
 internal import Documents
 internal import LedgerClient
-internal import LedgerModel
 internal import LightVerifier
 internal import Wording
+internal import Workflows
 
 /// Lists the invoices of a person or unit, for members who have the chain's index key.
 struct ListInvoices: AsyncParsableCommand {
@@ -25,8 +24,7 @@ struct ListInvoices: AsyncParsableCommand {
   var unit: String?
   @Option(help: "The year in which they were issued.")
   var year: UInt32
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   struct Answer: Encodable {
     var inForce: UInt64

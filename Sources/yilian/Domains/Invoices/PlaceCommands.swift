@@ -4,10 +4,7 @@ internal import Cryptography
 internal import Documents
 internal import Foundation
 internal import LedgerClient
-internal import LedgerModel
 internal import NetworkLayout
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -33,15 +30,11 @@ struct ReportPayment: AsyncParsableCommand {
     guard let date = try? Date(time, strategy: .iso8601), date.timeIntervalSince1970 > 0 else {
       throw Failure.usage("--time is '\(time)': use a form like 2026-03-02T10:15:00+08:00")
     }
-    var call = InvoiceReportPayment()
-    (call.code, call.number, call.postingID) = (invoice.code, invoice.number, posting)
-    call.payment.timeMs = UInt64(date.timeIntervalSince1970) * 1_000
-    call.payment.amountFen = try fen(amount)
-    call.payment.transaction = transaction
-    try await withLedger(connection) { [call] ledger in
-      try await options.run(
-        ledger.prepare("reportPayment", call), by: connection.identity(), on: ledger,
-        done: "recorded payment \(transaction) for posting \(posting) of \(invoice.text)")
+    let (fen, timeMs) = (try fen(amount), UInt64(date.timeIntervalSince1970) * 1_000)
+    let done: Words = "recorded payment \(transaction) for posting \(posting) of \(invoice.text)"
+    try await options.run(connection, done: done) {
+      $0.reportPayment(
+        of: invoice.value, posting: posting, fen: fen, timeMs: timeMs, transaction: transaction)
     }
   }
 }
@@ -60,8 +53,7 @@ struct CheckInvoice: AsyncParsableCommand {
   @Option(help: "Seconds to wait for each answer.")
   var wait: UInt16 = 60
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   private struct Answer: Encodable {
     var packet: String
@@ -72,22 +64,11 @@ struct CheckInvoice: AsyncParsableCommand {
   }
 
   func run() async throws {
-    var check = InvoiceCheck()
-    (check.code, check.number, check.issueDate) = (invoice.code, invoice.number, date)
-    (check.query, check.amountFen) = (randomBytes(8).hex, try fen(amount))
-    let packet = try crossing.neededPacket("invoice.check", check)
-    try await withLedger(connection) { ledger in
-      let name = try await submit(packet, content: nil, by: connection.identity(), on: ledger).name
-      let sent = try await ledger.wait(
-        seconds: Int(wait), for: RelayContract.sent(name.channel, name.sequence)
-      ) { (sent: RelaySentPacket) in sent.state != .sent }
-      guard let sent, sent.state == .acknowledged,
-        let answer = try? InvoiceCheckAnswer(
-          strict: sent.outcome.result.octets, limit: RelayContract.Limit.resultBytes)
-      else {
-        throw Failure.refused("no answer: 'yilian packet show \(name)' has the packet's status")
-      }
-      try show(answer, in: name)
+    let (fen, crossing) = (try fen(amount), try crossing.needed())
+    try await connection.act { session in
+      let (answer, packet) = try await session.check(
+        invoice.value, date: date, fen: fen, over: crossing, waitSeconds: Int(wait))
+      try show(answer, in: packet)
     }
   }
 
@@ -129,8 +110,7 @@ struct CompareInvoices: AsyncParsableCommand {
   var days: UInt16 = 31
   @Option(help: "Seconds to wait for each answer.")
   var wait: UInt16 = 60
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   private struct View: Encodable {
     struct Posting: Encodable {
@@ -190,11 +170,4 @@ struct CompareInvoices: AsyncParsableCommand {
         "the place refuses postings that it had acknowledged: ask it who else reimbursed them")
     }
   }
-}
-
-private func fen(_ amount: String) throws -> Int64 {
-  guard let fen = Fen(yuan: amount) else {
-    throw Failure.usage("--amount is '\(amount)': use yuan with at most two decimals")
-  }
-  return fen.rawValue
 }

@@ -1,8 +1,4 @@
 internal import ArgumentParser
-internal import BuiltinContracts
-internal import LedgerClient
-internal import LedgerModel
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -20,25 +16,17 @@ struct RefuseInvoice: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var opening: OpeningOptions
   @OptionGroup var dialects: DialectOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      let use = try await ledger.open(
-        [invoice.asset], because: opening.reason("invoice refuse", by: identity), by: identity)
-      let refusal = try await ledger.refusal(
-        of: invoice.asset, under: use, readBy: dialects.parser(), by: identity, timeMs: nowMs())
-      guard var packet = refusal else {
+    try await connection.act { session in
+      let plan = try await session.refuse(
+        invoice: invoice.asset, parser: dialects.parser(), for: opening.purpose ?? "invoice refuse",
+        by: opening.person.name)
+      guard let plan else {
         throw Failure.refused("the file of \(invoice.text) opens and is this invoice's: keep it")
       }
-      packet.timeoutMs = timeMs(inSeconds: 3_600)
-      packet.policy = "default"
-      packet.purpose = "to have it shared again"
-      try await cross(
-        packet, content: nil, by: identity, on: ledger,
-        done: "refused the file of \(invoice.text)", json: json)
+      try await perform(plan, in: session, done: "refused the file of \(invoice.text)", json: json)
     }
   }
 }

@@ -2,7 +2,6 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import LedgerClient
 internal import LedgerModel
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -29,8 +28,7 @@ struct ShareInvoices: AsyncParsableCommand {
   @OptionGroup var crossing: CrossingOptions
   @OptionGroup var person: OperatorOption
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func validate() throws {
     guard (from == nil) == (invoice.count == 2), invoice.isEmpty || invoice.count == 2 else {
@@ -46,31 +44,23 @@ struct ShareInvoices: AsyncParsableCommand {
   }
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
+    try await connection.act { session in
       var recorded: [AssetID] = []
       if let from {
-        recorded = try await ledger.recordedInvoices(from: from).invoices
+        recorded = try await session.ledger.recordedInvoices(from: from).invoices
       } else if let code = invoice.first, let number = invoice.last {
         recorded = [InvoiceContract.asset(code: code, number: number)]
       }
       var refused = 0
-      let most = AuthorisationContract.Limit.records
-      for start in stride(from: 0, to: recorded.count, by: most) {
-        let invoices = Array(recorded[start...].prefix(most))
-        let use = status ? nil : await open(invoices, by: identity, on: ledger)
-        for invoice in invoices {
-          do {
-            if let use {
-              try await share(invoice, under: use.get(), by: identity, on: ledger)
-            } else {
-              try await tell(invoice, by: identity, on: ledger)
-            }
-          } catch {
-            guard recorded.count > 1 else { throw error }
-            refused += 1
-            Terminal.error("\(invoice.key): \(Failure(error).message)")
-          }
+      let sharing: InvoiceSharing = status ? .status : again ? .fileAgain : .file
+      try await session.share(recorded, sharing, over: crossing.needed(), by: person.name) {
+        invoice, plan in
+        let name = invoice.key.replacing(":", with: " ")
+        let done: Words = status ? "reported the status of \(name)" : "shared \(name)"
+        do { try await perform(plan.get(), in: session, done: done, json: json) } catch {
+          guard recorded.count > 1 else { throw error }
+          refused += 1
+          Terminal.error("\(invoice.key): \(Failure(error).message)")
         }
       }
       if from != nil, !json {
@@ -80,41 +70,5 @@ struct ShareInvoices: AsyncParsableCommand {
         throw Failure.refused("\(refused) invoices were not shared: see the reasons")
       }
     }
-  }
-
-  /// Opens the files that are shared: one use for many.
-  private func open(
-    _ invoices: [AssetID], by identity: Identity, on ledger: RemoteLedger
-  ) async -> Result<AssetID, LedgerClientFault> {
-    do throws(LedgerClientFault) {
-      let reason = person.reason(crossing.why, by: identity)
-      return .success(try await ledger.open(invoices, because: reason, by: identity))
-    } catch {
-      return .failure(error)
-    }
-  }
-
-  private func share(
-    _ invoice: AssetID, under use: AssetID, by identity: Identity, on ledger: RemoteLedger
-  ) async throws {
-    var (share, file) = try await ledger.share(
-      of: invoice, under: use, by: identity, timeMs: nowMs())
-    if again, let channel = crossing.channel {
-      share.again = try await ledger.shares(share, over: channel)
-    }
-    guard let packet = crossing.addressed(RemoteLedger.packet(share)) else { return }
-    try await cross(
-      packet, content: file, by: identity, on: ledger,
-      done: "shared \(share.facts.code) \(share.facts.number)", json: json)
-  }
-
-  private func tell(
-    _ invoice: AssetID, by identity: Identity, on ledger: RemoteLedger
-  ) async throws {
-    let status = try await ledger.status(of: invoice)
-    guard let packet = crossing.packet("invoice.status", status) else { return }
-    try await cross(
-      packet, content: nil, by: identity, on: ledger,
-      done: "reported the status of \(status.code) \(status.number)", json: json)
   }
 }

@@ -1,13 +1,9 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Cryptography
 internal import Documents
 internal import Foundation
 internal import LedgerClient
-internal import LedgerModel
-internal import LightVerifier
 internal import NetworkLayout
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -36,8 +32,7 @@ struct ShowInvoice: AsyncParsableCommand {
   @Flag(help: "Only the facts: leave the sealed content closed.")
   var facts = false
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -117,90 +112,34 @@ struct AuthenticateInvoice: AsyncParsableCommand {
 
   @OptionGroup var opening: OpeningOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
-
-  struct Answer: Encodable {
-    var authentic: Bool
-    var differs: [Words]
-    var proven: ProvenState
-    var redFlushed: Bool?
-    var postedYuan: String?
-  }
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      guard let fen = Fen(yuan: amount) else {
-        throw Failure.usage("--amount is '\(amount)': use yuan with at most two decimals")
-      }
-      let identity = try connection.identity(default: "finance")
-      let (state, answer) = try await ledger.invoice(code: invoice.code, number: invoice.number)
-      var result = Answer(
-        authentic: false, differs: [], proven: ProvenState(answer.header))
-      if let state, state.status != .annulled {
-        if state.facts.issueDate != date { result.differs.append("date") }
-        if state.facts.amountFen != fen.rawValue { result.differs.append("amount") }
-        if try await !isCheckCode(of: state, by: identity, on: ledger) {
-          result.differs.append("check code")
-        }
-        result.authentic = result.differs.isEmpty
-        result.redFlushed = state.status == .reversed
-        result.postedYuan = "\(Fen(rawValue: state.postedFen))"
-      } else {
-        result.differs = ["code or number"]
-      }
+    let fen = try fen(amount)
+    try await connection.act(as: "finance") { session in
+      let (result, state, header) = try await session.authenticate(
+        invoice.value, checkCode: checkCode, date: date, fen: fen, keeper: keeper,
+        for: opening.purpose ?? "invoice authenticate", by: opening.person.name)
       if json { try Terminal.json(result) }
       guard result.authentic else {
         throw Failure.refused(
           "not authentic: these differ from the ledger: "
             + "\(result.differs.listed) "
-            + "(proven at \(answer.header.stateInWords))")
+            + "(proven at \(header.stateInWords))")
       }
       if let state, state.status == .reversed {
         throw Failure.refused(
           "authentic, but reversed by \(state.relatedCode) \(state.relatedNumber): it can no "
-            + "longer be used (proven at \(answer.header.stateInWords))")
+            + "longer be used (proven at \(header.stateInWords))")
       }
       if !json {
         Terminal.print(
           "authentic: all five elements agree with the ledger, proven at "
-            + "\(answer.header.stateInWords)")
+            + "\(header.stateInWords)")
         Terminal.print(table: [
           ["red-flushed", "no"], ["posted", "\(result.postedYuan ?? "0.00") yuan"],
         ])
       }
     }
-  }
-
-  /// Whether the check code is the invoice's. Its tag says so to who has the chain's index key; who
-  /// may read the invoice compares its file; others ask a keeper.
-  private func isCheckCode(
-    of state: InvoiceState, by identity: Identity, on ledger: RemoteLedger
-  ) async throws -> Bool {
-    let own = try await ledger.compare(checkCode: checkCode, with: invoice.asset, by: identity)
-    guard own == .unknown else { return own == .agrees }
-    guard state.head.contents(readableBy: identity.member).isEmpty else {
-      let use = try await ledger.open(
-        [invoice.asset], because: opening.reason("invoice authenticate", by: identity),
-        by: identity)
-      let (_, file) = try await ledger.read(
-        code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
-      return try InvoiceParser().parse(file).checkCode == checkCode
-    }
-    let keeper = keeper ?? state.head.owner
-    let question = try await ledger.ask(keeper, about: checkCode, of: invoice.asset, by: identity)
-    Terminal.error("asked \(keeper) to compare the check code")
-    let answered = try await ledger.wait(seconds: 20, for: question) { (asked: InvoiceQuestion) in
-      asked.verdict != .open
-    }
-    guard let verdict = answered?.verdict else {
-      throw Failure.refused(
-        "\(keeper) has not replied: it must run 'yilian keeper serve', or name another --keeper")
-    }
-    guard verdict != .unknown else {
-      throw Failure.refused(
-        "\(keeper) cannot compare the check code yet: 'yilian invoice attribute' comes first")
-    }
-    return verdict == .agrees
   }
 }

@@ -21,8 +21,7 @@ struct TryDialect: ParsableCommand {
 
   @OptionGroup var dialects: DialectOptions
 
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   /// A trace as shown.
   private struct View: Encodable {

@@ -1,10 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
-internal import LedgerClient
-internal import LedgerModel
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -28,31 +24,18 @@ struct ClaimMonth: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Claims.recorder)
-      let month = try await InstitutionMonth(
-        institution, insurance: insurance, period: period.number, in: ledger)
-      let known = try await ledger.record(name.asset).record as? ClaimState
-      guard month.unclaimedFen != 0 || known != nil else {
-        throw Failure.refused("\(institution) has nothing left to claim for \(period.number)")
-      }
-      let agency = try await ledger.member(identity.member).organisation
-      let call = ClaimSubmit.with {
-        ($0.draft.name, $0.draft.version) = (name.record, update ? known?.head.version ?? 0 : 0)
-        ($0.facts.business, $0.facts.agency, $0.facts.insurance) = (.month, agency, insurance)
-        ($0.facts.institution, $0.facts.period) = (institution, period.number)
-        ($0.facts.totalFen, $0.facts.askedFen) = (month.fen("totalFen"), month.unclaimedFen)
-        $0.facts.date = known?.facts.date ?? today().number
-      }
+    try await connection.act(as: Claims.recorder) { session in
+      let (plan, asked) = try await session.claimMonth(
+        name.record, institution: institution, insurance: insurance, period: period.number,
+        updates: update)
       try await options.run(
-        ledger.prepare(Claims.name, update ? "update" : "submit", call), by: identity, on: ledger,
-        done: "\(name.record) asks for \(Fen(rawValue: month.unclaimedFen)) yuan")
+        plan, in: session, done: "\(name.record) asks for \(Fen(rawValue: asked)) yuan")
     }
   }
 }
 
 /// Says what the agency grants (核定).
-struct AssessClaim: AsyncParsableCommand {
+struct AssessClaimCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "assess",
     abstract: "Says what is granted (核定): from figures, or from fee details and a catalogue.",
@@ -94,85 +77,34 @@ struct AssessClaim: AsyncParsableCommand {
   }
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Claims.recorder)
-      let claim = try await ledger.existing(ClaimState.self, name.asset)
-      let invoices = try await ledger.invoices(of: claim)
-      var assessment = ClaimAssessment()
-      if let catalogue {
-        assessment = try await divide(invoices, by: catalogue, as: identity, on: ledger)
-      } else if hasFigures || !invoices.isEmpty {
-        (assessment.overLimitFen, assessment.classBFen) = (overLimit?.fen ?? 0, classB?.fen ?? 0)
-        assessment.uncoveredFen = uncovered?.fen ?? 0
-        assessment.eligibleFen =
-          claim.facts.totalFen - assessment.overLimitFen - assessment.classBFen
-          - assessment.uncoveredFen
-      }
-      assessment.grantedFen = try await grant(claim, assessment, invoices, on: ledger)
-      assessment.items = try item.map(Self.line)
-      let step = decision.step(name.record, claim.head)
-      let call = ClaimAssess.with {
-        ($0.record, $0.version, $0.reason) = (step.record, step.version, step.reason)
-        ($0.operator, $0.assessment) = (step.operator, assessment)
-      }
+    var claim = AssessClaim(name.record)
+    if let catalogue {
+      claim.costs = .catalogue(catalogue, codes: codes, try dialects.parser())
+    } else if hasFigures {
+      claim.costs = .figures(
+        overLimitFen: overLimit?.fen ?? 0, classBFen: classB?.fen ?? 0,
+        uncoveredFen: uncovered?.fen ?? 0)
+    }
+    claim.grant = granted.map { .amount(fen: $0.fen) } ?? policy.map { .policy($0) } ?? .asRequested
+    claim.items = try item.map(Self.line)
+    claim.decision = decision.value
+    try await connection.act(as: Claims.recorder) { session in
+      let (plan, assessment) = try await claim.prepare(in: session)
       for line in OutlineText.lines(try Outline(assessment, .people), indent: 0) where !options.json
       {
         Terminal.print("\(line)")
       }
       try await options.run(
-        ledger.prepare(Claims.name, "assess", call), by: identity, on: ledger,
+        plan, in: session,
         done: "granted \(Fen(rawValue: assessment.grantedFen)) yuan for \(name.record)")
     }
   }
 
-  /// Divides the sealed files, not copies that somebody brings.
-  private func divide(
-    _ invoices: [InvoiceState], by catalogue: String, as identity: Identity, on ledger: RemoteLedger
-  ) async throws -> ClaimAssessment {
-    guard !invoices.isEmpty else { throw Failure.usage("\(name.record) names no invoices") }
-    // First: the contract refuses the assessment if the catalogue has changed since.
-    let version = try await ledger.existingRecord(Publications.asset(catalogue)).record.head.version
-    let reason = AuthorisationReason(
-      "claim/\(name.record)", by: decision.why.person ?? identity.member)
-    let use = try await ledger.open(invoices.map(\.asset), because: reason, by: identity)
-    var sum = Deduction()
-    for invoice in invoices {
-      let file = try await ledger.content(
-        of: invoice.asset, under: use, by: identity, timeMs: nowMs()
-      ).content
-      let divided = try await ledger.divide(
-        dialects.parser().parse(file), by: catalogue, codes: codes)
-      sum = sum + divided.sum
-    }
-    return ClaimAssessment.with {
-      ($0.catalogue, $0.version) = (catalogue, version)
-      ($0.overLimitFen, $0.classBFen) = (sum.overLimitFen, sum.firstSelfPaidFen)
-      ($0.uncoveredFen, $0.eligibleFen) = (sum.uncoveredFen, sum.eligibleFen)
-    }
-  }
-
-  private func grant(
-    _ claim: ClaimState, _ assessment: ClaimAssessment, _ invoices: [InvoiceState],
-    on ledger: RemoteLedger
-  ) async throws -> Int64 {
-    if let granted { return granted.fen }
-    guard let first = invoices.map(\.facts.issueDate).min().flatMap(CalendarDate.init(number:))
-    else {
-      guard policy == nil else { throw Failure.usage("\(name.record) names no invoices") }
-      return claim.facts.askedFen
-    }
-    guard let policy else { throw Failure.usage("say what is granted with --policy or --granted") }
-    let benefit = try await ledger.benefit(policy, on: first).paid(of: assessment.eligibleFen)
-    let due = benefit - invoices.reduce(0) { $0 + $1.fundFen }
-    let left = invoices.reduce(0) { $0 + $1.postableFen + $1.postedFen(for: name.record) }
-    return max(0, min(due, left))
-  }
-
-  private static func line(_ text: String) throws -> StatementLine {
+  private static func line(_ text: String) throws -> (item: String, fen: Int64) {
     let parts = text.split(separator: "=").map(String.init)
     guard parts.count == 2, let amount = Yuan(argument: parts[1]) else {
       throw Failure.usage("--item is '\(text)': write ITEM=YUAN")
     }
-    return StatementLine(parts[0], fen: amount.fen)
+    return (parts[0], amount.fen)
   }
 }

@@ -1,7 +1,5 @@
 internal import ArgumentParser
-internal import Documents
 internal import LedgerClient
-internal import LedgerModel
 internal import Wording
 internal import Workflows
 
@@ -28,8 +26,7 @@ struct CheckStatements: AsyncParsableCommand {
   var form: String?
   @Flag(help: "Read every settlement, payment, claim and invoice as well.")
   var records = false
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   private struct View: Encodable {
     var findings: [MoneyCheck.Finding]

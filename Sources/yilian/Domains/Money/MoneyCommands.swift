@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
-internal import LedgerModel
+internal import LedgerClient
 internal import Wording
 internal import Workflows
 
@@ -9,7 +9,8 @@ struct ClaimCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "claim", abstract: "Submits, assesses, reviews and shows claims (报销与应付).",
     subcommands: Claims.commands + [
-      ClaimMonth.self, AssessClaim.self, PostClaim.self, ApproveClaim.self, FeedBackClaim.self,
+      ClaimMonth.self, AssessClaimCommand.self, PostClaim.self, ApproveClaim.self,
+      FeedBackClaim.self,
       StepClaims.self,
     ], defaultSubcommand: StepRecord<Claims>.self)
 }
@@ -71,19 +72,24 @@ struct Month: ExpressibleByArgument {
   var number: UInt32 { first.number / 100 }
 }
 
-extension Failure {
-  /// What a contract would refuse, found before anything is submitted.
-  static func foreseen(_ code: String, _ field: String, _ found: String) -> Failure {
-    .refused(.refusal(code, field, found, BuiltinContracts.code(code)?.remedy ?? ""))
+/// Prints a batch's status and tallies as they are now.
+func summarise(batch name: String, on ledger: RemoteLedger, json: Bool) async throws {
+  let (record, header) = try await ledger.existingRecord(Funds.asset(name))
+  guard !json else { return try Terminal.json(RecordView(name, record, at: header)) }
+  guard let batch = record as? FundState else { return }
+  let tallies =
+    [
+      "waiting": batch.waiting, "paid": batch.paid, "failed": batch.failed,
+      "bounced": batch.bounced, "stopped": batch.stopped,
+    ] as KeyValuePairs
+  for (status, tally) in tallies where tally.count > 0 {
+    Terminal.print(
+      "\(FundPaymentState.inWords(status))",
+      "\(tally.count) for \(Fen(rawValue: tally.fen)) yuan")
   }
+  Terminal.print("\(name) is \(batch.statusInWords), proven at \(header.stateInWords)")
 }
 
-extension String {
-  /// The place with which a record's name begins.
-  var placeOfRecord: String { String(prefix { $0 != ":" }) }
-
-  /// A record's name, from a number that may lack its place.
-  func inPlace(of other: String) -> String {
-    contains(":") ? self : "\(other.placeOfRecord):\(self)"
-  }
-}
+extension Claims: ImportedDomain {}
+extension Funds: ImportedDomain {}
+extension Statements: ImportedDomain {}

@@ -1,10 +1,5 @@
 internal import ArgumentParser
-internal import BuiltinContracts
-internal import Cryptography
 internal import Documents
-internal import Foundation
-internal import LedgerClient
-internal import LedgerModel
 internal import Wording
 internal import Workflows
 
@@ -20,8 +15,7 @@ struct LookUpCode: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The day, yyyymmdd. (default: today)")
   var date: UInt32?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
@@ -67,44 +61,13 @@ struct DivideInvoice: AsyncParsableCommand {
   var codes: String?
   @Option(help: "The policy: PLACE:NUMBER and the code of its benefit, separated by a slash.")
   var policy: String?
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
-
-  struct Line: Encodable {
-    var code: String
-    var name: String
-    var yuan: String
-    var grade: String
-    var eligibleYuan: String
-  }
-
-  struct Answer: Encodable {
-    var lines: [Line]
-    var overLimitYuan: String
-    var firstSelfPaidYuan: String
-    var uncoveredYuan: String
-    var eligibleYuan: String
-    var paidYuan: String?
-    var proven: ProvenState
-  }
+  @Flag(help: .json) var json = false
 
   func run() async throws {
     try await withLedger(connection) { ledger in
       let invoice = try dialects.parser().parse(try OriginalFiles().read(single()))
-      let (lines, sum, header) = try await ledger.divide(invoice, by: name.record, codes: codes)
-      guard let header else { return }
-      var paid: Fen?
-      if let policy {
-        let benefit = try await ledger.benefit(policy, on: invoice.issueDate)
-        paid = Fen(rawValue: benefit.paid(of: sum.eligibleFen))
-      }
-      let answer = Answer(
-        lines: lines, overLimitYuan: "\(Fen(rawValue: sum.overLimitFen))",
-        firstSelfPaidYuan: "\(Fen(rawValue: sum.firstSelfPaidFen))",
-        uncoveredYuan: "\(Fen(rawValue: sum.uncoveredFen))",
-        eligibleYuan: "\(Fen(rawValue: sum.eligibleFen))",
-        paidYuan: paid?.description,
-        proven: ProvenState(header))
+      let answer = try await ledger.assess(invoice, by: name.record, codes: codes, policy: policy)
+      guard let answer else { return }
       if json { try Terminal.json(answer) } else { show(answer) }
     }
   }
@@ -116,7 +79,7 @@ struct DivideInvoice: AsyncParsableCommand {
     return file
   }
 
-  private func show(_ answer: Answer) {
+  private func show(_ answer: DividedInvoice) {
     var rows: [[Words]] = [["CODE", "NAME", "YUAN", "CLASS", "ELIGIBLE"]]
     for line in answer.lines {
       rows.append([
@@ -134,68 +97,5 @@ struct DivideInvoice: AsyncParsableCommand {
     if let paid = answer.paidYuan { sums.append(["the policy pays", "\(paid) yuan"]) }
     Terminal.print(table: sums)
     Terminal.print("proven", answer.proven.words)
-  }
-}
-
-extension RemoteLedger {
-  /// Divides the lines of an invoice by a catalogue, as it was on the invoice's day.
-  /// - Parameter codes: The publication that says what the institution's own codes mean.
-  func divide(
-    _ invoice: Invoice, by catalogue: String, codes: String?
-  ) async throws -> (lines: [DivideInvoice.Line], sum: Deduction, header: BlockHeader?) {
-    let items = invoice.auxiliaryItems
-    guard !items.isEmpty else {
-      throw Failure.refused("the invoice has no breakdown (收费明细)")
-    }
-    var itemCodes = items.map { $0.code ?? $0.name }
-    if let codes {
-      let meanings = try await publishedTerms(
-        of: itemCodes, in: codes, on: invoice.issueDate
-      ).terms
-      itemCodes = zip(itemCodes, meanings).map { code, term in
-        (term?.mapping.code).flatMap { $0.isEmpty ? nil : $0 } ?? code
-      }
-    }
-    let (terms, header) = try await publishedTerms(
-      of: itemCodes, in: catalogue, on: invoice.issueDate)
-    var (sum, lines) = (Deduction(), [DivideInvoice.Line]())
-    for (index, (item, term)) in zip(items, terms).enumerated() {
-      let charge = term.flatMap { $0.what == nil ? nil : $0.charge }
-      let part = Deduction(
-        of: (item.amount.nearestFen ?? .zero).rawValue,
-        quantity: item.quantity.map { Int64(clamping: $0.millionths / 100) }, by: charge)
-      sum = sum + part
-      lines.append(
-        DivideInvoice.Line(
-          code: itemCodes[index], name: item.name, yuan: item.amount.yuan,
-          grade: charge.map { "\($0.grade)" } ?? "none",
-          eligibleYuan: "\(Fen(rawValue: part.eligibleFen))"))
-    }
-    return (lines, sum, header)
-  }
-
-  /// - Parameter policy: PLACE:NUMBER/CODE
-  func benefit(_ policy: String, on day: CalendarDate) async throws -> PublicationBenefit {
-    let parts = policy.split(separator: "/").map(String.init)
-    guard parts.count == 2,
-      let term = try await publishedTerms(of: [parts[1]], in: parts[0], on: day).terms.first ?? nil,
-      case .benefit(let benefit) = term.what
-    else { throw Failure.refused("there is no benefit \(policy) on \(day)") }
-    return benefit
-  }
-
-  /// What codes mean, of a publication that must be there: a misspelt one would have no codes.
-  fileprivate func publishedTerms(
-    of codes: [String], in publication: String, on day: CalendarDate
-  ) async throws -> (terms: [PublicationTerm?], header: BlockHeader?) {
-    let record = try await existingRecord(Publications.asset(publication)).record
-    guard let state = record as? PublicationState, state.status == .inForce else {
-      throw Failure.refused("\(publication) is not in force: it is \(record.statusName)")
-    }
-    let facts = state.facts
-    guard facts.untilDate == 0 || day.number <= facts.untilDate else {
-      throw Failure.refused("\(publication) ended on \(facts.untilDate), before \(day)")
-    }
-    return try await terms(of: codes, in: publication, on: day)
   }
 }

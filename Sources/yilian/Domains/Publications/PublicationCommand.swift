@@ -2,10 +2,7 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
 internal import Foundation
-internal import LedgerClient
-internal import LedgerModel
 internal import NetworkLayout
-internal import SwiftProtobuf
 internal import Wording
 internal import Workflows
 
@@ -44,25 +41,12 @@ struct Publish: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Publications.recorder)
-      let sort = try choice(sort, "--sort", of: PublicationFacts.Sort.allCases)
-      var put = PublicationPut()
-      put.draft.name = name.record
-      put.facts.sort = sort
-      put.facts.title = title
-      put.facts.document = document
-      put.facts.fromDate = from
-      put.facts.untilDate = to
-      let known = try await ledger.record(name.asset).record
-      put.draft.version = known?.head.version ?? 0
-      let documents = try file.map {
-        PlainContent(schema: 0, try Files.read(URL(filePath: $0)))
-      }
-      try await options.run(
-        ledger.preparePublic(
-          known == nil ? "put" : "update", of: Publications.name, put, documents: documents),
-        by: identity, on: ledger, done: "published \(name.record)")
+    let sort = try choice(sort, "--sort", of: PublicationFacts.Sort.allCases)
+    let documents = try file.map { try Files.read(URL(filePath: $0)) }
+    try await options.run(connection, as: Publications.recorder, done: "published \(name.record)") {
+      try await $0.publish(
+        name.record, .init(sort, title: title, document: document, from: from, until: to),
+        documents: documents)
     }
   }
 }
@@ -109,3 +93,5 @@ struct SetPublicationItems: AsyncParsableCommand {
     }
   }
 }
+
+extension Publications: ImportedDomain {}

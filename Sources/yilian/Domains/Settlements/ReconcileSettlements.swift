@@ -1,9 +1,4 @@
 internal import ArgumentParser
-internal import BuiltinContracts
-internal import Documents
-internal import LedgerClient
-internal import LedgerModel
-internal import LightVerifier
 internal import Wording
 internal import Workflows
 
@@ -22,119 +17,21 @@ struct ReconcileSettlements: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The institution's code (定点医药机构编号).")
   var institution: String
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    var report = ReconciliationReport()
     try await withLedger(connection) { ledger in
-      let list = try FileList(paths)
-      var (stated, lines): (Reconciliation?, SettlementTable?)
-      for file in list.files {
-        switch try FileReader().read(list.source(of: file)).content {
-        case .reconciliation(let sums): stated = sums
-        case .settlements(let table): lines = table
-        case let other:
-          throw Failure.refused("\(file.name) is a \(Words(finished: other.kind.words))")
-        }
+      let report = try await ledger.reconcile(FileList(paths), of: institution)
+      if json { try Terminal.json(report) } else { report.show() }
+      guard report.differing.isEmpty, report.settlements.isEmpty else {
+        throw Failure.refused("the ledger has something else")
       }
-      guard let stated, let insurance = stated.insurance, let from = stated.from else {
-        throw Failure.usage("name the file with the sums (3201), its insurance and its days")
-      }
-      let lists = Settlements.dailyLists(
-        of: "institution", institution, insurance: insurance, from: from, to: stated.until ?? from)
-      let listed = try await ledger.records(of: Settlements.name, in: lists)
-      guard let header = listed.header else { return }
-      report.proven = ProvenState(header)
-      if let lines { try report.compare(lines, with: listed.records) }
-      report.compare(stated, with: listed.totals)
-      // Details may have all insurances of the day.
-      for place in Set(listed.records.map { $0.asset.key.prefix(6) }) {
-        let missing = report.settlements.filter { $0.ledger == "-" }
-        let others = try? await ledger.messages(
-          SettlementState.self, of: missing.map { Settlements.asset("\(place):\($0.name)") })
-        for case (let line, let other?) in zip(missing, others ?? [])
-        where other.isInForce && other.facts.insurance != insurance
-          && other.facts.institution == institution
-          && "\(Fen(rawValue: other.facts.totalFen))" == line.stated
-        {
-          report.settlements.removeAll { $0.name == line.name }
-        }
-      }
-    }
-    if json { try Terminal.json(report) } else { report.show() }
-    guard report.differing.isEmpty, report.settlements.isEmpty else {
-      throw Failure.refused("the ledger has something else")
     }
   }
 }
 
-/// What differs between an institution's figures and the ledger.
-struct ReconciliationReport: Encodable {
-  struct Difference: Encodable {
-    /// What forms call the figure, or the number of a settlement.
-    var name: String
-    var stated: String
-    var ledger: String
-  }
-
-  var count: UInt64 = 0
-  /// Lines of the details that cancel out: institutions count a settlement and its reversal.
-  var cancelled: UInt64 = 0
-  /// Sums that differ.
-  var differing: [Difference] = []
-  /// Settlements that differ, or that only one side has.
-  var settlements: [Difference] = []
-  var proven: ProvenState?
-
-  /// Compares sums. What the pooled fund and others paid is what funds paid (基金支付总额).
-  mutating func compare(_ stated: Reconciliation, with totals: RecordTotals) {
-    count = totals.records
-    let sums = Settlements.contract.assets.first { $0.namespace == "settlement.institution" }?.sums
-    let fen = Dictionary(zip(sums ?? [], totals.fen)) { first, _ in first }
-    if stated.count.map(UInt64.init(clamping:)) != count + cancelled {
-      compare("结算笔数", stated.count.map { "\($0)" }, "\(totals.records)")
-    }
-    compare("医疗费总额", stated.total, fen["totalFen"] ?? 0)
-    compare("基金支付总额", stated.fund, (fen["pooledFen"] ?? 0) + (fen["otherFen"] ?? 0))
-    compare("个人账户支付", stated.account, fen["accountFen"] ?? 0)
-  }
-
-  private mutating func compare(_ name: String, _ stated: Fen?, _ fen: Int64) {
-    compare(name, stated?.description, "\(Fen(rawValue: fen))")
-  }
-
-  private mutating func compare(_ name: String, _ stated: String?, _ ledger: String) {
-    guard let stated, stated != ledger else { return }
-    differing.append(Difference(name: name, stated: stated, ledger: ledger))
-  }
-
-  /// Compares each settlement; one and its reversal cancel out.
-  mutating func compare(_ table: SettlementTable, with records: [ProvenValue]) throws {
-    var stated: [String: Int64] = [:]
-    var lines = try table.lines()
-    while let line = try lines.next() {
-      stated[RecordNumber.of(line.settlement ?? ""), default: 0] += line.total?.rawValue ?? 0
-      if line.total?.rawValue ?? 0 < 0 { cancelled += 2 }
-    }
-    var ledger: [String: Int64] = [:]
-    for value in records {
-      guard let number = value.asset.key.split(separator: ":").last,
-        let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
-          as? SettlementState
-      else { continue }
-      ledger[String(number)] = record.isInForce ? record.facts.totalFen : 0
-    }
-    for number in Set(stated.keys).union(ledger.keys).sorted()
-    where stated[number] ?? 0 != ledger[number] ?? 0 {
-      settlements.append(
-        Difference(
-          name: number, stated: stated[number].map { "\(Fen(rawValue: $0))" } ?? "-",
-          ledger: ledger[number].map { "\(Fen(rawValue: $0))" } ?? "-"))
-    }
-  }
-
-  func show() {
+extension ReconciliationReport {
+  fileprivate func show() {
     for difference in differing + settlements {
       Terminal.print(
         "differ",

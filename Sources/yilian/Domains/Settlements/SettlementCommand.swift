@@ -1,11 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
-internal import Documents
 internal import LedgerClient
 internal import LedgerModel
-internal import LightVerifier
-internal import SwiftProtobuf
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -26,22 +22,42 @@ struct LinkSettlement: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Settlements>
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
-  @Flag(help: "One JSON document on standard output.")
-  var json = false
+  @Flag(help: .json) var json = false
 
   func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Settlements.recorder)
-      let link = SettlementLink.with {
-        ($0.record, $0.invoice) = (name.record, invoice.asset.key)
-      }
+    try await connection.act(as: Settlements.recorder) { session in
       try await perform(
-        ledger.prepare(Settlements.name, "link", link), by: identity, on: ledger,
+        session.link(settlement: name.record, to: invoice.asset.key), in: session,
         done: "compared \(name.record) with \(invoice.text)", json: json)
-      let state = try await ledger.invoice(code: invoice.code, number: invoice.number).state
+      let state = try await session.ledger.invoice(code: invoice.code, number: invoice.number).state
       if let difference = state?.link.words(invoice.asset.key) {
         throw Failure.refused("they differ: \(difference)")
       }
+    }
+  }
+}
+
+extension Settlements: ImportedDomain {
+  struct Options: ImportOptions {
+    @Option(help: "The area of care (就医地), if the files do not say.")
+    var carePlace = ""
+    @Option(help: "The area of the insurance (参保地), if the files do not say.")
+    var enrolmentPlace = ""
+    @Option(help: "The institution's code (定点医药机构编号), if the files do not say.")
+    var institution = ""
+    @Option(help: "The institution's name (定点医药机构名称), if the files do not say.")
+    var institutionName = ""
+    @Option(help: "The kind of insurance (险种), if the files do not say.")
+    var insurance = ""
+
+    var reading: Reading {
+      var reading = Reading()
+      reading.carePlace = carePlace
+      reading.enrolmentPlace = enrolmentPlace
+      reading.institution = institution
+      reading.institutionName = institutionName
+      reading.insurance = insurance
+      return reading
     }
   }
 }

@@ -1,0 +1,98 @@
+package import BuiltinContracts
+internal import Cryptography
+internal import LedgerClient
+internal import Wording
+
+/// A change of an account.
+package enum AccountChange: Sendable {
+  /// An entry of an account, such as an enrolment, by its kind and number.
+  package typealias Entry = (kind: AccountStanding.Kind, number: String)
+
+  case open(region: String, insurance: String)
+  case close(reason: String)
+  case checkIdentity(
+    AccountIdentityCheck.Means, AccountIdentityCheck.Outcome, provider: String, purpose: String)
+  /// A phone number or an insured person's code leads to the account, or stops leading there.
+  case tag(AccountTag.Kind, String, ends: Bool)
+  case set(
+    Entry, region: String, from: UInt32, until: UInt32, scope: String, institution: String,
+    isChosen: Bool)
+  case confirm(Entry, reason: String)
+  case end(Entry, reason: String)
+  case move(toEnrolment: String)
+}
+
+extension Session {
+  package func change(accountOf owner: AccountOwner, _ change: AccountChange) async throws -> Plan {
+    let name = try await account(of: owner)
+    func step(
+      _ method: MethodHandle<AccountStandingStep>, _ entry: AccountChange.Entry, _ reason: String
+    ) -> Plan {
+      method {
+        $0.record = name
+        $0.kind = entry.kind
+        $0.number = entry.number
+        $0.reason = reason
+      }
+    }
+    switch change {
+    case .open(let region, let insurance):
+      return AccountMethods.open {
+        $0.draft.name = name
+        $0.facts.type = owner.isUnit ? .unitCode : .idCard
+        $0.facts.place = region
+        $0.facts.insurance = insurance
+      }
+    case .close(let reason):
+      let head = try await ledger.existingRecord(Accounts.asset(name)).record.head
+      return AccountMethods.close { Decision(reason: reason).fill(&$0, name, head) }
+    case .checkIdentity(let means, let outcome, let provider, let purpose):
+      return AccountMethods.checkIdentity {
+        $0.record = name
+        $0.check.means = means
+        $0.check.outcome = outcome
+        $0.check.provider = provider
+        $0.check.purpose = purpose
+      }
+    case .tag(let kind, let text, let ends):
+      let index = try await ledger.blindIndex(for: identity)
+      let method = ends ? AccountMethods.endTag : AccountMethods.addTag
+      return method {
+        $0.record = name
+        $0.tag.kind = kind
+        $0.tag.tag = (kind == .phone ? index.phone(text) : index.insuredPerson(text)).hex
+      }
+    case .set(let entry, let region, let from, let until, let scope, let institution, let isChosen):
+      return AccountMethods.setStanding {
+        $0.record = name
+        $0.standing.kind = entry.kind
+        $0.standing.number = entry.number
+        $0.standing.place = region
+        $0.standing.fromDate = from
+        $0.standing.untilDate = until
+        $0.standing.scope = scope
+        $0.standing.institution = institution
+        $0.standing.chosen = isChosen
+      }
+    case .confirm(let entry, let reason): return step(AccountMethods.confirmStanding, entry, reason)
+    case .end(let entry, let reason): return step(AccountMethods.endStanding, entry, reason)
+    case .move(let number): return step(AccountMethods.moveEnrolment, (.enrolment, number), "")
+    }
+  }
+
+  /// Reports an entry of an account to another chain.
+  package func share(
+    _ entry: AccountChange.Entry, of owner: AccountOwner, over crossing: Crossing
+  ) async throws -> (key: String, plan: Plan) {
+    let name = try await account(of: owner)
+    let entries = try await ledger.existing(AccountState.self, Accounts.asset(name)).standings
+    guard let found = entries.first(where: { ($0.kind, $0.number) == entry }) else {
+      throw Objection("the account has no \(entry.kind) \(entry.number)")
+    }
+    let digest = ledger.suite.hash(Array("\(name):\(entry.kind):\(entry.number)".utf8).span)
+    let key = String(digest.hex.prefix(32))
+    return (
+      key, try await document(owner.document(found), "standing.share", key: key, over: crossing)
+    )
+  }
+}

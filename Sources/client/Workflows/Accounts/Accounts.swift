@@ -1,0 +1,66 @@
+package import BuiltinContracts
+package import Cryptography
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import SwiftProtobuf
+
+package enum Accounts: RecordDomain {
+  package static let contract = AccountContract.contract
+  package static let recorder = "insurance"
+  /// Schema 20: the profile.
+  package static let contentSchema: UInt32? = 20
+  package static let isNamedByTag = true
+}
+
+/// The owner of an account. Only a member with the chain's index key can tell which account that is.
+package enum AccountOwner: Sendable {
+  /// By an identity number, or by a phone number or code that the account has.
+  case person(String)
+  case unit(String)
+
+  var isUnit: Bool { if case .unit = self { true } else { false } }
+
+  /// JSON that names the person or unit beside a value: tags mean nothing on other chains.
+  func document(_ value: any Message) throws -> [UInt8] {
+    struct Document: Encodable {
+      var person: String?
+      var unit: String?
+      var value: Outline
+    }
+    var document = Document(value: try Outline(value, .json))
+    switch self {
+    case .person(let person): document.person = person
+    case .unit(let unit): document.unit = unit
+    }
+    return Array(try JSONEncoder().encode(document))
+  }
+}
+
+extension Session {
+  /// The main tags under each index key; only the account's, if a further tag leads there.
+  package func tags(of owner: AccountOwner) async throws -> [Digest] {
+    let indexes = try await ledger.blindIndexes(for: identity)
+    switch owner {
+    case .unit(let unit): return indexes.map { $0.unit(unit) }
+    case .person(let person):
+      let own = indexes.map { $0.person(person) }
+      // An identity number is nobody's further tag, whatever a registrar says.
+      guard !(15...18 ~= person.count) else { return own }
+      let further = indexes.flatMap { [$0.phone(person), $0.insuredPerson(person)] }
+      let led = try await ledger.messages(
+        AccountTagged.self, of: further.map { AccountContract.tagged($0.hex) }
+      ).compactMap { $0.flatMap { [UInt8](hex: $0.account) }.flatMap { Digest($0) } }
+      return led.isEmpty ? own : [led[0]]
+    }
+  }
+
+  /// The account's name: under the newest index key, or under a former one if it is there.
+  package func account(of owner: AccountOwner) async throws -> String {
+    let tags = try await tags(of: owner)
+    for tag in tags where try await ledger.record(AccountContract.asset(of: tag)).record != nil {
+      return tag.hex
+    }
+    return tags.first?.hex ?? ""
+  }
+}

@@ -1,0 +1,161 @@
+package import BuiltinContracts
+internal import Cryptography
+package import Documents
+internal import Foundation
+package import LedgerClient
+package import LedgerModel
+internal import SwiftProtobuf
+internal import Wire
+internal import Wording
+
+/// Archives as packages of DA/T 48 and catalogues of DA/T 93 have them.
+package enum Archives: RecordDomain {
+  package static let contract = ArchiveContract.contract
+  package static let recorder = "insurance"
+  /// Schema 30: structured data.
+  package static let contentSchema: UInt32? = 30
+  /// The four qualities that a check asks for.
+  package static let qualities = ["authentic", "complete", "usable", "secure"]
+
+  /// C52. A person or unit gets an account with their first archive.
+  package static func companions(
+    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
+  ) async throws -> [Transaction.Call] {
+    // After the index key was replaced, the account may be there under a former tag.
+    guard index.generation == 0 else { return [] }
+    var tags: Set<String> = []
+    let accounts = records.flatMap { record in
+      record.subjects(index).subjects.map { subject in
+        AccountOpen.with {
+          $0.draft.name = subject.tag.octets.hex
+          $0.facts.type = subject.part == .unit ? .unitCode : .idCard
+          $0.facts.place = String(record.call.draft.name.prefix(6))
+        }
+      }
+    }.filter { tags.insert($0.draft.name).inserted }
+    let known = try await ledger.allValues(of: accounts.map { Accounts.asset($0.draft.name) })
+    return zip(accounts, known).filter { $1 == nil }.map {
+      ledger.prepare(Accounts.name, "open", $0.0).call
+    }
+  }
+
+  package struct Reading: RecordReading {
+    /// The place of the authority that gave the number (档号): six digits.
+    package var place = ""
+    /// The category: insured, contribution, transfer, change or matter.
+    package var category = "matter"
+    /// By which channel the matter was handled (办理渠道).
+    package var channel = "窗口"
+    /// Whom the files are about: an identity number.
+    package var about: String?
+    /// They passed the check for filing (四性检测): record that as well.
+    package var checked = false
+
+    /// They are in memory together, and many entries can name one file.
+    private static let packageBytes = 256 << 20
+
+    package init() {}
+
+    package func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
+    {
+      let (files, created, creator): ([ArchivedFile], CalendarDate?, String?)
+      switch content {
+      case .archive(let package):
+        (files, created, creator) = (package.files, package.created?.date, package.creator)
+      case .transfer(let transfer):
+        (files, created, creator) = (transfer.files, nil, transfer.sender)
+      default: return nil
+      }
+      var bytes = 0
+      return try files.map { file in
+        var record = try record(file, or: created, creator)
+        record.contents = try documents(of: file, in: folder)
+        bytes += record.byteCount
+        guard bytes <= Self.packageBytes else {
+          throw RecordFault(reason: "the documents of one package exceed 256 MiB: divide it")
+        }
+        let (name, count) = (record.call.draft.name, record.contents.flatMap(\.unpacked).count)
+        record.notes = ["\(file.fullCode ?? "") is \(name), with \(count) documents"]
+        if count < max(1, file.documents.count) {
+          record.notes.append("documents of \(name) are missing: import the folder that has them")
+        }
+        if about == nil {
+          record.notes.append("\(name) is in no person's list until 'yilian archive attribute'")
+        }
+        // A reader of one archive must not get the entries of the others.
+        if files.count > 1 {
+          let encoder = JSONEncoder()
+          encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+          let entry = PlainContent(schema: 30, Array(try encoder.encode(file.entry)))
+          record.contents.insert(entry, at: 0)
+        }
+        return record
+      }
+    }
+
+    package func isEnclosure(_ file: String) -> Bool {
+      !["", "xml", "eep", "jsonl", "zip"].contains(URL(filePath: file).pathExtension.lowercased())
+    }
+
+    /// Prints and scans, each by itself if the record has room for that.
+    private func documents(of file: ArchivedFile, in folder: FileFolder) throws -> [PlainContent] {
+      let documents = try file.enclosures(in: folder).map { bytes in
+        PlainContent(schema: ["ofd": 31, "pdf": 32][FileForm(bytes).nameExtension] ?? 33, bytes)
+      }
+      return documents.count < Limits.attachmentsPerCall
+        ? documents : [PlainContent(packing: documents)]
+    }
+
+    private func record(
+      _ file: ArchivedFile, or created: CalendarDate?, _ creator: String?
+    ) throws(RecordFault) -> NewRecord {
+      guard let code = file.fullCode else {
+        throw RecordFault(reason: "the file does not say \("档号")")
+      }
+      guard let date = file.date?.date ?? created else {
+        throw RecordFault(reason: "the file does not say \("日期")")
+      }
+      guard let category = ArchiveFacts.Category.allCases.first(where: { "\($0)" == category })
+      else {
+        throw RecordFault(
+          reason:
+            "--category is '\(category)': use insured, contribution, transfer, change or matter"
+        )
+      }
+      guard !place.isEmpty else {
+        throw RecordFault(reason: "the file does not say \("地区"): name it with \("--place")")
+      }
+      var put = ArchivePut()
+      put.draft.name = "\(place):\(RecordNumber.of(code))"
+      put.facts.category = category
+      put.facts.date = date.number
+      put.facts.institution = file.organisation ?? creator ?? file.fonds ?? place
+      put.facts.years = UInt32(clamping: file.retention?.years ?? 0)
+      if category == .matter { put.facts.matter.channel = channel }
+      var record = NewRecord(call: put)
+      if let about { record.persons = [NewRecord.Person(part: .person, identifier: about)] }
+      if checked {
+        let check = ArchiveCheckCall.with {
+          $0.record = put.draft.name
+          ($0.check.authentic, $0.check.complete) = (true, true)
+          ($0.check.usable, $0.check.secure) = (true, true)
+        }
+        record.further = [
+          Transaction.Call(contract: Archives.name, method: "check", arguments: check.encoded)
+        ]
+      }
+      return record
+    }
+  }
+}
+
+extension ArchivedFile {
+  /// The number of the file as a whole (档号), also where only its parts are written.
+  fileprivate var fullCode: String? {
+    if let code { return code }
+    let term = retention.map { $0.years == 0 ? "Y" : "D\($0.years)" }
+    let parts = [fonds, year.map { "\($0)" }, term, category ?? office, volume, piece]
+      .compactMap(\.self)
+    return parts.count > 2 ? parts.joined(separator: "-") : number
+  }
+}

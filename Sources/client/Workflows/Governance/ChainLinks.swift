@@ -1,0 +1,73 @@
+internal import Clocks
+internal import Cryptography
+package import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+package import Wire
+internal import Wording
+
+/// For how long another chain's newest known header is believed.
+package enum ChainTrust {
+  package static let dayMs: UInt64 = 24 * 3_600_000
+  package static let standardDays: UInt64 = 30
+  package static let standardMs = standardDays * dayMs
+}
+
+// Decisions about other chains.
+extension JointDecision {
+  /// Has this chain trust another. It votes for somebody else's proposal only if everything that
+  /// it says about the other chain is proven here as well.
+  /// - Parameters:
+  ///   - other: Its nodes, to trust it from its newest header on; without them, from its genesis.
+  ///   - show: Shows the record that is voted for.
+  package func trust(
+    _ genesis: Genesis, through other: RemoteLedger?, revision: UInt64, days: UInt64, hours: UInt64,
+    by governors: [Governor], show: (WireChainRecord) -> Void
+  ) async throws -> DecisionView {
+    func record(after height: UInt64?) async throws -> WireChainRecord {
+      guard other != nil || clock.nowMs() < genesis.timeMs + days * ChainTrust.dayMs else {
+        throw Objection.usage(
+          "\(genesis.name) was founded more than \(days) days ago: name one of its nodes "
+            + "with --chain-node, to trust it from its newest header on")
+      }
+      var record = try await other?.anchor(at: height) ?? WireChainRecord(first: genesis)
+      record.revision = revision
+      record.trustingMs = days * ChainTrust.dayMs
+      return record
+    }
+    return try await settle(
+      "trust-\(genesis.name.prefix(24))-\(genesis.chainID.hex.prefix(8))-\(revision)",
+      [WireChange(.trustChain(record(after: nil)))],
+      because: "to exchange packets with \(genesis.name)", hours: hours, by: governors,
+      agrees: { changes in
+        guard changes.count == 1, let proposed = changes.first?.trustChain else { return false }
+        return try await proposed == record(after: proposed.after)
+      }, show: { $0.first.map { show($0.trustChain) } })
+  }
+
+  /// Has a channel's terms decided, with the ranges of names that the other chain records.
+  /// - Parameter governors: Called once there is something to decide.
+  /// - Returns: `nil` if all of it is in force already.
+  package func set(
+    _ terms: WireChannelRecord, with registers: [WireRegister], hours: UInt64,
+    by governors: () async throws -> [Governor]
+  ) async throws -> DecisionView? {
+    let (before, answer) = try await ledger.terms(terms.id)
+    var changes = registers.map { WireChange(.setRegister($0)) }
+    if terms != before { changes.append(WireChange(.setChannel(terms))) }
+    guard !changes.isEmpty else { return nil }
+    // How often it was decided on, so that each decision has a name of its own.
+    let number = (answer.fact?.leaf.sequence).map { $0 + 2 } ?? 1
+    return try await settle(
+      "channel-\(terms.id.prefix(40))-\(number)", changes, because: "as both chains agreed",
+      hours: hours, by: governors(), agrees: { $0 == changes }, show: { _ in })
+  }
+
+  package func close(
+    channel id: String, hours: UInt64, by governors: (WireChannelRecord) async throws -> [Governor]
+  ) async throws -> (terms: WireChannelRecord, decision: DecisionView?) {
+    var terms = try await ledger.existingTerms(id)
+    terms.closed = true
+    return (terms, try await set(terms, with: [], hours: hours) { try await governors(terms) })
+  }
+}

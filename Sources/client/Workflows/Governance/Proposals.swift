@@ -1,0 +1,91 @@
+internal import BuiltinContracts
+internal import Clocks
+package import LedgerClient
+package import Wire
+internal import Wording
+
+/// The answer to a decision after which the chain would wait for validators that nobody runs.
+package enum Standstill: Sendable {
+  case refuse
+  /// Refuses, and says that `--force` insists.
+  case refuseUnlessForced
+  case warn
+}
+
+extension Session {
+  /// Proposes changes of the registry to all organisations.
+  package func propose(
+    _ id: String, _ changes: [WireChange], because reason: String, hours: UInt64,
+    onStandstill: Standstill, show: (WireChange) -> Void
+  ) async throws -> Plan {
+    try await ledger.checkRules(of: changes)
+    changes.forEach(show)
+    try await check(changes, onStandstill)
+    return proposal(id, changes, because: reason, hours: hours)
+  }
+
+  /// Casts the vote of the member's organisation on exactly the changes of this proposal. A yes is
+  /// refused if it would stop the chain or lose its persons.
+  /// - Parameter keeper: A member with the index key, who checks a new one; `nil` if there is none.
+  package func vote(
+    on id: String, _ proposal: WireProposal, approves: Bool, opinion: String,
+    onStandstill: Standstill, keeper: () async throws -> Identity?
+  ) async throws -> Plan {
+    let changes = proposal.changes
+    if approves { try await ledger.checkRules(of: changes) }
+    if approves, proposal.status == .open {
+      try await check(changes, onStandstill)
+      if changes.contains(where: { $0.replaceIndexKey.generation > 0 }),
+        let keeper = try await keeper()
+      {
+        try await ledger.checkIndexKey(of: changes, for: keeper)
+      }
+    }
+    return ballot(id, proposal, approves: approves, opinion)
+  }
+
+  package func withdraw(proposal id: String, because reason: String) -> Plan {
+    GovernanceMethods.withdraw {
+      $0.proposal = id
+      $0.reason = reason
+    }
+  }
+
+  func proposal(_ id: String, _ changes: [WireChange], because reason: String, hours: UInt64)
+    -> Plan
+  {
+    GovernanceMethods.propose {
+      $0.proposal = id
+      $0.changes = changes
+      $0.reason = reason
+      $0.deadlineMs = clock.timeMs(inSeconds: min(hours, .max / 3_600) * 3_600)
+    }
+  }
+
+  func ballot(_ id: String, _ proposal: WireProposal, approves: Bool, _ opinion: String) -> Plan {
+    GovernanceMethods.vote {
+      $0.proposal = id
+      $0.changes = proposal.changes
+      $0.approve = approves
+      $0.opinion = opinion
+    }
+  }
+
+  /// The chain itself sees to it that those who stay make a quorum (V4), but one or two validators
+  /// are too few for that. There, a new key votes from the next block on, or nothing is ordered any
+  /// more, not even the way back.
+  private func check(_ changes: [WireChange], _ standstill: Standstill) async throws {
+    guard let (reason, stopsChain) = try await ledger.absentValidators(after: changes) else {
+      return
+    }
+    guard stopsChain else { return notify(reason) }
+    switch standstill {
+    case .warn: notify("warning: \(reason)")
+    case .refuse: throw Objection(reason)
+    case .refuseUnlessForced:
+      throw Objection(
+        "\(reason). Add the node as an observer first (--add-observer), or use --force and start "
+          + "it with that key at once")
+    }
+  }
+}

@@ -1,0 +1,64 @@
+internal import BuiltinContracts
+internal import Clocks
+package import Documents
+internal import LedgerClient
+package import LedgerModel
+
+/// The part of an invoice that another chain gets.
+package enum InvoiceSharing: Sendable {
+  case file
+  /// A new copy: it replaces the owner's file there, or reaches one more member.
+  case fileAgain
+  case status
+}
+
+extension Session {
+  /// Shares invoices with a member of another chain.
+  /// - Parameter submit: Gets each invoice's plan, or the reason why it has none.
+  package func share(
+    _ invoices: [AssetID], _ sharing: InvoiceSharing, over crossing: Crossing, by person: String?,
+    submit: (AssetID, Result<Plan, any Error>) async throws -> Void
+  ) async throws {
+    for invoices in invoices.chunks(of: AuthorisationContract.Limit.records) {
+      // One use opens many files.
+      var use: Result<AssetID, any Error>?
+      if sharing != .status {
+        use = await Self.result { try await open(invoices, for: crossing.purpose, by: person) }
+      }
+      for invoice in invoices {
+        let plan = await Self.result {
+          guard let use else {
+            return try await packet("invoice.status", ledger.status(of: invoice), over: crossing)
+          }
+          var (share, file) = try await ledger.share(
+            of: invoice, under: use.get(), by: identity, timeMs: clock.nowMs())
+          if sharing == .fileAgain {
+            share.again = try await ledger.shares(share, over: crossing.channel)
+          }
+          return try await self.plan(address(RemoteLedger.packet(share), crossing), content: file)
+        }
+        try await submit(invoice, plan)
+      }
+    }
+  }
+
+  /// Tells the chain that shared an invoice that its file is of no use.
+  /// - Returns: `nil` if the file opens and is the invoice's.
+  package func refuse(
+    invoice: AssetID, parser: InvoiceParser, for purpose: String, by person: String?
+  ) async throws -> Plan? {
+    let use = try await open([invoice], for: purpose, by: person)
+    let refusal = try await ledger.refusal(
+      of: invoice, under: use, readBy: parser, by: identity, timeMs: clock.nowMs())
+    guard let refusal else { return nil }
+    var crossing = Crossing(over: refusal.channel, to: refusal.recipient)
+    crossing.purpose = "to have it shared again"
+    return try await plan(address(refusal, crossing))
+  }
+
+  private static func result<Value>(of work: () async throws -> Value) async -> Result<
+    Value, any Error
+  > {
+    do { return .success(try await work()) } catch { return .failure(error) }
+  }
+}

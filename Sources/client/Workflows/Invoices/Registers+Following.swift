@@ -1,0 +1,64 @@
+internal import BuiltinContracts
+internal import Cryptography
+package import LedgerModel
+internal import SwiftProtobuf
+package import Wire
+internal import Wording
+
+/// What registers and grounds call the kinds of records that commands speak of.
+package enum RecordKinds {
+  package static var invoice: String { InvoiceContract.name }
+  /// The kinds that routers forward by themselves.
+  package static var forwarded: [String] { RecordRoute.namespaces.keys.sorted() }
+}
+
+extension Registers {
+  /// What this chain must decide so that it takes the records that another one records from there.
+  /// - Parameters:
+  ///   - other: The other chain's registers.
+  ///   - genesis: Of the other chain.
+  /// - Throws: `Objection` if both record the same invoices: they would be reimbursed on each.
+  package func following(
+    _ other: Registers, of genesis: Genesis, on own: Genesis
+  ) throws -> [WireRegister] {
+    var missing: [WireRegister] = []
+    for range in other.recorded {
+      let known = register(range.kind, for: range.prefix)
+      guard known?.chain.octets != genesis.chainID.bytes else { continue }
+      // The register without a prefix is of all invoices that no other one names.
+      let isFree = known.map { $0.prefix.isEmpty && $0.chain.isEmpty && !range.prefix.isEmpty }
+      let clash = recorded.first {
+        $0.kind == range.kind && !range.prefix.isEmpty && $0.prefix.hasPrefix(range.prefix)
+      }
+      guard isFree ?? true, clash == nil else {
+        guard range.kind == InvoiceContract.name else {
+          throw Objection(
+            "chains \(own.name) and \(genesis.name) both record \(range.kind) \(range.prefix)…: "
+              + "give each chain ranges of its own ('yilian register list')")
+        }
+        let names: Words = range.prefix.isEmpty ? "all invoices" : "invoices \(range.prefix)…"
+        throw Objection(
+          "chains \(own.name) and \(genesis.name) both record \(names), so that each could "
+            + "reimburse them: give each chain ranges of its own ('yilian register list', "
+            + "'yilian governance propose --give-invoices', \"registers\" of a manifest)")
+      }
+      missing.append(
+        WireRegister.with {
+          $0.kind = range.kind
+          $0.prefix = range.prefix
+          $0.chain = genesis.chainID.bytes.data
+          $0.place = range.place
+        })
+    }
+    return missing
+  }
+
+  /// Ranges that this chain records itself and can pass on. Names of other records than invoices
+  /// begin with a place, and a register without one claims nothing against other chains.
+  private var recorded: [WireRegister] {
+    records.filter { range in
+      let isForwarded = RecordRoute.namespaces[range.kind] != nil && !range.prefix.isEmpty
+      return range.chain.isEmpty && (range.kind == InvoiceContract.name || isForwarded)
+    }
+  }
+}

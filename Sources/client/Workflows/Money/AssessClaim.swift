@@ -1,0 +1,107 @@
+package import BuiltinContracts
+package import Documents
+internal import LedgerClient
+internal import Wording
+
+extension ClaimAssess: StepArguments {}
+
+/// Says what the agency grants for a claim (核定).
+package struct AssessClaim: Sendable {
+  /// The source of the part of the costs that is eligible.
+  package enum Costs: Sendable {
+    /// The claim's invoices are opened and divided. `codes` translates the institution's own codes.
+    case catalogue(String, codes: String?, InvoiceParser)
+    case figures(overLimitFen: Int64, classBFen: Int64, uncoveredFen: Int64)
+    /// Nothing is deducted.
+    case whole
+  }
+
+  package enum Grant: Sendable {
+    /// The benefit, less what the pooled fund paid, and at most what is left of the invoices.
+    case policy(String)
+    case amount(fen: Int64)
+    /// Only for a claim without invoices.
+    case asRequested
+  }
+
+  let claim: String
+  package var costs = Costs.whole
+  package var grant = Grant.asRequested
+  /// Parts of the grant, by item of the budget.
+  package var items: [(item: String, fen: Int64)] = []
+  package var decision = Decision()
+
+  package init(_ claim: String) { self.claim = claim }
+
+  package func prepare(in session: Session) async throws -> (
+    plan: Plan, assessment: ClaimAssessment
+  ) {
+    let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
+    let invoices = try await session.ledger.invoices(of: state)
+    var assessment = ClaimAssessment()
+    switch costs {
+    case .catalogue(let catalogue, let codes, let parser):
+      assessment = try await divide(invoices, by: catalogue, codes, parser, in: session)
+    case .figures(let overLimit, let classB, let uncovered):
+      assessment.overLimitFen = overLimit
+      assessment.classBFen = classB
+      assessment.uncoveredFen = uncovered
+      assessment.eligibleFen = state.facts.totalFen - overLimit - classB - uncovered
+    case .whole: assessment.eligibleFen = invoices.isEmpty ? 0 : state.facts.totalFen
+    }
+    assessment.grantedFen = try await granted(state, assessment, invoices, on: session.ledger)
+    assessment.items = items.map { StatementLine($0, fen: $1) }
+    let plan = ClaimMethods.assess {
+      decision.fill(&$0, claim, state.head)
+      $0.assessment = assessment
+    }
+    return (plan, assessment)
+  }
+
+  /// Divides the sealed files, not copies that somebody brings.
+  private func divide(
+    _ invoices: [InvoiceState], by catalogue: String, _ codes: String?, _ parser: InvoiceParser,
+    in session: Session
+  ) async throws -> ClaimAssessment {
+    guard !invoices.isEmpty else { throw Objection.usage("\(claim) names no invoices") }
+    let ledger = session.ledger
+    var assessment = ClaimAssessment()
+    assessment.catalogue = catalogue
+    // First: the contract refuses the assessment if the catalogue has changed since.
+    assessment.version = try await ledger.existingRecord(Publications.asset(catalogue)).record.head
+      .version
+    let use = try await session.open(
+      invoices.map(\.asset), for: "claim/\(claim)", by: decision.person)
+    var sum = Deduction()
+    for invoice in invoices {
+      let file = try await session.content(of: invoice.asset, under: use)
+      sum = try await sum + ledger.divide(parser.parse(file), by: catalogue, codes: codes).sum
+    }
+    assessment.overLimitFen = sum.overLimitFen
+    assessment.classBFen = sum.firstSelfPaidFen
+    assessment.uncoveredFen = sum.uncoveredFen
+    assessment.eligibleFen = sum.eligibleFen
+    return assessment
+  }
+
+  private func granted(
+    _ state: ClaimState, _ assessment: ClaimAssessment, _ invoices: [InvoiceState],
+    on ledger: RemoteLedger
+  ) async throws -> Int64 {
+    let firstDay = invoices.map(\.facts.issueDate).min().flatMap(CalendarDate.init(number:))
+    switch grant {
+    case .amount(let fen): return fen
+    case .asRequested:
+      guard firstDay == nil else {
+        throw Objection.usage("say what is granted with --policy or --granted")
+      }
+      return state.facts.askedFen
+    case .policy(let policy):
+      guard let firstDay else { throw Objection.usage("\(claim) names no invoices") }
+      let benefit = try await ledger.benefit(policy, on: firstDay).paid(of: assessment.eligibleFen)
+      let due = benefit - invoices.reduce(0) { $0 + $1.fundFen }
+      let left = invoices.reduce(0) { $0 + $1.postableFen + $1.postedFen(for: claim) }
+      return max(0, min(due, left))
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package import BuiltinContracts
+internal import Clocks
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wording
+
+extension FundReconcile: StepArguments {}
+extension FundCorrect: Explained {}
+
+/// The bank's word about one payment, without a file.
+package typealias BankResult = (
+  payment: String, status: FundPaymentState.Status, entry: String, code: String
+)
+
+/// The bank's answer to an ordered batch (回盘).
+package enum BankAnswer: Sendable {
+  case file([UInt8], name: String)
+  /// A `payment.result` that has the file.
+  case packet(PacketName)
+  case one(BankResult)
+}
+
+extension Session {
+  /// Records the bank's answer. A file is compared with the order and with earlier answers first,
+  /// so that a refused file changes nothing.
+  /// - Parameter needsNumber: Refuses a file that names no batch.
+  package func report(_ answer: BankAnswer, to batch: String, needsNumber: Bool) async throws {
+    let results: [FundResult]
+    switch answer {
+    case .one(let one): results = [try await result(one, in: batch)]
+    case .file(let bytes, let name):
+      results = try await newResults(in: bytes, named: name, of: batch, needsNumber: needsNumber)
+    case .packet(let packet):
+      let (type, bytes) = try await ledger.document(
+        in: packet, for: identity, timeMs: clock.nowMs())
+      guard type == "payment.result" else { throw Objection("\(packet) is a \(type)") }
+      results = try await newResults(
+        in: bytes, named: "\(packet)", of: batch, needsNumber: needsNumber)
+    }
+    try await submit(results) { portion in
+      FundMethods.report {
+        $0.record = batch
+        $0.results = portion
+      }
+    }
+  }
+
+  /// Records that a paid payment bounced (退票), or that a failed one was paid.
+  package func correct(_ one: BankResult, in batch: String, _ decision: Decision) async throws
+    -> Plan
+  {
+    let result = try await result(one, in: batch)
+    return FundMethods.correct {
+      decision.explain(&$0)
+      $0.record = batch
+      $0.result = result
+    }
+  }
+
+  /// Compares an answered batch with the figures of the bank's statement (对账).
+  package func reconcile(
+    batch name: String, paid: (count: UInt64, fen: Int64), unpaid: (count: UInt64, fen: Int64),
+    _ decision: Decision
+  ) async throws -> Plan {
+    let batch = try await ledger.existing(FundState.self, Funds.asset(name))
+    return FundMethods.reconcile {
+      decision.fill(&$0, name, batch.head, isTaken: batch.status == .reconciled)
+      $0.paid = FundTally(count: paid.count, fen: paid.fen)
+      $0.unpaid = FundTally(count: unpaid.count, fen: unpaid.fen)
+    }
+  }
+
+  private func result(_ one: BankResult, in batch: String) async throws -> FundResult {
+    var result = FundResult()
+    result.payment = one.payment.inPlace(of: batch)
+    let known = try await ledger.existing(FundPaymentState.self, Payments.asset(result.payment))
+    result.amountFen = known.facts.amountFen
+    result.status = one.status
+    result.entry = one.entry
+    result.code = one.code
+    return result
+  }
+
+  /// The results of a file that the ledger does not have yet.
+  private func newResults(
+    in file: [UInt8], named fileName: String, of name: String, needsNumber: Bool
+  ) async throws -> [FundResult] {
+    let content = try FileReader().read(ByteSource(file)).content
+    guard case .payments(let answer) = content else {
+      throw Objection("\(fileName) is a \(Words(finished: content.kind.words))")
+    }
+    let batch = try await WholeBatch(name, on: ledger)
+    guard [.ordered, .answered, .reconciled].contains(batch.state.status) else {
+      throw LedgerClientFault.foreseen("record.wrong_status", "status", batch.state.statusName)
+    }
+    let order = try await batch.order(for: "fund report", by: nil, in: self)
+    let ordered = batch.ordered
+    var results: [FundResult] = []
+    var failures: [Words] = []
+    for line in try order.answers(in: answer, needsNumber: needsNumber)
+    where line.status != .pending {
+      let (payment, known) = (ordered[line.index].value.asset.key, ordered[line.index].state)
+      guard known.status == .waiting else {
+        guard line.status.agrees(with: known.status) else {
+          throw LedgerClientFault.foreseen("fund.contradicts", payment, known.statusName)
+        }
+        continue
+      }
+      let code = line.code ?? ""
+      var result = FundResult()
+      result.payment = payment
+      result.amountFen = known.facts.amountFen
+      result.status = line.status == .paid ? .paid : .failed
+      if Records.isNumber(code), code.utf8.count <= Records.Limit.codeBytes { result.code = code }
+      results.append(result)
+      if line.status != .paid { failures.append("\(payment) failed: \(code) \(line.reason ?? "")") }
+    }
+    for failure in failures { notify(failure) }
+    return results
+  }
+}
+
+extension Payment.Status {
+  /// Whether a line repeats what the ledger has. What bounced had been paid.
+  fileprivate func agrees(with status: FundPaymentState.Status) -> Bool {
+    switch self {
+    case .paid: status == .paid || status == .bounced
+    case .refused, .returned: status == .failed || status == .bounced
+    case .pending: true
+    }
+  }
+}

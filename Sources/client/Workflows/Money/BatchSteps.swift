@@ -1,0 +1,146 @@
+package import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wording
+
+extension FundStop: Explained {}
+extension FundSetBudget: Explained {}
+
+// A batch before its order.
+extension Session {
+  /// Makes a batch of payments from a payee table (生成). Repeating it resumes it.
+  /// - Parameters:
+  ///   - file: The table as it was handed in; it is sealed into the batch.
+  ///   - date: The batch's day; `nil` for today.
+  package func generate(
+    batch name: String, from file: [UInt8], bank: String, date: UInt32?, summary: String
+  ) async throws {
+    let table = try PayeeTable(file)
+    let entries = table.payees.map { payee in
+      FundAdd.Entry.with {
+        $0.name = payee.payment.inPlace(of: name)
+        $0.amountFen = payee.amount.rawValue
+        $0.claims = payee.claims.map { $0.inPlace(of: name) }
+        $0.replaces = payee.replaces?.inPlace(of: name) ?? ""
+      }
+    }
+    var call = FundGenerate.with { $0.draft.name = name }
+    if let known = try await ledger.record(Funds.asset(name)).record as? FundState {
+      call.facts = known.facts
+    } else {
+      let first = try await checkPayments(entries)
+      call.facts.insurance = first.insurance
+      call.facts.business = first.business
+      call.facts.date = today.number
+    }
+    call.facts.bank = bank
+    call.facts.summary = summary
+    call.facts.date = date ?? call.facts.date
+    call.facts.count = UInt64(entries.count)
+    call.facts.totalFen = table.total.rawValue
+    // If the batch is there, the contract confirms that it has this table.
+    let sealed = try await ledger.prepare(
+      "generate", of: Funds.name, call, sealing: [PlainContent(schema: Funds.payeeTable, file)],
+      owner: member(), by: identity)
+    try await submit(Plan(sealed))
+    do {
+      try await submit(entries) { portion in
+        FundMethods.add {
+          $0.record = name
+          $0.payments = portion
+        }
+      }
+    } catch {
+      notify("\(name) lacks payments: repeat this command, or revoke the batch")
+      throw error
+    }
+  }
+
+  /// Takes payments out of a batch that is not ordered (抽单止付).
+  package func stop(_ payments: [String], of batch: String, _ decision: Decision) async throws {
+    try await take(payments.map { $0.inPlace(of: batch) }, from: batch, FundMethods.stop, decision)
+  }
+
+  /// Ends a batch before its order with `return` or `revoke`, and frees its claims. Repeating it
+  /// resumes it.
+  package func end(batch name: String, with step: String, _ decision: Decision) async throws {
+    let batch = try await ledger.existing(FundState.self, Funds.asset(name))
+    if batch.statusName != Funds.contract.method(step)?.transition?.to {
+      try await submit(self.step(step, with: Funds.asset(name), batch.head, decision))
+    }
+    try await releasePayments(of: name, decision)
+  }
+
+  /// Frees the claims of a batch that was returned or revoked.
+  package func releasePayments(of batch: String, _ decision: Decision) async throws {
+    let waiting = try await WholeBatch(batch, on: ledger).payments.filter {
+      $0.state.status == .waiting
+    }
+    try await take(waiting.map(\.value.asset.key), from: batch, FundMethods.release, decision)
+  }
+
+  /// Sets the budget of an item for a year (预算).
+  /// - Parameter marks: Single payments below and above these amounts are marked; 0 for no bound.
+  package func setBudget(
+    _ name: String, totalFen: Int64, quarterFen: [Int64], marks: (leastFen: Int64, mostFen: Int64),
+    _ decision: Decision
+  ) -> Plan {
+    FundMethods.setBudget {
+      decision.explain(&$0)
+      $0.budget = name
+      $0.facts.totalFen = totalFen
+      $0.facts.quarterFen = quarterFen
+      $0.facts.leastFen = marks.leastFen
+      $0.facts.mostFen = marks.mostFen
+    }
+  }
+
+  private func take(
+    _ payments: [String], from batch: String, _ method: MethodHandle<FundStop>, _ decision: Decision
+  ) async throws {
+    try await submit(payments) { portion in
+      method {
+        decision.explain(&$0)
+        $0.record = batch
+        $0.payments = portion
+      }
+    }
+  }
+
+  /// A sealed table cannot be corrected, so the usual mistakes are refused before the batch exists.
+  /// - Returns: The facts of the first claim.
+  private func checkPayments(_ entries: [FundAdd.Entry]) async throws -> ClaimFacts {
+    let taken = try await ledger.allValues(of: entries.map { Payments.asset($0.name) })
+    if let other = zip(entries, taken).first(where: { $0.1 != nil }) {
+      throw LedgerClientFault.foreseen("record.conflict", "payments.name", other.0.name)
+    }
+    var claims = try await ledger.messages(
+      ClaimState.self, of: entries.flatMap(\.claims).map(Claims.asset))[...]
+    let first = claims.first??.facts ?? ClaimFacts()
+    for entry in entries {
+      var granted: Int64 = 0
+      for name in entry.claims {
+        guard let claim = claims.popFirst() ?? nil else {
+          throw LedgerClientFault.foreseen("record.not_found", Claims.name, name)
+        }
+        guard claim.status == .approved else {
+          throw LedgerClientFault.foreseen("fund.not_approved", "claim/\(name)", claim.statusName)
+        }
+        guard claim.facts.insurance == first.insurance else {
+          throw LedgerClientFault.foreseen(
+            "fund.other_insurance", "claim/\(name)", claim.facts.insurance)
+        }
+        granted += claim.grantedFen
+      }
+      guard granted == entry.amountFen else {
+        throw LedgerClientFault.foreseen(
+          "fund.other_amount", entry.name,
+          "\(Fen(rawValue: entry.amountFen)) ≠ \(Fen(rawValue: granted))")
+      }
+    }
+    return first
+  }
+}

@@ -1,0 +1,115 @@
+internal import BuiltinContracts
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
+internal import Wording
+
+// What is granted is posted on the invoices under the claim's name, before the claim is approved.
+
+/// The part of a claim that one invoice is still to get.
+package struct ClaimShare: Sendable {
+  let invoice: InvoiceState
+  package let fen: Int64
+
+  package var invoiceName: String { invoice.asset.key }
+}
+
+extension Session {
+  /// Posts what is granted and not posted yet (入账).
+  /// - Parameter submit: Submits the posting of one share, and reports it.
+  /// - Returns: Whether anything was left to post.
+  /// - Throws: After the others are posted, if the crossing does not lead to an invoice's chain.
+  package func post(
+    claim name: String, over crossing: Crossing?, submit: (Plan, ClaimShare) async throws -> Void
+  ) async throws -> Bool {
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    guard claim.isGranted || [.assessed, .reviewed].contains(claim.status) else {
+      throw LedgerClientFault.foreseen("record.wrong_status", "status", claim.statusName)
+    }
+    let shares = try await ledger.unposted(claim, named: name)
+    guard !shares.isEmpty else { return false }
+    var chain: Data?
+    if let crossing { chain = try await ledger.existingTerms(crossing.channel).remoteChain }
+    var others: [String] = []
+    for share in shares {
+      let head = share.invoice.head
+      if head.hasOrigin, head.origin.chain != chain {
+        others.append(share.invoiceName)
+      } else {
+        try await submit(post(share, of: name, over: head.hasOrigin ? crossing : nil), share)
+      }
+    }
+    guard others.isEmpty else {
+      throw Objection.usage(
+        "another chain recorded \(others.joined(separator: ", ")): repeat this with --channel "
+          + "and --to for that chain")
+    }
+    return true
+  }
+
+  /// Approves a reviewed claim (终审). A reviewer who may post also posts this chain's invoices, in
+  /// the same transaction.
+  package func approve(claim name: String, _ decision: Decision) async throws -> Plan {
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    var plan = ClaimMethods.approve {
+      decision.fill(&$0, name, claim.head, isTaken: claim.status == .approved)
+    }
+    guard claim.status == .reviewed, try await member().roles.contains(InvoiceContract.reimburser)
+    else { return plan }
+    for share in try await ledger.unposted(claim, named: name).reversed()
+    where !share.invoice.head.hasOrigin {
+      plan = try await post(share, of: name, over: nil) + plan
+    }
+    return plan
+  }
+
+  private func post(_ share: ClaimShare, of claim: String, over crossing: Crossing?) async throws
+    -> Plan
+  {
+    let invoice = (share.invoice.facts.code, share.invoice.facts.number)
+    return try await act(.post(fen: share.fen, posting: claim), on: invoice, over: crossing)
+  }
+}
+
+extension RemoteLedger {
+  /// The invoices that a claim names, which must be there.
+  func invoices(of claim: ClaimState) async throws -> [InvoiceState] {
+    var invoices: [InvoiceState] = []
+    for name in claim.facts.invoices {
+      let asset = AssetID(namespace: InvoiceContract.name, key: name)
+      invoices.append(try await existing(InvoiceState.self, asset))
+    }
+    return invoices
+  }
+
+  /// Divides what is granted and not posted among the invoices that have no posting of the claim.
+  fileprivate func unposted(_ claim: ClaimState, named name: String) async throws -> [ClaimShare] {
+    let invoices = try await invoices(of: claim)
+    guard !invoices.isEmpty else { return [] }
+    let open = invoices.filter { $0.postedFen(for: name) == 0 }
+    let posted = invoices.reduce(0) { $0 + $1.postedFen(for: name) }
+    var (left, room) = (claim.grantedFen - posted, open.reduce(0) { $0 + $1.postableFen })
+    guard Int64(open.count) <= left, left <= room, open.allSatisfy({ $0.postableFen > 0 }) else {
+      throw Objection(
+        "claim.not_posted: \(Fen(rawValue: claim.grantedFen)) yuan are granted, "
+          + "\(Fen(rawValue: posted)) posted and \(Fen(rawValue: room)) left, and each invoice "
+          + "needs a share: assess the claim again, or revoke a posting with 'invoice unpost'")
+    }
+    return open.enumerated().map { place, invoice in
+      // Rounding up leaves the others no more than they have room for; each keeps at least a fen.
+      let part = (Int128(left) * Int128(invoice.postableFen) + Int128(room) - 1) / Int128(room)
+      let fen = min(Int64(part), left - Int64(open.count - place - 1))
+      (left, room) = (left - fen, room - invoice.postableFen)
+      return ClaimShare(invoice: invoice, fen: fen)
+    }
+  }
+}
+
+extension InvoiceState {
+  var asset: AssetID { InvoiceContract.asset(code: facts.code, number: facts.number) }
+
+  /// What can still be posted, as far as this chain knows of postings elsewhere.
+  var postableFen: Int64 { max(0, remainingFen - max(0, use.postedFen - postedFen)) }
+}

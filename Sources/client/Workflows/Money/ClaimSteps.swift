@@ -1,0 +1,103 @@
+internal import BuiltinContracts
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
+internal import Wording
+
+extension Session {
+  /// Calls under one signature.
+  private static let claimsAtOnce = 1_024
+
+  /// Claims what an institution has settled in a month and not claimed yet (月结).
+  /// - Parameter updates: Replaces the figures of a claim that was returned.
+  package func claimMonth(
+    _ name: String, institution: String, insurance: String, period: UInt32, updates: Bool
+  ) async throws -> (plan: Plan, askedFen: Int64) {
+    let month = try await InstitutionMonth(
+      institution, insurance: insurance, period: period, in: ledger)
+    let known = try await ledger.record(Claims.asset(name)).record as? ClaimState
+    guard month.unclaimedFen != 0 || known != nil else {
+      throw Objection("\(institution) has nothing left to claim for \(period)")
+    }
+    let agency = try await member().organisation
+    let method = updates ? ClaimMethods.update : ClaimMethods.submit
+    let plan = method {
+      $0.draft.name = name
+      $0.draft.version = updates ? known?.head.version ?? 0 : 0
+      $0.facts.business = .month
+      $0.facts.agency = agency
+      $0.facts.insurance = insurance
+      $0.facts.institution = institution
+      $0.facts.period = period
+      $0.facts.totalFen = month.fen("totalFen")
+      $0.facts.askedFen = month.unclaimedFen
+      $0.facts.date = known?.facts.date ?? today.number
+    }
+    return (plan, month.unclaimedFen)
+  }
+
+  /// Takes one step with each claim. `assess` grants what a claim asks, and `approve` posts nothing.
+  /// - Returns: The number of refused claims.
+  package func step(
+    _ step: String, withClaims names: [String], _ decision: Decision,
+    refused: (_ claim: String, ReceiptOutcome) -> Void
+  ) async throws -> Int {
+    var refusals = 0
+    for names in names.chunks(of: Self.claimsAtOnce) {
+      let claims = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
+      let calls = zip(names, claims).flatMap { name, claim in
+        let claim = claim ?? ClaimState()
+        let isTaken = claim.statusName == Claims.contract.method(step)?.transition?.to
+        guard step == "assess" else {
+          return self.step(step, with: Claims.asset(name), claim.head, decision, isTaken: isTaken)
+            .calls
+        }
+        return ClaimMethods.assess {
+          decision.fill(&$0, name, claim.head, isTaken: isTaken)
+          $0.assessment.grantedFen = claim.facts.askedFen
+        }.calls
+      }
+      let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
+      for (name, outcome) in zip(names, outcomes) where !outcome.done {
+        refusals += 1
+        refused(name, outcome)
+      }
+    }
+    return refusals
+  }
+
+  /// Tells finance the postings and the payment of a claim (入账反馈).
+  package func feedBack(claim name: String, over crossing: Crossing) async throws -> Plan {
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    guard !claim.payment.isEmpty else { throw Objection("\(name) is in no payment yet") }
+    let payment = try await ledger.existing(FundPaymentState.self, Payments.asset(claim.payment))
+    let chain = try await ledger.existingTerms(crossing.channel).remoteChain
+    let postings = try await ledger.invoices(of: claim)
+      .filter { !$0.head.hasOrigin || $0.head.origin.chain == chain }
+      .map { Feedback.Posting(invoice: $0.asset.key, amountFen: $0.postedFen(for: name)) }
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = .sortedKeys
+    let content = try encoder.encode(
+      Feedback(
+        claim: name, postings: postings, payment: claim.payment, status: payment.statusName,
+        entry: payment.result.entry, timeMs: payment.result.timeMs))
+    return try await document(Array(content), "posting.feedback", key: name, over: crossing)
+  }
+}
+
+private struct Feedback: Encodable {
+  struct Posting: Encodable {
+    var invoice: String
+    var amountFen: Int64
+  }
+
+  var claim: String
+  var postings: [Posting]
+  var payment: String
+  var status: String
+  /// The bank's number and time of it, if the bank told them.
+  var entry: String
+  var timeMs: UInt64
+}

@@ -1,0 +1,48 @@
+internal import BuiltinContracts
+package import LedgerClient
+internal import LedgerModel
+package import Wording
+
+/// Why a program does not do what it was asked to, although no node has refused it.
+package struct Objection: Error, CustomStringConvertible {
+  package enum Kind: Sendable { case refused, usage, unreachable }
+
+  package let reason: Words
+  package let kind: Kind
+
+  package init(_ reason: Words, kind: Kind = .refused) {
+    self.reason = reason
+    self.kind = kind
+  }
+
+  static func usage(_ reason: Words) -> Objection { Objection(reason, kind: .usage) }
+  static func unreachable(_ reason: Words) -> Objection { Objection(reason, kind: .unreachable) }
+
+  package var description: String { reason.description }
+}
+
+/// Finds the value that a word names.
+package func choice<Value>(_ word: String, _ option: String, of values: [Value]) throws -> Value {
+  guard let value = values.first(where: { "\($0)" == word }) else {
+    throw Objection.usage(
+      "\(option) is '\(word)': use one of \(values.map { "\($0)" }.joined(separator: ", "))")
+  }
+  return value
+}
+
+extension LedgerClientFault {
+  /// A contract's refusal that is found before anything is submitted.
+  static func foreseen(_ code: String, _ field: String, _ found: String) -> LedgerClientFault {
+    .refused(
+      code: code, field: field, value: found, remedy: BuiltinContracts.code(code)?.remedy ?? "")
+  }
+
+  /// Whether the member may not ask for something that it named.
+  package var isNotPermitted: Bool {
+    if case .node(.refused(let report)) = self {
+      report.code == "query.not_permitted"
+    } else {
+      false
+    }
+  }
+}

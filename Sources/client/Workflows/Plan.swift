@@ -1,0 +1,50 @@
+internal import BuiltinContracts
+internal import LedgerClient
+package import LedgerModel
+internal import SwiftProtobuf
+internal import Wire
+
+/// Calls that take effect together or not at all. A workflow makes the plan; its caller submits or
+/// rehearses it.
+package struct Plan: Sendable {
+  package private(set) var calls: [Transaction.Call]
+  private(set) var attachments: [[UInt8]]
+  /// The asset whose trail has the first of such calls, with its arguments as details.
+  var trail: AssetID?
+  /// A refusal that means that the ledger has the same from before, although its code does not.
+  var repetition: (code: String, value: String)?
+
+  init(_ prepared: PreparedCall) {
+    calls = [prepared.call]
+    attachments = prepared.attachments
+  }
+
+  /// A call of a method that every kind of record has, or that a declaration names.
+  init(_ contract: String, _ method: String, _ arguments: some Message) {
+    calls = [Transaction.Call(contract: contract, method: method, arguments: arguments.encoded)]
+    attachments = []
+  }
+
+  var isJoint: Bool { calls.count > 1 }
+
+  static func + (first: Plan, second: Plan) -> Plan {
+    var plan = first
+    plan.calls += second.calls
+    plan.attachments += second.attachments
+    return plan
+  }
+}
+
+extension MethodHandle {
+  /// A call of the method, with the arguments that `fill` sets.
+  func callAsFunction(_ fill: (inout Arguments) throws -> Void) rethrows -> Plan {
+    Plan(contract, name, try Arguments.with(fill))
+  }
+}
+
+extension Array {
+  /// The elements in order, at most `size` in each chunk.
+  package func chunks(of size: Int) -> [[Element]] {
+    stride(from: 0, to: count, by: size).map { Array(self[$0...].prefix(size)) }
+  }
+}

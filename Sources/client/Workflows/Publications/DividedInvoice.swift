@@ -1,0 +1,107 @@
+package import BuiltinContracts
+package import Documents
+package import LedgerClient
+package import LedgerModel
+internal import Wording
+
+/// A line of an invoice with the part of it that is eligible.
+package struct DividedLine: Encodable {
+  package var code: String
+  package var name: String
+  package var yuan: String
+  package var grade: String
+  package var eligibleYuan: String
+}
+
+/// An invoice as a catalogue divides it, and what a policy pays of it.
+package struct DividedInvoice: Encodable {
+  package var lines: [DividedLine]
+  package var overLimitYuan: String
+  package var firstSelfPaidYuan: String
+  package var uncoveredYuan: String
+  package var eligibleYuan: String
+  package var paidYuan: String?
+  package var proven: ProvenState
+}
+
+extension RemoteLedger {
+  /// Divides an invoice by a catalogue, and applies a policy if one is named.
+  package func assess(
+    _ invoice: Invoice, by catalogue: String, codes: String?, policy: String?
+  ) async throws -> DividedInvoice? {
+    let (lines, sum, header) = try await divide(invoice, by: catalogue, codes: codes)
+    guard let header else { return nil }
+    var paid: Fen?
+    if let policy {
+      paid = Fen(
+        rawValue: try await benefit(policy, on: invoice.issueDate).paid(of: sum.eligibleFen))
+    }
+    return DividedInvoice(
+      lines: lines, overLimitYuan: "\(Fen(rawValue: sum.overLimitFen))",
+      firstSelfPaidYuan: "\(Fen(rawValue: sum.firstSelfPaidFen))",
+      uncoveredYuan: "\(Fen(rawValue: sum.uncoveredFen))",
+      eligibleYuan: "\(Fen(rawValue: sum.eligibleFen))", paidYuan: paid?.description,
+      proven: ProvenState(header))
+  }
+
+  /// Divides the lines of an invoice by a catalogue, as it was on the invoice's day.
+  /// - Parameter codes: The publication that says what the institution's own codes mean.
+  func divide(
+    _ invoice: Invoice, by catalogue: String, codes: String?
+  ) async throws -> (lines: [DividedLine], sum: Deduction, header: BlockHeader?) {
+    let items = invoice.auxiliaryItems
+    guard !items.isEmpty else {
+      throw Objection("the invoice has no breakdown (收费明细)")
+    }
+    var itemCodes = items.map { $0.code ?? $0.name }
+    if let codes {
+      let meanings = try await publishedTerms(
+        of: itemCodes, in: codes, on: invoice.issueDate
+      ).terms
+      itemCodes = zip(itemCodes, meanings).map { code, term in
+        (term?.mapping.code).flatMap { $0.isEmpty ? nil : $0 } ?? code
+      }
+    }
+    let (terms, header) = try await publishedTerms(
+      of: itemCodes, in: catalogue, on: invoice.issueDate)
+    var (sum, lines) = (Deduction(), [DividedLine]())
+    for (index, (item, term)) in zip(items, terms).enumerated() {
+      let charge = term.flatMap { $0.what == nil ? nil : $0.charge }
+      let part = Deduction(
+        of: (item.amount.nearestFen ?? .zero).rawValue,
+        quantity: item.quantity.map { Int64(clamping: $0.millionths / 100) }, by: charge)
+      sum = sum + part
+      lines.append(
+        DividedLine(
+          code: itemCodes[index], name: item.name, yuan: item.amount.yuan,
+          grade: charge.map { "\($0.grade)" } ?? "none",
+          eligibleYuan: "\(Fen(rawValue: part.eligibleFen))"))
+    }
+    return (lines, sum, header)
+  }
+
+  /// - Parameter policy: PLACE:NUMBER/CODE
+  func benefit(_ policy: String, on day: CalendarDate) async throws -> PublicationBenefit {
+    let parts = policy.split(separator: "/").map(String.init)
+    guard parts.count == 2,
+      let term = try await publishedTerms(of: [parts[1]], in: parts[0], on: day).terms.first ?? nil,
+      case .benefit(let benefit) = term.what
+    else { throw Objection("there is no benefit \(policy) on \(day)") }
+    return benefit
+  }
+
+  /// What codes mean, of a publication that must be there: a misspelt one would have no codes.
+  package func publishedTerms(
+    of codes: [String], in publication: String, on day: CalendarDate
+  ) async throws -> (terms: [PublicationTerm?], header: BlockHeader?) {
+    let record = try await existingRecord(Publications.asset(publication)).record
+    guard let state = record as? PublicationState, state.status == .inForce else {
+      throw Objection("\(publication) is not in force: it is \(record.statusName)")
+    }
+    let facts = state.facts
+    guard facts.untilDate == 0 || day.number <= facts.untilDate else {
+      throw Objection("\(publication) ended on \(facts.untilDate), before \(day)")
+    }
+    return try await terms(of: codes, in: publication, on: day)
+  }
+}

@@ -1,0 +1,137 @@
+package import BuiltinContracts
+package import Documents
+package import LedgerClient
+package import LedgerModel
+package import Wording
+
+/// A kind of record as the command line and the desk know it: its declaration, and how files become
+/// its records.
+package protocol RecordDomain: Sendable {
+  static var contract: Contract { get }
+  /// The member of a network's folder that records this kind, if no other one is named.
+  static var recorder: String { get }
+
+  /// The schema of the contents that are files of the field; `nil` if there are none.
+  static var contentSchema: UInt32? { get }
+
+  /// Reads files of the field as records of this kind.
+  associatedtype Reading: RecordReading = LinesOnly
+
+  /// What people should know of records that were just imported.
+  static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws -> [Words]
+
+  /// Calls that go with a batch of records and may be refused.
+  static func companions(
+    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
+  ) async throws -> [Transaction.Call]
+
+  /// Whether a file is one more message about a record that is there, and agrees with it.
+  static func agrees(_ call: any Recording, with record: any Recorded) -> Bool
+
+  /// Whether a record is named by the tag of its person or unit.
+  static var isNamedByTag: Bool { get }
+
+  /// Its lists beside those of persons and units.
+  static var partyLists: [PartyLists] { get }
+
+  /// The list of the records that belong to another one; `nil` if the kind has no such lists.
+  static func list(ofRecord name: String, on ledger: RemoteLedger) async throws -> AssetID?
+}
+
+/// The lists that a kind keeps for each institution, agency or other party.
+package struct PartyLists: Sendable {
+  /// What one list covers.
+  package enum Period: Sendable {
+    case day, year
+    /// All records that belong to one other record.
+    case record
+  }
+
+  /// What the lists are called after, such as `institution`.
+  package let party: String
+  /// Whether each insurance has lists of its own.
+  package let isByInsurance: Bool
+  package let period: Period
+}
+
+extension RecordDomain {
+  package static var contentSchema: UInt32? { nil }
+
+  package static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws
+    -> [Words]
+  {
+    []
+  }
+
+  package static func companions(
+    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
+  ) async throws -> [Transaction.Call] { [] }
+
+  package static func agrees(_ call: any Recording, with record: any Recorded) -> Bool { false }
+
+  package static var isNamedByTag: Bool { false }
+
+  package static var partyLists: [PartyLists] { [] }
+
+  package static func list(ofRecord name: String, on ledger: RemoteLedger) async throws -> AssetID?
+  {
+    nil
+  }
+
+  /// One list of a party.
+  /// - Parameter key: The party, the insurance if there are lists for each, and the period.
+  package static func list(of party: String, _ key: String...) -> AssetID {
+    AssetID(namespace: "\(name).\(party)", key: key.filter { !$0.isEmpty }.joined(separator: ":"))
+  }
+
+  /// The lists of a party, one for each day.
+  package static func dailyLists(
+    of party: String, _ code: String, insurance: String, from: CalendarDate, to: CalendarDate,
+    atMost days: Int = 366
+  ) -> [AssetID] {
+    (from.daysSince1970...max(from, to).daysSince1970).prefix(days).map { day in
+      list(of: party, code, insurance, "\(CalendarDate(daysSince1970: day).number)")
+    }
+  }
+
+  package static var name: String { contract.name }
+
+  package static func asset(_ record: String) -> AssetID {
+    let records = contract.assets.first { $0.value is any Recorded.Type }
+    return AssetID(namespace: records?.namespace ?? name, key: record)
+  }
+
+  /// Whether everybody may ask for its records, which then have no sealed contents.
+  package static var isPublic: Bool { asset("").isPublic }
+
+  /// How a record of this kind begins.
+  package static var beginning: Method? {
+    contract.methods.first { $0.arguments is any Recording.Type && $0.name != "update" }
+  }
+
+  /// Methods that need a record's name and a reason only.
+  package static var steps: [Method] { contract.methods.filter { $0.arguments == RecordStep.self } }
+}
+
+/// Reads files of the field as records, with options for what they leave out.
+package protocol RecordReading: Sendable {
+  init()
+  /// What a file says; `nil` if it is of another kind.
+  func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
+  /// Whether a file of this name is only ever a part of a record, so that it need not be readable.
+  func isEnclosure(_ file: String) -> Bool
+}
+
+extension RecordReading {
+  package func isEnclosure(_ file: String) -> Bool { false }
+}
+
+/// For kinds that no file of the field is about.
+package struct LinesOnly: RecordReading {
+  package init() {}
+
+  package func records(in content: FileContent, beside folder: FileFolder) -> [NewRecord]? { nil }
+}
+
+/// Why a file or line is no record.
+package struct RecordFault: Error { package let reason: Words }

@@ -1,0 +1,67 @@
+package import BuiltinContracts
+internal import Clocks
+internal import LedgerClient
+package import LedgerModel
+internal import SwiftProtobuf
+internal import Wire
+internal import Wording
+
+extension Session {
+  /// Sends a record to another chain, as it is now.
+  /// - Returns: `nil` if no message carries such a record.
+  package func forward(_ asset: AssetID, over crossing: Crossing) async throws -> Plan? {
+    // The other chain must learn of an annulled record too.
+    let (value, _) = try await ledger.existingValue(asset)
+    guard let record = BuiltinContracts.record(value, in: asset.namespace),
+      let route = RecordRoute(record, named: asset.key)
+    else { return nil }
+    var body = RecordForwarded()
+    body.record = asset.key
+    body.version = record.head.version
+    var packet = try await address(RelayPacket(route.messageType, body), crossing)
+    guard route.isInForce, !record.head.contents.isEmpty else { return try await plan(packet) }
+    repeat {
+      body.copy += 1
+      packet.body = body.encoded.data
+    } while try await ledger.isSent(packet)
+    let use = try await ledger.openUnlessPublic(
+      [asset], for: packet.purpose, at: packet.channel, by: identity)
+    let content = try await ledger.pack(
+      asset, into: &packet, under: use, by: identity, timeMs: clock.nowMs())
+    return try await plan(packet, content: content)
+  }
+
+  /// Seals the contents of a record from another chain under this chain's keys. records.J16
+  /// - Parameters:
+  ///   - owner: Its owner here; `nil` for the member who acts.
+  ///   - person: The identity number of its person.
+  package func adopt(
+    _ asset: AssetID, _ head: RecordHead, owner: String? = nil, person: String? = nil,
+    for purpose: String, at desk: String
+  ) async throws -> Plan {
+    guard head.packet != nil else {
+      throw Objection("no contents of \(asset.key) came from another chain")
+    }
+    var draft = RecordDraft.with { $0.owner = owner ?? "" }
+    if let person {
+      draft.subjects = RecordSubjects(try await ledger.blindIndex(for: identity).person(person))
+    }
+    let use = try await ledger.openUnlessPublic([asset], for: purpose, at: desk, by: identity)
+    return Plan(
+      try await ledger.prepareAdoption(
+        of: asset, head, as: draft, under: use, by: identity, timeMs: clock.nowMs()))
+  }
+
+  /// The record that a packet brought, if the name is a packet's; otherwise the name itself.
+  package func recordName(_ name: String) async throws -> String {
+    guard let packet = PacketName(name),
+      try await ledger.terms(packet.channel).terms != nil
+    else { return name }
+    let received = try await ledger.message(
+      RelayReceivedPacket.self, of: RelayContract.received(packet.channel, packet.sequence))
+    guard let body = received.message?.packet.body.octets,
+      let forwarded = try? RecordForwarded(strict: body, limit: Limits.valueBytes)
+    else { throw Objection("packet \(packet) brought no record: see 'yilian packet list'") }
+    return forwarded.record
+  }
+}

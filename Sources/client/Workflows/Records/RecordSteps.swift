@@ -1,0 +1,143 @@
+package import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Foundation
+internal import LedgerClient
+package import LedgerModel
+internal import SwiftProtobuf
+internal import Wire
+
+/// The reason for a step, and its author at the member.
+package struct Decision: Sendable {
+  let reason: String
+  let person: String?
+  let basedOn: UInt32?
+
+  /// - Parameters:
+  ///   - person: A staff number or a desk.
+  ///   - basedOn: The record's version that the decision is based on; `nil` for the newest.
+  package init(reason: String? = nil, by person: String? = nil, basedOn: UInt32? = nil) {
+    self.reason = reason ?? ""
+    self.person = person
+    self.basedOn = basedOn
+  }
+
+  func explain(_ call: inout some Explained) {
+    call.reason = reason
+    call.operator = person ?? ""
+  }
+
+  /// - Parameter isTaken: The record has the status that the step gives. A step that names the
+  ///   version before is then the same call, repeated after a lost answer.
+  func fill(
+    _ call: inout some StepArguments, _ record: String, _ head: RecordHead, isTaken: Bool = false
+  ) {
+    explain(&call)
+    call.record = record
+    call.version = basedOn ?? head.version - (isTaken ? min(1, head.version) : 0)
+  }
+}
+
+/// Arguments that carry a reason and its author.
+protocol Explained {
+  var reason: String { get set }
+  var `operator`: String { get set }
+}
+
+/// Arguments of a step with one version of a record.
+protocol StepArguments: Explained {
+  var record: String { get set }
+  var version: UInt32 { get set }
+}
+
+extension RecordStep: StepArguments {}
+
+extension Method {
+  /// The fields of its arguments that name their record; several are the parts of its key.
+  package var naming: [String]? {
+    let names = Set(Schema.fields(of: arguments.protoMessageName).map(\.name))
+    return [["record"], ["name"], ["code", "number"]].first(where: names.isSuperset)
+  }
+}
+
+extension Session {
+  /// Calls any method that names a record, by its declaration alone.
+  /// - Parameter given: Its arguments, without the record's name, the operator and the version.
+  package func call(
+    _ method: Method, of contract: String, on asset: AssetID, given: [UInt8], _ decision: Decision
+  ) async throws -> Plan {
+    let naming = method.naming ?? []
+    let parts = asset.key.split(
+      separator: ":", maxSplits: max(0, naming.count - 1), omittingEmptySubsequences: false)
+    var fields = Dictionary(uniqueKeysWithValues: zip(naming, parts.map(String.init)))
+    let names = Schema.fields(of: method.arguments.protoMessageName).map(\.name)
+    if names.contains("operator") { fields["operator"] = decision.person }
+    if names.contains("version") {
+      var version = decision.basedOn
+      if version == nil { version = try await ledger.record(asset).record?.head.version }
+      fields["version"] = "\(version ?? 0)"
+    }
+    var arguments = try method.arguments.init(jsonUTF8Data: JSONEncoder().encode(fields))
+    try arguments.merge(serializedBytes: given)
+    return Plan(contract, method.name, arguments)
+  }
+
+  /// Takes a step that needs nothing but a reason.
+  package func step(
+    _ method: String, with record: AssetID, _ head: RecordHead, _ decision: Decision,
+    isTaken: Bool = false
+  ) -> Plan {
+    let call = RecordStep.with { decision.fill(&$0, record.key, head, isTaken: isTaken) }
+    return Plan(record.namespace, method, call)
+  }
+
+  /// Whether the member's own step gave the record the status that this method gives.
+  package func hasTaken(_ method: Method, with record: any Recorded) -> Bool {
+    record.statusName == method.transition?.to
+      && record.head.hands.last == identity.member
+  }
+
+  /// Lets a member read a record's sealed contents.
+  package func addReader(_ member: String, to record: AssetID) async throws -> Plan {
+    Plan(try await ledger.prepareReader(member, of: record, by: identity))
+  }
+
+  package func removeReader(_ member: String, from record: AssetID) -> Plan {
+    var call = RecordRemoveReader()
+    call.record = record.key
+    call.member = member
+    return Plan(record.namespace, "removeReader", call)
+  }
+
+  /// Carries out the joint decision that a record is wrong.
+  package func annul(_ record: AssetID) -> Plan {
+    Plan(record.namespace, Annulment.method, RecordAnnul.with { $0.record = record.key })
+  }
+
+  /// Links a record to its person or unit (归户).
+  package func attribute(_ record: AssetID, to owner: AccountOwner) async throws -> Plan {
+    let tag = try await tags(of: owner).first ?? .zero
+    return attribute(record, RecordSubjects(tag, part: owner.isUnit ? .unit : .person))
+  }
+
+  func attribute(_ record: AssetID, _ subjects: RecordSubjects) -> Plan {
+    var call = RecordAttribute()
+    call.record = record.key
+    call.subjects = subjects
+    return Plan(record.namespace, "attribute", call)
+  }
+
+  /// The main file of a record that was opened.
+  func content(of record: AssetID, under use: AssetID) async throws -> [UInt8] {
+    try await ledger.content(of: record, under: use, by: identity, timeMs: clock.nowMs()).content
+  }
+}
+
+extension RecordSubjects {
+  init(_ tag: Digest, part: RecordSubject.Part = .person) {
+    self.init()
+    subjects = [RecordSubject()]
+    subjects[0].part = part
+    subjects[0].tag = tag.bytes.data
+  }
+}

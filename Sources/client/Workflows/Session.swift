@@ -1,0 +1,103 @@
+package import Clocks
+package import Documents
+package import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import Wire
+package import Wording
+
+/// A member who acts on a chain. Every workflow runs in a session, and knows nothing else of the
+/// program around it.
+package struct Session: Sendable {
+  package var ledger: RemoteLedger
+  package let identity: Identity
+  package let clock: ProgramClock
+  /// Receives notes for a person who watches: they are no part of a result.
+  package var notify: @Sendable (Words) -> Void = { _ in }
+
+  package init(_ ledger: RemoteLedger, as identity: Identity, clock: ProgramClock) {
+    self.ledger = ledger
+    self.identity = identity
+    self.clock = clock
+  }
+
+  package var today: CalendarDate { CalendarDate(atMs: clock.nowMs()) }
+
+  /// The member who acts, as the chain has it now.
+  package func member() async throws -> Member { try await ledger.member(identity.member) }
+
+  /// Submits a plan.
+  /// - Returns: The receipt of its last call.
+  /// - Throws: Its refusal, unless the ledger has the same from before.
+  @discardableResult
+  package func submit(_ plan: Plan) async throws -> Receipt {
+    let receipts = try await receipts(of: plan)
+    if let refused = receipts.all.refusal, plan.isJoint || !refused.isDoneAlready {
+      throw LedgerClientFault(refused)
+    }
+    return receipts.last
+  }
+
+  /// Submits a plan, and reports the refusal of a single call as its outcome.
+  /// - Returns: Also whether the outcome is that of an earlier call, which this one repeats.
+  package func attempt(_ plan: Plan) async throws -> (outcome: ReceiptOutcome, isEarlier: Bool) {
+    guard !plan.isJoint else { return (ReceiptOutcome(try await submit(plan)), false) }
+    let receipt = try await receipts(of: plan).last
+    var outcome = ReceiptOutcome(receipt)
+    if let (code, value) = plan.repetition, outcome.code == code, outcome.value == value {
+      outcome.done = true
+      outcome.already = true
+    }
+    guard outcome.already, let first = try await earlierReceipt(of: plan) else {
+      return (outcome, false)
+    }
+    outcome = ReceiptOutcome(first)
+    outcome.already = true
+    return (outcome, true)
+  }
+
+  /// Tries a plan without signing it.
+  /// - Returns: The contract's refusal, which may say that the ledger has the same from before.
+  package func rehearse(_ plan: Plan) async throws -> Receipt.Refused? {
+    var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: clock.nowMs())
+    var refused: Receipt.Refused?
+    for call in plan.calls where refused?.isDoneAlready ?? true {
+      refused = try await rehearsal.run(call)
+    }
+    return refused
+  }
+
+  /// Signs a plan, for a caller who keeps the transaction before submitting it.
+  package func sign(_ plan: Plan) async throws -> Transaction {
+    let height = min(try await ledger.status().height, .max / 2)
+    return try ledger.sign(
+      plan.calls, attachments: plan.attachments, allOrNothing: plan.isJoint,
+      validUntil: height + RemoteLedger.validBlocks, by: identity)
+  }
+
+  private func receipts(of plan: Plan) async throws -> (all: [Receipt], last: Receipt) {
+    let receipts = try await ledger.submit(sign(plan))
+    guard let last = receipts.last else { throw Objection("the node gave no receipt") }
+    return (receipts, last)
+  }
+
+  /// The receipt of the member's earlier call with the same arguments; `nil` if no node holds one.
+  private func earlierReceipt(of plan: Plan) async throws -> Receipt? {
+    guard let asset = plan.trail, let call = plan.calls.first else { return nil }
+    let event = try await ledger.trail(of: asset).fact?.events.last {
+      $0.operation == call.method && $0.details == call.arguments && $0.actor == identity.member
+    }
+    guard let event else { return nil }
+    let receipts = try? await ledger.receipts(of: event.transactionID)
+    return receipts?.first { $0.callIndex == event.callIndex }
+  }
+}
+
+extension [Receipt] {
+  /// The first refusal of a transaction that is not merely the result of another.
+  package var refusal: Receipt.Refused? {
+    for case .refused(let refused) in map(\.outcome)
+    where refused.code != Refusal.Code.rolledBack.name { return refused }
+    return nil
+  }
+}

@@ -1,0 +1,128 @@
+package import BuiltinContracts
+package import Documents
+package import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+package import Wording
+
+/// Settlements as the national interface tells them: 2207, 2304, 4101, 4101A, 4103 and vouchers.
+package enum Settlements: RecordDomain {
+  package static let contract = SettlementContract.contract
+  package static let recorder = "insurance"
+  /// Schema 10: the settlement's message.
+  package static let contentSchema: UInt32? = 10
+  package static let partyLists = [
+    PartyLists(party: "institution", isByInsurance: true, period: .day)
+  ]
+
+  /// What files of some calls leave out.
+  package struct Reading: RecordReading {
+    /// The area of care (就医地), if the files do not say.
+    package var carePlace = ""
+    /// The area of the insurance (参保地), if the files do not say.
+    package var enrolmentPlace = ""
+    /// The institution's code (定点医药机构编号), if the files do not say.
+    package var institution = ""
+    /// The institution's name (定点医药机构名称), if the files do not say.
+    package var institutionName = ""
+    /// The kind of insurance (险种), if the files do not say.
+    package var insurance = ""
+
+    package init() {}
+
+    package func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
+    {
+      switch content {
+      case .settlement(let settlement): [try record(settlement)]
+      case .settlementList(let list): [try record(list.settlement)]
+      case .voucher(let voucher): [try record(voucher.settlement, voucher)]
+      default: nil
+      }
+    }
+
+    private func record(
+      _ settlement: Settlement, _ voucher: SettlementVoucher? = nil
+    ) throws(RecordFault) -> NewRecord {
+      var known = SettlementFacts()
+      known.carePlace = carePlace
+      known.enrolmentPlace = enrolmentPlace
+      known.institution = institution
+      known.institutionName = institutionName
+      known.insurance = insurance
+      // A voucher is issued with its settlement.
+      known.date = voucher?.date?.number ?? 0
+      var put = SettlementPut()
+      do {
+        put.facts = try SettlementFacts(settlement, known: known)
+      } catch {
+        throw RecordFault(
+          reason: error.option.isEmpty
+            ? "the file does not say \(error.label)"
+            : "the file does not say \(error.label): name it with \(error.option)")
+      }
+      if let invoice = voucher?.invoice {
+        put.facts.voucher = invoice.number
+        put.facts.invoice = "\(invoice.code):\(invoice.number)"
+      }
+      guard let number = settlement.id ?? voucher?.number.map({ "V-\($0)" }) else {
+        throw RecordFault(reason: "the file does not say 结算ID")
+      }
+      let name = "\(put.facts.carePlace):\(RecordNumber.of(number))"
+      guard !(settlement.isReversal ?? false), put.facts.totalFen >= 0 else {
+        throw RecordFault(
+          reason: "it reverses a settlement: use 'yilian settlement refund \(name)'")
+      }
+      put.draft.name = name
+      var record = NewRecord(call: put)
+      if let identifier = settlement.person.documentNumber {
+        record.persons = [NewRecord.Person(part: .person, identifier: identifier)]
+      }
+      if !put.facts.invoice.isEmpty {
+        let link = SettlementLink.with { ($0.record, $0.invoice) = (name, put.facts.invoice) }
+        record.further = [
+          Transaction.Call(contract: Settlements.name, method: "link", arguments: link.encoded)
+        ]
+      }
+      return record
+    }
+  }
+
+  /// The list (4101), the answer (2207, 2304) and the voucher of one settlement each leave out
+  /// something else.
+  package static func agrees(_ call: any Recording, with record: any Recorded) -> Bool {
+    guard var new = (call as? SettlementPut)?.facts, let known = (record as? SettlementState)?.facts
+    else { return false }
+    if new.selfPaidFen == 0 || known.selfPaidFen == 0 { new.selfPaidFen = known.selfPaidFen }
+    if new.invoice.isEmpty || known.invoice.isEmpty { new.invoice = known.invoice }
+    if new.voucher.isEmpty || known.voucher.isEmpty { new.voucher = known.voucher }
+    return new == known
+  }
+
+  package static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws
+    -> [Words]
+  {
+    let names = records.compactMap { ($0.call as? SettlementPut)?.facts.invoice }
+    // A record that was refused may name anything.
+    let assets = names.compactMap { AssetID(named: "\(InvoiceContract.name)/\($0)") }
+    guard !assets.isEmpty else { return [] }
+    return try await ledger.allValues(of: assets).compactMap(\.self).compactMap { value in
+      try ledger.invoiceState(value.value).link.words(value.asset.key)
+    }
+  }
+}
+
+extension InvoiceLink {
+  /// Where the invoice of this name and its settlement differ; `nil` if they agree.
+  package func words(_ invoice: String) -> Words? {
+    differing.isEmpty
+      ? nil : "invoice \(invoice) and settlement \(settlement): \(labels.joined(separator: ", "))"
+  }
+
+  /// What forms call the fields that differ.
+  package var labels: [String] {
+    let fields = Schema.fields(of: SettlementFacts.protoMessageName)
+    return differing.map { name in fields.first { $0.name == name }?.label ?? name }
+  }
+}

@@ -1,0 +1,71 @@
+internal import ArgumentParser
+internal import LedgerClient
+internal import LedgerModel
+internal import Synchronization
+internal import Wording
+internal import Workflows
+
+struct KeeperCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "keeper",
+    abstract: "Works for a member who has the chain's index key.",
+    subcommands: [ServeKeeper.self])
+}
+
+/// Names whom new records concern, for as long as it runs.
+struct ServeKeeper: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "serve",
+    abstract: "Says whom new records concern, if who recorded them could not.",
+    discussion: """
+      Opens each record that is sealed to this member and concerns nobody yet. What it cannot read \
+      it names once and leaves to people. Several may run side by side; Ctrl-C ends it, and it \
+      goes on from there when it is started again.
+      Also tells members without the index key whether the check code of an invoice is right.
+      """)
+
+  /// Most contents of which it is remembered that they cannot be read.
+  private static let leftMax = 100_000
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var opening: OpeningOptions
+  @OptionGroup var dialects: DialectOptions
+
+  func run() async throws {
+    try await withLedger(connection) { ledger in
+      let identity = try connection.identity()
+      // Repeating is harmless, so no transaction need be kept.
+      var own = ledger
+      own.submitting = { (_, submit) async throws(LedgerClientFault) in try await submit() }
+      let (openable, reason) = (own, opening.reason("keeper serve", by: identity))
+      let keeper = Keeper(
+        own, as: identity, readings: Keeper.readings(try dialects.parser()),
+        opening: { (records) async throws(LedgerClientFault) in
+          try await openable.open(records, because: reason, by: identity)
+        }, nowMs: nowMs)
+      let log = LogFollower("keeper", identity.member, connection, of: ledger)
+      let left = Mutex<Set<[UInt8]>>([])
+      try await untilSignalled {
+        try await log.run { position in
+          let (news, next) = try await keeper.news(from: position, and: [Keeper.questions])
+          let records = news.filter { $0.namespace != Keeper.questions }
+          let known = left.withLock { $0 }
+          // What was begun is finished, whoever ends the program.
+          let done = try await Task { try await keeper.attribute(records, except: known) }.value
+          if done.count > 0 { Terminal.print("said whom \(done.count) records concern") }
+          for record in done.left {
+            Terminal.error("\(record.record) is left: \(Words(finished: record.reason))")
+          }
+          left.withLock { left in
+            if left.count > Self.leftMax { left = [] }
+            left.formUnion(done.left.map(\.content))
+          }
+          for question in news where question.namespace == Keeper.questions {
+            guard try await openable.reply(to: question, by: identity) else { continue }
+            Terminal.print("replied to question \(question.key)")
+          }
+          return next
+        }
+      }
+    }
+  }
+}

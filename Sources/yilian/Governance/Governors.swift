@@ -1,0 +1,64 @@
+internal import Clocks
+internal import FoundationEssentials
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import Wording
+internal import Workflows
+
+extension ConnectionOptions {
+  /// Who proposes and votes: the member that was named, or with --dir alone all governors whose
+  /// keys are in the folder.
+  func governors(on ledger: RemoteLedger) async throws -> [Governor] {
+    if let dir, !namesMember { return try await NetworkFolder(dir).governors(on: ledger) }
+    let identity = try identity()
+    return [Governor(member: try await ledger.member(identity.member)) { identity }]
+  }
+}
+
+extension NetworkFolder {
+  /// The governors whose keys are here, as the chain has them now.
+  func governors(on ledger: RemoteLedger) async throws -> [Governor] {
+    var governors: [Governor] = []
+    for id in try readManifest().members {
+      let member = try await ledger.member(id)
+      guard member.roles.contains(Governance.governor), !member.isSuspended else { continue }
+      governors.append(
+        Governor(member: member) { try identity(of: id, passphrase: passphrase) })
+    }
+    guard !governors.isEmpty else {
+      throw Failure.refused("no member with a key in \(keys.path) is a governor")
+    }
+    return governors
+  }
+}
+
+extension ConnectionOptions {
+  /// A member who has the chain's index key: the one who acts, or one whose key file is in the
+  /// network's folder.
+  func keeper(on ledger: RemoteLedger) async throws -> Identity? {
+    let identity = try identity()
+    if try await !ledger.member(identity.member).wrappedIndexKey.isEmpty { return identity }
+    guard let dir else { return nil }
+    let folder = NetworkFolder(dir)
+    for id in try folder.readManifest().members
+    where try await !ledger.member(id).wrappedIndexKey.isEmpty {
+      return try folder.identity(of: id, passphrase: folder.passphrase)
+    }
+    return nil
+  }
+}
+
+extension JointDecision {
+  /// Reports each step on the terminal, unless the output is JSON.
+  init(on ledger: RemoteLedger, json: Bool) {
+    self.init(on: ledger, clock: .system) { if !json { Terminal.print($0) } }
+  }
+}
+
+/// Checks --deadline.
+func check(deadline: UInt64) throws {
+  guard 1...8_784 ~= deadline else {
+    throw Failure.usage("--deadline is \(deadline): use 1 to 8784 hours (366 days)")
+  }
+}

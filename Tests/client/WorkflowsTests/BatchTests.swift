@@ -1,0 +1,132 @@
+import BuiltinContracts
+import Documents
+import LedgerClient
+import LedgerModel
+import Testing
+import Workflows
+
+@Suite struct BatchTests {
+  private static let name = "460000:B1"
+  private let chain: MemoryChain
+
+  init() async throws {
+    chain = try MemoryChain()
+    try await chain.approveAllowances(2)
+  }
+
+  @Test("A payee table that differs from its claims is refused before anything is submitted")
+  func wrongTable() async throws {
+    let height = chain.height
+    #expect(try await refusal { try await generate(secondYuan: "102.01") } == "fund.other_amount")
+    #expect(chain.height == height)
+  }
+
+  @Test("A batch has the clock's day and the sum of its table, also when it is made twice")
+  func generated() async throws {
+    for _ in 1...2 { try await generate() }
+    let batch = try await state()
+    #expect(batch.facts.date == 20_251_010)
+    #expect(batch.waiting == FundTally(count: 2, fen: 20_300))
+  }
+
+  @Test(
+    "An ended batch frees its claims for another",
+    arguments: [("return", "review-1"), ("revoke", "treasurer")])
+  func ended(step: String, member: String) async throws {
+    try await generate()
+    #expect(
+      try await refusal { try await generate("460000:B2", prefix: "Q") } == "fund.not_approved")
+    for _ in 1...2 { try await chain[member].end(batch: Self.name, with: step, Decision()) }
+    try await generate("460000:B2", prefix: "Q")
+    #expect(try await state().stopped.count == 2)
+  }
+
+  @Test("The order alone lets the bank read, so that its file can answer")
+  func orderWithoutFile() async throws {
+    try await approve()
+    let treasurer = chain["treasurer"]
+    try await treasurer.submit(treasurer.order(batch: Self.name, state(), Decision()))
+    try await report(codes: ["0000", "0000"])
+    #expect(try await state().paid == FundTally(count: 2, fen: 20_300))
+  }
+
+  @Test("The bank's file is the same until the bank answers, and is refused afterwards")
+  func bankFile() async throws {
+    try await approve()
+    let file = try await order()
+    #expect(try await order() == file)
+    guard case .payments(let read) = try FileReader().read(ByteSource(file)).content else {
+      throw Objection("the file is no order")
+    }
+    #expect(read.payments.map(\.account) == ["9900000000000101", "9900000000000102"])
+    try await report(codes: ["0000", "E001"])
+    #expect(try await state().failed == FundTally(count: 1, fen: 10_200))
+    #expect(try await refusal { try await report(codes: ["E001", "E001"]) } == "fund.contradicts")
+    #expect(try await refusal { _ = try await order() } == "record.wrong_status")
+  }
+
+  @Test("A payee who was suspended after the reviews stops the order, unless the caller insists")
+  func suspendedPayee() async throws {
+    try await approve()
+    let changes: [AccountChange] = [
+      .open(region: "460000", insurance: ""),
+      .set(
+        (.suspension, "S1"), region: "460000", from: 20_250_101, until: 0, scope: "",
+        institution: "", isChosen: false),
+    ]
+    let registrar = chain["insurance"]
+    for change in changes {
+      try await registrar.submit(registrar.change(accountOf: .person("Y1"), change))
+    }
+    let objection = await #expect(throws: Objection.self) { _ = try await order() }
+    #expect(objection?.description.contains("fund.payee_suspended") == true)
+    #expect(try await state().status == .approved)
+    _ = try await order(checksPayees: false)
+    #expect(try await state().status == .ordered)
+  }
+
+  private func state() async throws -> FundState {
+    try await chain.ledger.existing(FundState.self, Funds.asset(Self.name))
+  }
+
+  private func generate(_ name: String = name, prefix: String = "P", secondYuan: String = "102.00")
+    async throws
+  {
+    let table = """
+      payment,claims,name,account,amount
+      \(prefix)1,C1,A,9900000000000101,101.00
+      \(prefix)2,C2,B,9900000000000102,\(secondYuan)
+      """
+    try await chain["treasurer"].generate(
+      batch: name, from: Array(table.utf8), bank: "bank", date: nil, summary: "")
+  }
+
+  private func approve() async throws {
+    try await generate()
+    let steps = [
+      ("accept", "treasurer"), ("review", "review-1"), ("recheck", "review-2"),
+      ("approve", "review-3"),
+    ]
+    for (step, member) in steps { try await chain.step(step, Funds.asset(Self.name), as: member) }
+  }
+
+  private func order(checksPayees: Bool = true) async throws -> [UInt8] {
+    var written: [UInt8] = []
+    try await chain["treasurer"].order(
+      batch: Self.name, as: .text, from: "9900000000000009", over: nil, Decision(),
+      checksPayees: checksPayees
+    ) { file, _ in written = file }
+    return written
+  }
+
+  private func report(codes: [String]) async throws {
+    let file = """
+      B1|20251010|9900000000000009|2|203.00
+      000001|9900000000000101|A|101.00||\(codes[0])|
+      000002|9900000000000102|B|102.00||\(codes[1])|
+
+      """
+    try await chain["bank"].report(
+      .file(Array(file.utf8), name: "answer"), to: Self.name, needsNumber: true)
+  }
+}

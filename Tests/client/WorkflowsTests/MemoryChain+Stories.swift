@@ -1,0 +1,81 @@
+import BuiltinContracts
+import Documents
+import Foundation
+import LedgerClient
+import LedgerModel
+import TestSupport
+import Testing
+import Workflows
+
+// The states from which tests begin.
+extension MemoryChain {
+  /// The fund paid 161.09 of its 292.90 yuan, so 131.81 can be posted.
+  static let invoice = (code: "46060225", number: "7766385917")
+  static let invoiceAsset = InvoiceContract.asset(code: invoice.code, number: invoice.number)
+  static let patient = "460107202101105065"
+
+  func recordInvoice() async throws {
+    let finance = self["finance"]
+    let recorder = try await InvoiceRecorder(
+      ledger, as: finance.identity, owner: "insurance", person: "", parser: InvoiceParser(),
+      signers: ledger.invoiceSigners(), nowMs: clock.nowMs)
+    let file = Checkout.fixtures.appending(path: "invoices/0011-blue-46060225-7766385917.xml")
+    var outcomes: [String] = []
+    try await recorder.record(FileList([file.path]).files) {
+      outcomes += $0.map(\.outcome.rawValue)
+    }
+    try #require(outcomes == ["recorded"])
+  }
+
+  func invoiceState() async throws -> InvoiceState {
+    try await ledger.existing(InvoiceState.self, Self.invoiceAsset)
+  }
+
+  /// Imports lines of JSON.
+  func record<Kind: RecordDomain>(_ kind: Kind.Type, _ lines: [String]) async throws {
+    let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).jsonl")
+    defer { try? FileManager.default.removeItem(at: file) }
+    try Data(lines.joined(separator: "\n").utf8).write(to: file)
+    var records = RecordImport(
+      try await RecordSubmitter<Kind>(
+        ledger, as: self[Kind.recorder].identity, owner: nil, person: "", updates: false))
+    let outcome = try await records.run(FileList([file.path]), reading: Kind.Reading())
+    try #require(outcome.recorded == lines.count, "\(outcome.refused)")
+  }
+
+  /// Takes a declared step as a member.
+  func step(_ method: String, _ asset: AssetID, as member: String) async throws {
+    let head = try await ledger.existingRecord(asset).record.head
+    try await self[member].submit(self[member].step(method, with: asset, head, Decision()))
+  }
+
+  /// Approved allowances `C1` to `Cn`. Claim n grants 100 + n yuan to payee `Yn`.
+  func approveAllowances(_ count: Int) async throws {
+    try await record(
+      Claims.self,
+      (1...count).map { n in
+        """
+        {"name": "460000:C\(n)", "person": "X\(n)", "payee": "Y\(n)", "facts": {"business": \
+        "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310", "date": 20251009, \
+        "askedFen": \(100 + n)00, "basis": "filing/460000:F\(n)"}}
+        """
+      })
+    let steps = [
+      ("accept", "insurance"), ("assess", "insurance"), ("review", "review-1"),
+      ("approve", "review-2"),
+    ]
+    for (step, member) in steps {
+      _ = try await self[member].step(
+        step, withClaims: (1...count).map { "460000:C\($0)" }, Decision()
+      ) {
+        Issue.record("\($0): \($1.sentence)")
+      }
+    }
+  }
+}
+
+/// The code with which the work is refused; `nil` if it is done.
+func refusal(of work: () async throws -> Void) async throws -> String? {
+  do { try await work() } catch LedgerClientFault.refused(let code, _, _, _) { return code }
+  return nil
+}

@@ -1,0 +1,22 @@
+import BuiltinContracts
+import LedgerClient
+import Testing
+import Workflows
+
+@Suite struct PublicationTests {
+  @Test("Publishing under a known name makes the next version")
+  func versions() async throws {
+    let chain = try MemoryChain()
+    let publisher = chain["insurance"]
+    var methods: [String] = []
+    for title in ["门诊待遇", "门诊待遇（修订）"] {
+      let facts = PublicationFacts(.policy, title: title, document: "", from: 20_250_101, until: 0)
+      let plan = try await publisher.publish("460000:DY", facts, documents: [Array(title.utf8)])
+      methods.append(try await publisher.submit(plan).method)
+    }
+    #expect(methods == ["put", "update"])
+    let state = try await chain.ledger.existing(
+      PublicationState.self, Publications.asset("460000:DY"))
+    #expect(state.facts.title == "门诊待遇（修订）")
+  }
+}
