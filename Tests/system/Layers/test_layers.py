@@ -1,0 +1,121 @@
+"""Sees .ci/layers refuse each crossed border, in a small package that is otherwise in order."""
+
+import contextlib
+import runpy
+import tempfile
+import unittest
+from pathlib import Path
+
+LAYERS = runpy.run_path(str(Path(__file__).resolve().parents[3] / ".ci/layers"))
+FOLDERS = """
+    foundation/Wire ledger/Merkle contracts/BuiltinContracts runtime/Console runtime/HTTPServer
+    node/NodeAPI node/NodeCore documents/Documents client/LedgerClient client/Workflows desk/Desk
+    relay/RouterAssembly yilian
+""".split()
+WORKFLOW = "Sources/client/Workflows/A.swift"
+DESK = "Sources/desk/Desk/A.swift"
+COMMAND = "Sources/yilian/A.swift"
+
+
+def faults(files=None, uses=None, folders=FOLDERS):
+    """The faults of a package with these files, and these dependencies of its targets."""
+    paths = {Path(folder).name: f"Sources/{folder}" for folder in folders}
+    files = {
+        "Package.swift": "\n".join(f'.target(name: "{name}")' for name in paths),
+        "contracts/claims/Claim.swift": "public struct Claim {}",
+        **(files or {}),
+    }
+    targets = {
+        name: {
+            "path": path,
+            "type": "executable" if name == "yilian" else "library",
+            "target_dependencies": (uses or {}).get(name, []),
+            "sources": [f.removeprefix(f"{path}/") for f in files if f.startswith(f"{path}/")],
+        }
+        for name, path in paths.items()
+    }
+    with tempfile.TemporaryDirectory() as root, contextlib.chdir(root):
+        for name, text in files.items():
+            Path(name).parent.mkdir(parents=True, exist_ok=True)
+            Path(name).write_text(text)
+        return LAYERS["all_faults"](targets)
+
+
+class LayersTests(unittest.TestCase):
+    def refused(self, words, **package):
+        with self.subTest(**package):
+            self.assertIn(words, "\n".join(faults(**package)))
+
+    def accepted(self, **package):
+        with self.subTest(**package):
+            self.assertEqual(faults(**package), [])
+
+    def test_areas_use_only_earlier_areas(self):
+        names = "Wire Merkle BuiltinContracts Console NodeAPI Documents Workflows Desk".split()
+        names += ["RouterAssembly", "yilian"]
+        for lower, upper in zip(names, names[1:]):
+            self.accepted(uses={upper: [lower]})
+            self.refused("which is above it", uses={lower: [upper]})
+            # Changing the order of Package.swift does not help.
+            self.refused("of a later area", uses={lower: [upper]}, folders=FOLDERS[::-1])
+
+    def test_every_target_is_in_an_area(self):
+        self.refused("Stray is in no area", folders=[*FOLDERS, "Stray"])
+
+    def test_foundation_imports_nothing_above_it(self):
+        files = {"Sources/foundation/Wire/A.swift": "internal import Merkle"}
+        self.refused("Wire may not import Merkle", files=files)
+
+    def test_node_does_not_use_documents(self):
+        self.refused("NodeCore depends on Documents", uses={"NodeCore": ["Documents"]})
+
+    def test_desk_and_router_use_nothing_of_the_node(self):
+        for name in ["Desk", "RouterAssembly"]:
+            self.accepted(uses={name: ["HTTPServer"]})
+            self.refused(f"{name} depends on NodeAPI of the node", uses={name: ["NodeAPI"]})
+            indirect = {name: ["LedgerClient"], "LedgerClient": ["NodeCore"]}
+            self.refused(f"{name} depends on NodeCore of the node", uses=indirect)
+
+    def test_only_programs_and_console_parse_arguments(self):
+        code = "package import ArgumentParser"
+        self.accepted(files={COMMAND: code, "Sources/runtime/Console/A.swift": code})
+        for file in [WORKFLOW, DESK]:
+            self.refused("may not import ArgumentParser", files={file: code})
+
+    def test_only_the_client_extends_remote_ledger(self):
+        code = "import Foundation\nprivate extension RemoteLedger {}"
+        self.accepted(files={WORKFLOW: code})
+        for file in [COMMAND, DESK, "Sources/relay/RouterAssembly/A.swift"]:
+            self.refused(f"{file}:2: only Sources/client extends", files={file: code})
+
+    def test_workflows_read_no_clock(self):
+        self.accepted(files={WORKFLOW: "Date(timeIntervalSince1970: 0) // not Date()"})
+        self.accepted(files={COMMAND: "Date()"})
+        for code in ["Date()", "Date.now", "ContinuousClock.now", "SystemClock()", r'"\(Date())"']:
+            self.refused("reads no clock", files={WORKFLOW: code})
+
+    def test_workflows_import_no_server_or_console(self):
+        uses = {"Workflows": ["Console", "HTTPServer"]}
+        for name in ["Console", "HTTPServer", "Hummingbird"]:
+            self.refused(f"may not import {name}", files={WORKFLOW: f"import {name}"}, uses=uses)
+
+    def test_front_ends_build_no_contract_call(self):
+        calls = ['ledger.prepare("post", call)', "desk.ledger\n  .prepare(\n  name: name)"]
+        calls += ["remote.prepare(Funds.name, step, call)", "Transaction.Call(contract: name)"]
+        load = ["Sources/yilian/Bench/A.swift", "Sources/yilian/Domains/LadderWorkload.swift"]
+        for code in calls:
+            self.accepted(files={file: code for file in [WORKFLOW, *load]})
+            for file in [COMMAND, DESK, "Sources/desk/Desk/Workload.swift"]:
+                self.refused("builds no contract call", files={file: code})
+        self.accepted(files={COMMAND: "workflow.prepare(\n  in: session) as [Transaction.Call]"})
+
+    def test_desk_uses_no_reflection(self):
+        for code in ["Mirror(reflecting: options)", "Options._dumpHelp()"]:
+            self.refused("no reflection", files={DESK: code})
+
+    def test_only_domain_folders_name_a_domain(self):
+        names = "Domains Invoices Consent Money Publications Accounts Archives Settlements"
+        for name in names.split():
+            self.accepted(files={f"Sources/client/Workflows/{name}/A.swift": "Claim()"})
+        for folder in ["client/Workflows", "client/Workflows/Records", "desk/Desk/Money"]:
+            self.refused("Claim is of a domain", files={f"Sources/{folder}/A.swift": "Claim()"})
