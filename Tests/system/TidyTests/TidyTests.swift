@@ -11,6 +11,7 @@ import Testing
     "Sources/ledger/Merkle", "Sources/ledger/LedgerModel", "Sources/ledger/LightVerifier",
     "contracts/engine",
     "contracts", "Sources/node/Execution", "Sources/node/TransactionPool", "Sources/node/Consensus",
+    "Sources/node/NodeCore", "Sources/relay/RouterCore",
   ]
 
   /// Words that bring in time, chance, threads or the outside world.
@@ -82,7 +83,7 @@ import Testing
     }
   }
 
-  @Test("Every rule that a source names is written in the specification")
+  @Test("Every page of the specification that a source names exists")
   func namedSpecFilesExist() throws {
     let reference = /docs\/spec\/([0-9]{2}-[a-z-]+\.md)/
     for folder in ["Sources", "contracts"] {
@@ -93,6 +94,28 @@ import Testing
         }
       }
     }
+  }
+
+  @Test("Every document that a source, script or message names exists")
+  func namedDocumentsExist() throws {
+    var named = 0
+    for folder in ["Sources", "contracts", "clients", "scripts", "packaging", "Benchmarks", ".ci"] {
+      let base = Self.root.appending(path: folder)
+      for file in try FileManager.default.subpathsOfDirectory(atPath: base.path)
+      where !file.hasSuffix(".md") {
+        // Folders and binary files have no text.
+        guard let text = try? String(contentsOf: base.appending(path: file), encoding: .utf8)
+        else { continue }
+        for rest in text.components(separatedBy: "docs/").dropFirst() {
+          guard let match = rest.prefixMatch(of: #/[A-Za-z0-9_./-]+\.md/#) else { continue }
+          named += 1
+          let path = Self.root.appending(path: "docs/\(match.0)").path
+          #expect(
+            FileManager.default.fileExists(atPath: path), "\(folder)/\(file): docs/\(match.0)")
+        }
+      }
+    }
+    #expect(named > 0)
   }
 
   /// Swift sources, generated ones left out.
