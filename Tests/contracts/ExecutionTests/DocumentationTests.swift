@@ -45,7 +45,7 @@ struct DocumentationTests {
     }
   }
 
-  @Test("Each requirement from C01 to C85 leads from a contract's page to a test that exists")
+  @Test("Each requirement is defined once, and leads from a contract's page to a test that exists")
   func requirements() throws {
     let tests = Self.contracts.deletingLastPathComponent().appending(path: "Tests")
     var covered: Set<Int> = []
@@ -57,7 +57,11 @@ struct DocumentationTests {
         covered.formUnion(requirements.matches(of: /C([0-9]{2})/).compactMap { Int($0.1) })
       }
     }
-    #expect(Set(1...85).subtracting(covered) == [])
+    let definitions = Checkout.root.appending(path: "docs/compliance/requirements.md")
+    let table = try String(contentsOf: definitions, encoding: .utf8)
+    let defined = table.matches(of: /\n\| C([0-9]{2}) \|/).compactMap { Int($0.1) }
+    #expect(defined == Array(1...85))
+    #expect(covered == Set(defined))
   }
 
   private static let names = BuiltinContracts.all.map(\.name)
