@@ -3,8 +3,8 @@ info:
   title: Yilian gateway
   version: "1"
   description: >-
-    What a system without a chain answers, so that routers can exchange documents with it: it is the
-    server, a router the client. Rules: docs/spec/22-gateways.md. Every request and every answer is an
+    The API of an external system with which routers exchange documents. The system is the
+    server, and a router the client. Rules: docs/spec/22-gateways.md. Every request and every answer is an
     Envelope, encrypted for and signed to the other end; the schemas Request and Answer and what is in
     them are the payload. Messages are those of Sources/relay/GatewayKit/gateway.proto in the JSON mapping
     of protobuf: field names as in the schema, 64-bit integers as strings, bytes in base64, fields
@@ -52,10 +52,10 @@ paths:
   /v1/outcomes:
     post:
       operationId: settle
-      summary: Hear what became of a document that came from here, once.
+      summary: Accept the outcome of a document that came from here, once.
       description: >-
         The payload asks `settle` and answers `settled` with the same settlement, or `refusal`
-        gateway.unknown_document or gateway.settled_otherwise. The first outcome stands.
+        gateway.unknown_document or gateway.settled_otherwise. The first outcome is binding.
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {$ref: "#/components/requestBodies/Envelope"}
@@ -67,7 +67,7 @@ paths:
   /v1/outcomes/query:
     post:
       operationId: outcome
-      summary: Tell what became of a document that was delivered here.
+      summary: Return the outcome of a document that was delivered here.
       description: >-
         The payload asks `outcome` and answers `outcome`; UNKNOWN if there is no such document.
       requestBody: {$ref: "#/components/requestBodies/Envelope"}
@@ -102,7 +102,7 @@ components:
         application/json: {schema: {$ref: "#/components/schemas/Envelope"}}
     Malformed:
       description: >-
-        Not an envelope that opens. As any status that is not named here it is no answer: the router
+        Not an envelope that opens. Like any status not named here, it is not an answer: the router
         tries again rarely, and tells its operator.
     Busy:
       description: The call had no effect; try again later.
@@ -152,7 +152,7 @@ components:
         outcome: {$ref: "#/components/schemas/Outcome", description: to deliver and outcome}
         page: {$ref: "#/components/schemas/Page", description: to documents}
         settled: {$ref: "#/components/schemas/Settlement", description: "to settle: as it was told"}
-        refusal: {$ref: "#/components/schemas/Code", description: why the question itself is refused}
+        refusal: {$ref: "#/components/schemas/Code", description: why the request itself is refused}
     DocumentId:
       description: Names one document wherever it passes.
       type: object

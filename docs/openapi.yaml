@@ -8,11 +8,11 @@ info:
     schema, 64-bit integers as strings, bytes in base64, fields with their default value left out.
     A request's form is named by Content-Type, the answer's by Accept, and JSON is the default.
     Problems are application/problem+json (RFC 9457), or the message Problem under the media type
-    application/x-protobuf;message=Problem. Answers are the node's word; what is proven is proven
+    application/x-protobuf;message=Problem. Answers are unverified unless they carry a proof
     against the genesis document. Any request may be answered 400 or closed if it is not HTTP/1.1 or
     too slow, and 421 over plain HTTP if its host is a name that the operator does not know.
-    Who takes part and what was decided everybody may ask; of the rest members are told what concerns
-    them. They say who they are in the header Authorization: "Yilian" and a SignedQuery in Base64.
+    Everybody may query the registry and governance; members get the other data that concerns
+    them. They authenticate in the header Authorization: "Yilian" and a SignedQuery in Base64.
 servers:
   - url: https://{host}:{port}
     variables:
@@ -92,7 +92,7 @@ paths:
         once and is one `SubmissionsResponse` that grows: an answer for each transaction, in their
         order. Each element of either is the byte 0x0a, its length as a varint, and its bytes.
         A transaction has at most 4 MiB. The node ends a stream when it stops, after 30 s without
-        a whole transaction, and after it has answered bytes that are none. Submit again what has
+        a whole transaction, and after it has answered malformed bytes. Resubmit each one with
         no answer, or a problem with the status 429 or 503.
       requestBody:
         required: true
@@ -100,7 +100,7 @@ paths:
           application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
       responses:
         "200":
-          description: The stream stands.
+          description: The stream is open.
           content:
             application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
         "400": {$ref: "#/components/responses/Invalid"}
@@ -131,7 +131,7 @@ paths:
       operationId: assets
       summary: Values of several assets, or proof that they do not exist, under one header.
       description: >-
-        1 to 1,024 names. Of the first so many whose proofs have 8 MiB at most, and at least of one.
+        1 to 1,024 names. The answer covers the first names, up to 8 MiB of proofs, and at least one.
       requestBody:
         required: true
         content:
@@ -210,7 +210,7 @@ paths:
         - {$ref: "#/components/parameters/at_least"}
       responses:
         "200":
-          description: The history, then up to 8 MiB of values that who asks may see; or the absence.
+          description: The history, then up to 8 MiB of values that the caller may see; or the absence.
           content:
             application/json: {schema: {$ref: "#/components/schemas/ProofBundle"}}
             application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
@@ -366,7 +366,7 @@ paths:
   /v1/headers:
     get:
       operationId: headers
-      summary: Finalised headers.
+      summary: Finalized headers.
       parameters:
         - {$ref: "#/components/parameters/headers_from"}
         - {$ref: "#/components/parameters/limit"}
@@ -386,7 +386,7 @@ paths:
   /v1/headers/latest:
     get:
       operationId: latestHeader
-      summary: The newest finalised header.
+      summary: The newest finalized header.
       responses:
         "200":
           description: One header.
@@ -405,8 +405,8 @@ paths:
       operationId: sealed
       summary: Sealed content for a member who may read it.
       description: >-
-        The member signs the question, a QueryBody of at most 4,096 bytes. It names a use: an asset which
-        says on the ledger that the member opens this record.
+        The member signs the query, a QueryBody of at most 4,096 bytes. It names an access (`use`): an asset
+        which declares on the ledger that the member decrypts this record.
       requestBody:
         required: true
         content:
@@ -435,8 +435,8 @@ paths:
       operationId: packets
       summary: Sealed contents of packets for a member to whom they are wrapped.
       description: >-
-        The member signs the question, a PacketsQueryBody of 1 to 1,024 packets. Of the first so many
-        contents that have 8 MiB at most together, and at least of one.
+        The member signs the query, a PacketsQueryBody of 1 to 1,024 packets. The answer has the first
+        contents, up to 8 MiB together, and at least one.
       requestBody:
         required: true
         content:
@@ -612,7 +612,7 @@ components:
       in: query
       required: false
       description: >-
-        Wait until a finalised header commits to the state of this height; it may name a lower one with as
+        Wait until a finalized header commits to the state of this height; it may name a lower one with as
         many records. 0 is no waiting.
       schema: {type: integer, minimum: 0, maximum: 18446744073709551615}
     consistency_from:
@@ -649,7 +649,7 @@ components:
       name: Last-Event-ID
       in: header
       required: false
-      description: The position of the last record seen; goes before `from`.
+      description: The position of the last record seen; overrides `from`.
       schema: {type: integer, minimum: 0, maximum: 18446744073709551615}
   headers:
     Allow:
@@ -670,12 +670,12 @@ components:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
         application/x-protobuf;message=Problem: {schema: {$ref: "#/components/schemas/Binary"}}
     Unauthenticated:
-      description: The member is unknown, or the signature or the time of the question is wrong.
+      description: The member is unknown, or the signature or the time of the query is wrong.
       content:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
         application/x-protobuf;message=Problem: {schema: {$ref: "#/components/schemas/Binary"}}
     OtherChain:
-      description: The question is for another chain.
+      description: The query is for another chain.
       content:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
         application/x-protobuf;message=Problem: {schema: {$ref: "#/components/schemas/Binary"}}
@@ -833,7 +833,7 @@ components:
           description: "from the first epoch to the header's, in order"
     EpochLink:
       description: >-
-        From one epoch to the next (P10).
+        From one epoch to the next (docs/spec/05-proofs.md, rule P10).
       type: object
       additionalProperties: false
       properties:
@@ -851,7 +851,7 @@ components:
     ProvenHeader:
       description: >-
         In a list, a header without finalization is proven by those after it, up to one that has it
-        (P9).
+        (docs/spec/05-proofs.md, rule P9).
       type: object
       additionalProperties: false
       properties:
@@ -859,7 +859,7 @@ components:
         finalization: {$ref: "#/components/schemas/Finalization"}
     Finalization:
       description: >-
-        Proof that a quorum of validators finalised a block.
+        Proof that a quorum of validators finalized a block.
       type: object
       additionalProperties: false
       properties:
@@ -886,7 +886,7 @@ components:
         consistency: {$ref: "#/components/schemas/ConsistencyProof"}
         page:
           $ref: "#/components/schemas/TrailPage"
-          description: "goes on with the trail of the item before"
+          description: "continues the trail of the item before"
     ValueProof:
       type: object
       additionalProperties: false
@@ -898,7 +898,7 @@ components:
         path: {$ref: "#/components/schemas/IndexPath"}
         closed:
           $ref: "#/components/schemas/Bytes"
-          description: "its closed part, for who may see it"
+          description: "its closed part, for callers that may see it"
         closed_digest:
           $ref: "#/components/schemas/Bytes"
           description: "of the closed part, for others"
@@ -985,7 +985,7 @@ components:
         links: {type: array, items: {$ref: "#/components/schemas/EpochLink"}}
     SignedQuery:
       description: >-
-        A question that only a member may ask.
+        A query that only a member may send.
       type: object
       additionalProperties: false
       properties:
@@ -995,7 +995,7 @@ components:
         signature: {$ref: "#/components/schemas/Bytes"}
     SealedResponse:
       description: >-
-        The asset as proven now, with its ciphertext. The asker's wrapped key is in the value.
+        The asset as proven now, with its ciphertext. The caller's wrapped key is in the value.
       type: object
       additionalProperties: false
       properties:
@@ -1036,11 +1036,11 @@ components:
         chain_id: {$ref: "#/components/schemas/Bytes"}
         suite: {type: string}
         node: {type: string}
-        height: {$ref: "#/components/schemas/UInt64", description: "newest finalised"}
+        height: {$ref: "#/components/schemas/UInt64", description: "newest finalized"}
         executed_height: {$ref: "#/components/schemas/UInt64", description: "newest executed"}
         proven_height:
           $ref: "#/components/schemas/UInt64"
-          description: "newest executed that a finalised header commits to"
+          description: "newest executed that a finalized header commits to"
         time_ms: {$ref: "#/components/schemas/UInt64", description: "of the newest block"}
         view: {$ref: "#/components/schemas/UInt64"}
         log_size: {$ref: "#/components/schemas/UInt64"}
@@ -1058,7 +1058,7 @@ components:
           type: string
           description: "in one line: what it is doing, or why it does not advance"
         stages: {$ref: "#/components/schemas/StageTimes"}
-        epoch: {$ref: "#/components/schemas/UInt64", description: "period of office"}
+        epoch: {$ref: "#/components/schemas/UInt64", description: "the current epoch"}
         view_age_ms:
           $ref: "#/components/schemas/UInt64"
           description: "since the node entered its view"
