@@ -63,15 +63,20 @@ def steps(file):
 def _block(file, lines):
     number, line = next(lines)
     assert line.startswith("# on "), f"{file}:{number}: name the machines"
-    block = Block([] if line == "# on every machine" else line[5:].split(", "), [])
+    return Block([] if line == "# on every machine" else line[5:].split(", "), commands(file, lines))
+
+
+def commands(file, lines):
+    """Reads numbered lines up to the end of a block. Tests/system/Manual reads its pages so too."""
+    found = []
     for number, line in lines:
         if line == "```":
             break
         if not line.startswith("$ "):
-            block.commands[-1].shown.append(line)
+            found[-1].shown.append(line)
             continue
         text = line[2:]
         while text.endswith("\\") or "<<END" in text and not text.endswith("\nEND"):
             text += "\n" + next(lines)[1]
-        block.commands.append(Command(f"{file.name}:{number}", text))
-    return block
+        found.append(Command(f"{file.name}:{number}", text))
+    return found
