@@ -3,6 +3,7 @@ import Documents
 import LedgerClient
 import LedgerModel
 import Testing
+import Wording
 import Workflows
 
 @Suite struct BatchTests {

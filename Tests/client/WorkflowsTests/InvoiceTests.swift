@@ -3,8 +3,10 @@ import Clocks
 import Cryptography
 import LedgerClient
 import LedgerModel
+import SwiftProtobuf
 import Testing
 import Wire
+import Wording
 import Workflows
 
 @Suite struct InvoiceTests {

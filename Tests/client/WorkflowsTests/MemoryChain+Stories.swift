@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Clocks
 import Documents
 import Foundation
 import LedgerClient

@@ -11,6 +11,7 @@ import Synchronization
 import TestLedger
 import TestSupport
 import Wire
+import Wording
 import Workflows
 
 /// The chain of `genesis/fund.json` in memory: real contracts, blocks and proofs, and no socket.

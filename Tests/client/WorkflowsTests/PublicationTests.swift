@@ -1,5 +1,6 @@
 import BuiltinContracts
 import LedgerClient
+import LedgerModel
 import Testing
 import Workflows
 
