@@ -6,18 +6,18 @@ internal import NetworkLayout
 internal import Wording
 internal import Workflows
 
-/// Why a command did not do what was asked, with the program's exit code.
-struct Failure: Error {
-  let message: Words
-  let exitCode: Int32
+/// Why a command did not do what was asked.
+typealias Failure = Objection
 
-  static func refused(_ message: Words) -> Failure { Failure(message: message, exitCode: 1) }
-  static func usage(_ message: Words) -> Failure { Failure(message: message, exitCode: 2) }
-  static func unreachable(_ message: Words) -> Failure { Failure(message: message, exitCode: 3) }
+extension Failure {
+  static func refused(_ reason: Words) -> Failure { Failure(reason) }
 
-  init(message: Words, exitCode: Int32) {
-    self.message = message
-    self.exitCode = exitCode
+  var exitCode: Int32 {
+    switch kind {
+    case .refused: 1
+    case .usage: 2
+    case .unreachable: 3
+    }
   }
 
   /// Gives any error of the libraries its exit code.
@@ -30,12 +30,6 @@ struct Failure: Error {
     case let fault as ModelFault: self = .refused("\(fault)")
     case let fault as CryptographyFault: self = .refused("\(fault)")
     case let fault as DocumentFault: self = .refused(FileFault(fault).reason)
-    case let objection as Objection:
-      switch objection.kind {
-      case .refused: self = .refused(objection.reason)
-      case .usage: self = .usage(objection.reason)
-      case .unreachable: self = .unreachable(objection.reason)
-      }
     case let fault as RecordFault: self = .usage(fault.reason)
     default: self = .refused("\(error)")
     }

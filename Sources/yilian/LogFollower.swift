@@ -32,7 +32,7 @@ struct LogFollower: Sendable {
       if case LedgerClientFault.refused(let code, _, _, _) = error, code.hasPrefix("registry.") {
         throw error
       }
-      Terminal.error("\(Failure(error).message): trying again in \(pause) s")
+      Terminal.error("\(Failure(error).reason): trying again in \(pause) s")
     }
     Terminal.print("stopped at position \(position) of the log")
   }

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Foundation
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 extension NodeCommand {
   struct Archive: AsyncParsableCommand {

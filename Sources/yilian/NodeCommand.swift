@@ -4,6 +4,7 @@ internal import Foundation
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 struct NodeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

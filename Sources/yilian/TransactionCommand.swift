@@ -15,7 +15,7 @@ struct TransactionCommand: ParsableCommand {
 }
 
 extension TransactionCommand {
-  struct Show: AsyncParsableCommand {
+  struct Show: LedgerCommand {
     static let configuration = CommandConfiguration(
       abstract:
         "Shows the outcome of a transaction, proven, or lists those whose outcome is not known.")
@@ -27,28 +27,26 @@ extension TransactionCommand {
 
     @Flag(help: .json) var json = false
 
-    func run() async throws {
-      try await withLedger(connection) { ledger in
-        guard let id else { return try list(connection.outbox, suite: ledger.suite) }
-        guard let digest = [UInt8](hex: id).flatMap({ Digest($0) }) else {
-          throw Failure.usage("'\(id)' is not a transaction's id: use its 64 hexadecimal digits")
-        }
-        let kept = try connection.outbox?.transaction(digest.hex, suite: ledger.suite)
-        let receipts: [Receipt]
-        do throws(LedgerClientFault) {
-          receipts =
-            if let kept { try await ledger.receipts(of: kept) } else {
-              try await ledger.receipts(of: digest)
-            }
-        } catch {
-          guard case .node(.refused) = error, let kept else { throw error }
-          throw Failure.refused(
-            "\(id) has no outcome yet: it may be executed up to height \(kept.validUntil); "
-              + "'yilian transaction resume \(id)' submits the same one again")
-        }
-        connection.outbox?.remove(digest)
-        try TransactionCommand.show([receipts], json: json)
+    func run(on ledger: RemoteLedger) async throws {
+      guard let id else { return try list(connection.outbox, suite: ledger.suite) }
+      guard let digest = [UInt8](hex: id).flatMap({ Digest($0) }) else {
+        throw Failure.usage("'\(id)' is not a transaction's id: use its 64 hexadecimal digits")
       }
+      let kept = try connection.outbox?.transaction(digest.hex, suite: ledger.suite)
+      let receipts: [Receipt]
+      do throws(LedgerClientFault) {
+        receipts =
+          if let kept { try await ledger.receipts(of: kept) } else {
+            try await ledger.receipts(of: digest)
+          }
+      } catch {
+        guard case .node(.refused) = error, let kept else { throw error }
+        throw Failure.refused(
+          "\(id) has no outcome yet: it may be executed up to height \(kept.validUntil); "
+            + "'yilian transaction resume \(id)' submits the same one again")
+      }
+      connection.outbox?.remove(digest)
+      try TransactionCommand.show([receipts], json: json)
     }
 
     private func list(_ outbox: Outbox?, suite: any CryptoSuite) throws {
@@ -70,7 +68,7 @@ extension TransactionCommand {
     }
   }
 
-  struct Resume: AsyncParsableCommand {
+  struct Resume: LedgerCommand {
     static let configuration = CommandConfiguration(
       abstract: "Submits the same transaction again; it takes effect only once.")
 
@@ -81,23 +79,21 @@ extension TransactionCommand {
 
     @Flag(help: .json) var json = false
 
-    func run() async throws {
-      try await withLedger(connection) { ledger in
-        guard let outbox = connection.outbox else {
-          throw Failure.usage("name the network with --dir, or the member's key with --key")
-        }
-        var outcomes: [[Receipt]] = []
-        for id in id.map({ [$0.lowercased()] }) ?? outbox.ids {
-          guard let kept = try outbox.transaction(id, suite: ledger.suite) else {
-            throw Failure.refused(
-              "\(id) is not in \(outbox.folder.path): 'yilian transaction show \(id)' shows "
-                + "whether it took effect")
-          }
-          outcomes.append(try await ledger.submit(kept))
-        }
-        if outcomes.isEmpty, !json { Terminal.print("no transaction waits for its outcome") }
-        try TransactionCommand.show(outcomes, json: json)
+    func run(on ledger: RemoteLedger) async throws {
+      guard let outbox = connection.outbox else {
+        throw Failure.usage("name the network with --dir, or the member's key with --key")
       }
+      var outcomes: [[Receipt]] = []
+      for id in id.map({ [$0.lowercased()] }) ?? outbox.ids {
+        guard let kept = try outbox.transaction(id, suite: ledger.suite) else {
+          throw Failure.refused(
+            "\(id) is not in \(outbox.folder.path): 'yilian transaction show \(id)' shows "
+              + "whether it took effect")
+        }
+        outcomes.append(try await ledger.submit(kept))
+      }
+      if outcomes.isEmpty, !json { Terminal.print("no transaction waits for its outcome") }
+      try TransactionCommand.show(outcomes, json: json)
     }
   }
 

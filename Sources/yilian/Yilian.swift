@@ -3,6 +3,7 @@ internal import Console
 internal import Foundation
 internal import LedgerModel
 internal import Wording
+internal import Workflows
 
 /// The command line of operators and query clients.
 ///
@@ -46,7 +47,7 @@ struct Yilian: AsyncParsableCommand {
         Foundation.exit(2)
       default:
         let failure = Failure(error)
-        Terminal.error("yilian: \(failure.message)")
+        Terminal.error("yilian: \(failure.reason)")
         Foundation.exit(failure.exitCode)
       }
     }

@@ -15,8 +15,8 @@ package struct Objection: Error, CustomStringConvertible {
     self.kind = kind
   }
 
-  static func usage(_ reason: Words) -> Objection { Objection(reason, kind: .usage) }
-  static func unreachable(_ reason: Words) -> Objection { Objection(reason, kind: .unreachable) }
+  package static func usage(_ reason: Words) -> Objection { Objection(reason, kind: .usage) }
+  package static func unreachable(_ reason: Words) -> Objection { Objection(reason, kind: .unreachable) }
 
   package var description: String { reason.description }
 }

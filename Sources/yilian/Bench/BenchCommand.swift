@@ -8,7 +8,7 @@ internal import Wire
 internal import Wording
 
 /// Loads a node with signed records and reports what it did, with the conditions.
-struct BenchCommand: AsyncParsableCommand {
+struct BenchCommand: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "bench",
     abstract: "Drives a node with signed e-invoices; prints and writes a report.",
@@ -97,57 +97,55 @@ struct BenchCommand: AsyncParsableCommand {
       ?? (ladder ? BenchLadder.usualUsers : [1, 4, 16, 64])
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      if ladder { return try await climbLadder(on: ledger) }
-      let identity = try connection.identity(default: "finance")
-      let workload = try await BenchWorkload(
-        ledger: ledger, identity: identity, payload: payload)
-      if let soak {
-        return try await self.soak(ledger, workload, seconds: soak)
-      }
-      var report = try await BenchReport(ledger: ledger, payload: payload, batchSize: batchSize)
-      Terminal.error("measuring bare signature verification …")
-      let bare = try await BareVerify(suite: ledger.suite).rates()
-      report.bareVerifyRate = bare.usual
-      report.openSSLVerifyRate = bare.openSSL
-      for count in clientCounts {
-        let records = count == 1 ? min(singles, 1_000) : singles
-        let transactions = try await workload.transactions(records, callsEach: 1)
-        Terminal.error("\(count) clients, \(records) single signed records …")
-        report.singles.append(
-          try await BenchRun(ledger: ledger, clients: count, url: ledger.connection.url)
-            .run(transactions, callsEach: 1))
-      }
-      if shared > 0 {
-        let transactions = try await workload.transactions(shared, callsEach: 1)
-        Terminal.error("\(Self.gatewayClients) clients, \(shared) single signed records …")
-        report.shared = try await BenchRun(
-          ledger: ledger, clients: Self.gatewayClients, url: ledger.connection.url
-        ).run(
-          transactions, callsEach: 1,
-          inOneRequest: min(Limits.transactionsPerRequest, 2_000_000 / payload))
-      }
-      if streamed > 0 {
-        let transactions = try await workload.transactions(streamed, callsEach: 1)
-        Terminal.error("\(window) clients, \(streamed) single signed records …")
-        report.streamed = try await BenchRun(
-          ledger: ledger, clients: window, url: ledger.connection.url
-        ).stream(transactions)
-      }
-      if batched > 0 {
-        let transactions = try await workload.transactions(
-          max(1, batched / batchSize), callsEach: batchSize)
-        Terminal.error("\(batchClients) clients, \(transactions.count) batches of \(batchSize) …")
-        report.batches = try await BenchRun(
-          ledger: ledger, clients: batchClients, url: ledger.connection.url
-        ).run(transactions, callsEach: batchSize)
-      }
-      report.after = try await ledger.connection.status()
-      let text = report.markdown
-      Terminal.printLines(of: text)
-      if let file = self.report { try Files.write(Array(text.utf8), to: URL(filePath: file)) }
+  func run(on ledger: RemoteLedger) async throws {
+    if ladder { return try await climbLadder(on: ledger) }
+    let identity = try connection.identity(default: "finance")
+    let workload = try await BenchWorkload(
+      ledger: ledger, identity: identity, payload: payload)
+    if let soak {
+      return try await self.soak(ledger, workload, seconds: soak)
     }
+    var report = try await BenchReport(ledger: ledger, payload: payload, batchSize: batchSize)
+    Terminal.error("measuring bare signature verification …")
+    let bare = try await BareVerify(suite: ledger.suite).rates()
+    report.bareVerifyRate = bare.usual
+    report.openSSLVerifyRate = bare.openSSL
+    for count in clientCounts {
+      let records = count == 1 ? min(singles, 1_000) : singles
+      let transactions = try await workload.transactions(records, callsEach: 1)
+      Terminal.error("\(count) clients, \(records) single signed records …")
+      report.singles.append(
+        try await BenchRun(ledger: ledger, clients: count, url: ledger.connection.url)
+          .run(transactions, callsEach: 1))
+    }
+    if shared > 0 {
+      let transactions = try await workload.transactions(shared, callsEach: 1)
+      Terminal.error("\(Self.gatewayClients) clients, \(shared) single signed records …")
+      report.shared = try await BenchRun(
+        ledger: ledger, clients: Self.gatewayClients, url: ledger.connection.url
+      ).run(
+        transactions, callsEach: 1,
+        inOneRequest: min(Limits.transactionsPerRequest, 2_000_000 / payload))
+    }
+    if streamed > 0 {
+      let transactions = try await workload.transactions(streamed, callsEach: 1)
+      Terminal.error("\(window) clients, \(streamed) single signed records …")
+      report.streamed = try await BenchRun(
+        ledger: ledger, clients: window, url: ledger.connection.url
+      ).stream(transactions)
+    }
+    if batched > 0 {
+      let transactions = try await workload.transactions(
+        max(1, batched / batchSize), callsEach: batchSize)
+      Terminal.error("\(batchClients) clients, \(transactions.count) batches of \(batchSize) …")
+      report.batches = try await BenchRun(
+        ledger: ledger, clients: batchClients, url: ledger.connection.url
+      ).run(transactions, callsEach: batchSize)
+    }
+    report.after = try await ledger.connection.status()
+    let text = report.markdown
+    Terminal.printLines(of: text)
+    if let file = self.report { try Files.write(Array(text.utf8), to: URL(filePath: file)) }
   }
 
   private func climbLadder(on ledger: RemoteLedger) async throws {

@@ -42,7 +42,7 @@ struct BenchLadder {
         steps.append(step)
         if step.refused > 0 { throw Failure.refused("the ledger refused requests") }
       } catch {
-        stopReason = "the step with \(count) users failed: \(Failure(error).message)"
+        stopReason = "the step with \(count) users failed: \(Failure(error).reason)"
       }
     }
   }

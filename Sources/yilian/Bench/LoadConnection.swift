@@ -1,6 +1,7 @@
 internal import Foundation
 internal import Glibc
 internal import Wording
+internal import Workflows
 
 /// One keep-alive HTTP connection on a thread of its own: as little work for each request as a load
 /// generator can do, because it shares the machine with what it measures.

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Foundation
+internal import LedgerClient
 
 struct ComplianceCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -9,7 +10,7 @@ struct ComplianceCommand: ParsableCommand {
 }
 
 /// Prints the cryptographic inventory of a running node.
-struct ReportCompliance: AsyncParsableCommand {
+struct ReportCompliance: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
     abstract: "Lists a running node's algorithms, key lengths, modules, key ages and deviations.",
@@ -27,12 +28,10 @@ struct ReportCompliance: AsyncParsableCommand {
   var report: String?
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let inventory = try await Inventory(
-        of: ledger, home: home.map { try HomeInventory(URL(filePath: $0)) }, maxAgeDays: maxAgeDays)
-      if let report { try inventory.report.write(to: report) }
-      if json { try Terminal.json(inventory) } else { inventory.report.show() }
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let inventory = try await Inventory(
+      of: ledger, home: home.map { try HomeInventory(URL(filePath: $0)) }, maxAgeDays: maxAgeDays)
+    if let report { try inventory.report.write(to: report) }
+    if json { try Terminal.json(inventory) } else { inventory.report.show() }
   }
 }

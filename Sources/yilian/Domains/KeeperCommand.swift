@@ -13,7 +13,7 @@ struct KeeperCommand: ParsableCommand {
 }
 
 /// Names whom new records concern, for as long as it runs.
-struct ServeKeeper: AsyncParsableCommand {
+struct ServeKeeper: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "serve",
     abstract: "Says whom new records concern, if who recorded them could not.",
@@ -30,41 +30,39 @@ struct ServeKeeper: AsyncParsableCommand {
   @OptionGroup var opening: OpeningOptions
   @OptionGroup var dialects: DialectOptions
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity()
-      // Repeating is harmless, so no transaction need be kept.
-      var own = ledger
-      own.submitting = { (_, submit) async throws(LedgerClientFault) in try await submit() }
-      let (openable, reason) = (own, opening.reason("keeper serve", by: identity))
-      let keeper = Keeper(
-        own, as: identity, readings: Keeper.readings(try dialects.parser()),
-        opening: { (records) async throws(LedgerClientFault) in
-          try await openable.open(records, because: reason, by: identity)
-        }, nowMs: nowMs)
-      let log = LogFollower("keeper", identity.member, connection, of: ledger)
-      let left = Mutex<Set<[UInt8]>>([])
-      try await untilSignalled {
-        try await log.run { position in
-          let (news, next) = try await keeper.news(from: position, and: [Keeper.questions])
-          let records = news.filter { $0.namespace != Keeper.questions }
-          let known = left.withLock { $0 }
-          // What was begun is finished, whoever ends the program.
-          let done = try await Task { try await keeper.attribute(records, except: known) }.value
-          if done.count > 0 { Terminal.print("said whom \(done.count) records concern") }
-          for record in done.left {
-            Terminal.error("\(record.record) is left: \(Words(finished: record.reason))")
-          }
-          left.withLock { left in
-            if left.count > Self.leftMax { left = [] }
-            left.formUnion(done.left.map(\.content))
-          }
-          for question in news where question.namespace == Keeper.questions {
-            guard try await openable.reply(to: question, by: identity) else { continue }
-            Terminal.print("replied to question \(question.key)")
-          }
-          return next
+  func run(on ledger: RemoteLedger) async throws {
+    let identity = try connection.identity()
+    // Repeating is harmless, so no transaction need be kept.
+    var own = ledger
+    own.submitting = { (_, submit) async throws(LedgerClientFault) in try await submit() }
+    let (openable, reason) = (own, opening.reason("keeper serve", by: identity))
+    let keeper = Keeper(
+      own, as: identity, readings: Keeper.readings(try dialects.parser()),
+      opening: { (records) async throws(LedgerClientFault) in
+        try await openable.open(records, because: reason, by: identity)
+      }, nowMs: nowMs)
+    let log = LogFollower("keeper", identity.member, connection, of: ledger)
+    let left = Mutex<Set<[UInt8]>>([])
+    try await untilSignalled {
+      try await log.run { position in
+        let (news, next) = try await keeper.news(from: position, and: [Keeper.questions])
+        let records = news.filter { $0.namespace != Keeper.questions }
+        let known = left.withLock { $0 }
+        // What was begun is finished, whoever ends the program.
+        let done = try await Task { try await keeper.attribute(records, except: known) }.value
+        if done.count > 0 { Terminal.print("said whom \(done.count) records concern") }
+        for record in done.left {
+          Terminal.error("\(record.record) is left: \(Words(finished: record.reason))")
         }
+        left.withLock { left in
+          if left.count > Self.leftMax { left = [] }
+          left.formUnion(done.left.map(\.content))
+        }
+        for question in news where question.namespace == Keeper.questions {
+          guard try await openable.reply(to: question, by: identity) else { continue }
+          Terminal.print("replied to question \(question.key)")
+        }
+        return next
       }
     }
   }

@@ -4,7 +4,7 @@ internal import LedgerModel
 internal import Wording
 
 /// Lists who takes part.
-struct ListMembers: AsyncParsableCommand {
+struct ListMembers: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "members",
     abstract: "Lists all members with their organisations and roles, proven.")
@@ -25,27 +25,25 @@ struct ListMembers: AsyncParsableCommand {
     var status: Words
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (members, roster) = (try await ledger.members(), try await ledger.roster())
-      let views = members.map { member in
-        View(
-          member: member.id, organisation: member.organisation, roles: member.roles,
-          region: member.region.code, hasIndexKey: !member.wrappedIndexKey.isEmpty,
-          status: member.isSuspended || roster.isSuspended(member.organisation)
-            ? "suspended" : member.isValid(atMs: nowMs()) ? "active" : "not valid")
-      }
-      if json { return try Terminal.json(views) }
-      var rows: [[Words]] = [["MEMBER", "ORGANISATION", "ROLES", "REGION", "INDEX KEY", "STATUS"]]
-      for view in views {
-        rows.append([
-          "\(view.member)", "\(view.organisation)",
-          view.roles.isEmpty ? "-" : "\(view.roles.joined(separator: ", "))",
-          view.region.isEmpty ? "everywhere" : "\(view.region)", view.hasIndexKey ? "yes" : "no",
-          view.status,
-        ])
-      }
-      Terminal.print(table: rows)
+  func run(on ledger: RemoteLedger) async throws {
+    let (members, roster) = (try await ledger.members(), try await ledger.roster())
+    let views = members.map { member in
+      View(
+        member: member.id, organisation: member.organisation, roles: member.roles,
+        region: member.region.code, hasIndexKey: !member.wrappedIndexKey.isEmpty,
+        status: member.isSuspended || roster.isSuspended(member.organisation)
+          ? "suspended" : member.isValid(atMs: nowMs()) ? "active" : "not valid")
     }
+    if json { return try Terminal.json(views) }
+    var rows: [[Words]] = [["MEMBER", "ORGANISATION", "ROLES", "REGION", "INDEX KEY", "STATUS"]]
+    for view in views {
+      rows.append([
+        "\(view.member)", "\(view.organisation)",
+        view.roles.isEmpty ? "-" : "\(view.roles.joined(separator: ", "))",
+        view.region.isEmpty ? "everywhere" : "\(view.region)", view.hasIndexKey ? "yes" : "no",
+        view.status,
+      ])
+    }
+    Terminal.print(table: rows)
   }
 }

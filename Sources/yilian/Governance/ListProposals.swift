@@ -7,7 +7,7 @@ internal import Wording
 internal import Workflows
 
 /// Lists what can be voted on.
-struct ListProposals: AsyncParsableCommand {
+struct ListProposals: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "Lists the open proposals with their votes, proven.")
 
@@ -21,18 +21,16 @@ struct ListProposals: AsyncParsableCommand {
     var headerHash: String
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (open, answer) = try await ledger.openProposals()
-      var view = View(
-        proposals: [], provenHeight: answer.header.executed.height,
-        headerHash: answer.header.hash.hex)
-      // Expired ones stay listed until the next proposal or vote.
-      for entry in open where answer.header.timeMs < entry.deadlineMs {
-        view.proposals.append(try await ledger.readProposal(entry.proposal).1)
-      }
-      if json { try Terminal.json(view) } else { show(view) }
+  func run(on ledger: RemoteLedger) async throws {
+    let (open, answer) = try await ledger.openProposals()
+    var view = View(
+      proposals: [], provenHeight: answer.header.executed.height,
+      headerHash: answer.header.hash.hex)
+    // Expired ones stay listed until the next proposal or vote.
+    for entry in open where answer.header.timeMs < entry.deadlineMs {
+      view.proposals.append(try await ledger.readProposal(entry.proposal).1)
     }
+    if json { try Terminal.json(view) } else { show(view) }
   }
 
   private func show(_ view: View) {

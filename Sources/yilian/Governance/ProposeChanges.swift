@@ -46,7 +46,7 @@ struct ProposeChanges: AsyncParsableCommand {
 }
 
 /// Takes back a proposal that is not decided.
-struct WithdrawProposal: AsyncParsableCommand {
+struct WithdrawProposal: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "withdraw", abstract: "Withdraws a proposal of this member's organisation.")
 
@@ -60,10 +60,8 @@ struct WithdrawProposal: AsyncParsableCommand {
 
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act { session in
-      let plan = session.withdraw(proposal: id, because: reason)
-      try await perform(plan, in: session, done: "withdrew \(id)", json: json)
-    }
+  func run(in session: Session) async throws {
+    let plan = session.withdraw(proposal: id, because: reason)
+    try await perform(plan, in: session, done: "withdrew \(id)", json: json)
   }
 }

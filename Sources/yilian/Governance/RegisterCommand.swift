@@ -12,7 +12,7 @@ struct RegisterCommand: ParsableCommand {
 }
 
 /// Lists every range of names with its holder.
-struct ListRegisters: AsyncParsableCommand {
+struct ListRegisters: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "Lists which organisation records which invoices, and who acts for it, proven.",
@@ -41,31 +41,29 @@ struct ListRegisters: AsyncParsableCommand {
     var headerHash: String
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (registers, answer) = try await ledger.registers()
-      let view = View(
-        registers: registers.records.map {
-          View.Entry(
-            kind: $0.kind, prefix: $0.prefix, organisation: $0.organisation,
-            chain: $0.chain.octets.hex, place: $0.place.isEmpty ? nil : $0.place)
-        }, provenHeight: answer.header.executed.height, headerHash: answer.header.hash.hex)
-      if json { return try Terminal.json(view) }
-      let hasPlaces = view.registers.contains { $0.place != nil }
-      var rows: [[Words]] = [["KIND", "NAMES", "ORGANISATION", "RECORDED ON"]]
-      let placeHeading: Words = "ALSO LOCKED AT"
-      if hasPlaces { rows[0].append(placeHeading) }
-      for entry in view.registers {
-        rows.append([
-          "\(entry.kind)", entry.prefix.isEmpty ? "all others" : "\(entry.prefix)…",
-          entry.organisation.isEmpty ? "-" : "\(entry.organisation)",
-          entry.chain.isEmpty ? "this chain" : "chain \(entry.chain.prefix(8))",
-        ])
-        if hasPlaces { rows[rows.count - 1].append("\(entry.place ?? "-")") }
-      }
-      Terminal.print(table: rows)
-      Terminal.print(
-        "proven", "state of height \(view.provenHeight), header \(view.headerHash)")
+  func run(on ledger: RemoteLedger) async throws {
+    let (registers, answer) = try await ledger.registers()
+    let view = View(
+      registers: registers.records.map {
+        View.Entry(
+          kind: $0.kind, prefix: $0.prefix, organisation: $0.organisation,
+          chain: $0.chain.octets.hex, place: $0.place.isEmpty ? nil : $0.place)
+      }, provenHeight: answer.header.executed.height, headerHash: answer.header.hash.hex)
+    if json { return try Terminal.json(view) }
+    let hasPlaces = view.registers.contains { $0.place != nil }
+    var rows: [[Words]] = [["KIND", "NAMES", "ORGANISATION", "RECORDED ON"]]
+    let placeHeading: Words = "ALSO LOCKED AT"
+    if hasPlaces { rows[0].append(placeHeading) }
+    for entry in view.registers {
+      rows.append([
+        "\(entry.kind)", entry.prefix.isEmpty ? "all others" : "\(entry.prefix)…",
+        entry.organisation.isEmpty ? "-" : "\(entry.organisation)",
+        entry.chain.isEmpty ? "this chain" : "chain \(entry.chain.prefix(8))",
+      ])
+      if hasPlaces { rows[rows.count - 1].append("\(entry.place ?? "-")") }
     }
+    Terminal.print(table: rows)
+    Terminal.print(
+      "proven", "state of height \(view.provenHeight), header \(view.headerHash)")
   }
 }

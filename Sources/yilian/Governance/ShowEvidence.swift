@@ -7,7 +7,7 @@ internal import Wording
 internal import Workflows
 
 /// Shows which validators are proven to have lied.
-struct ShowEvidence: AsyncParsableCommand {
+struct ShowEvidence: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "evidence",
     abstract: "Shows the validators that signed contradictory votes, proven.")
@@ -40,13 +40,11 @@ struct ShowEvidence: AsyncParsableCommand {
     var proven: ProvenState
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (lies, answer) = try await ledger.evidence()
-      let view = View(
-        lies: try lies.map(View.Lie.init), proven: ProvenState(answer.header))
-      if json { try Terminal.json(view) } else { show(view) }
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let (lies, answer) = try await ledger.evidence()
+    let view = View(
+      lies: try lies.map(View.Lie.init), proven: ProvenState(answer.header))
+    if json { try Terminal.json(view) } else { show(view) }
   }
 
   private func show(_ view: View) {

@@ -6,7 +6,7 @@ internal import Wording
 internal import Workflows
 
 /// Shows who votes on blocks and who follows, as proven now.
-struct ShowNodes: AsyncParsableCommand {
+struct ShowNodes: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "nodes", abstract: "Shows the validators and observers with their keys, proven.")
 
@@ -26,19 +26,17 @@ struct ShowNodes: AsyncParsableCommand {
     var proven: ProvenState
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (record, answer) = try await ledger.nodes()
-      let view = View(
-        epoch: record.epoch,
-        nodes: record.validators.validators.map { Self.node($0, "validator") }
-          + record.observers.nodes.map { Self.node($0, "observer") },
-        proven: ProvenState(answer.header))
-      if json { return try Terminal.json(view) }
-      let rows: [[Words]] = view.nodes.map { ["\($0.name)", $0.role, "\($0.key)"] }
-      Terminal.print(table: [["NODE", "ROLE", "KEY"]] + rows)
-      Terminal.print("proven", "epoch \(view.epoch), \(view.proven.words)")
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let (record, answer) = try await ledger.nodes()
+    let view = View(
+      epoch: record.epoch,
+      nodes: record.validators.validators.map { Self.node($0, "validator") }
+        + record.observers.nodes.map { Self.node($0, "observer") },
+      proven: ProvenState(answer.header))
+    if json { return try Terminal.json(view) }
+    let rows: [[Words]] = view.nodes.map { ["\($0.name)", $0.role, "\($0.key)"] }
+    Terminal.print(table: [["NODE", "ROLE", "KEY"]] + rows)
+    Terminal.print("proven", "epoch \(view.epoch), \(view.proven.words)")
   }
 
   private static func node(_ node: Validator, _ role: Words) -> View.Node {

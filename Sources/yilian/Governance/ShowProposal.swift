@@ -5,7 +5,7 @@ internal import Wording
 internal import Workflows
 
 /// Shows a proposal as proven now.
-struct ShowProposal: AsyncParsableCommand {
+struct ShowProposal: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Shows a proposal, its changes and votes, proven.")
 
@@ -16,16 +16,14 @@ struct ShowProposal: AsyncParsableCommand {
 
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (_, view) = try await ledger.readProposal(id)
-      if json { try Terminal.json(view) } else { view.show() }
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let (_, view) = try await ledger.readProposal(id)
+    if json { try Terminal.json(view) } else { view.show() }
   }
 }
 
 /// Shows what was decided and is not yet in force.
-struct ShowPending: AsyncParsableCommand {
+struct ShowPending: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "pending", abstract: "Shows the decisions that wait for the next epoch, proven.")
 
@@ -44,17 +42,15 @@ struct ShowPending: AsyncParsableCommand {
     var proven: ProvenState
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (decisions, answer) = try await ledger.pendingDecisions()
-      let view = View(
-        decisions: decisions.map {
-          View.Decision(
-            proposal: $0.proposal, height: $0.height, changes: $0.changes.map(\.words))
-        },
-        proven: ProvenState(answer.header))
-      if json { try Terminal.json(view) } else { show(view) }
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let (decisions, answer) = try await ledger.pendingDecisions()
+    let view = View(
+      decisions: decisions.map {
+        View.Decision(
+          proposal: $0.proposal, height: $0.height, changes: $0.changes.map(\.words))
+      },
+      proven: ProvenState(answer.header))
+    if json { try Terminal.json(view) } else { show(view) }
   }
 
   private func show(_ view: View) {

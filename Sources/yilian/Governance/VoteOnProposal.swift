@@ -3,7 +3,7 @@ internal import Wording
 internal import Workflows
 
 /// Casts an organisation's vote; what is signed is what was proven and printed.
-struct VoteOnProposal: AsyncParsableCommand {
+struct VoteOnProposal: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "vote",
     abstract: "Votes for this member's organisation on exactly the changes that are shown.")
@@ -26,21 +26,19 @@ struct VoteOnProposal: AsyncParsableCommand {
 
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act { session in
-      let (proposal, view) = try await session.ledger.readProposal(id)
-      if !json { view.show() }
-      let plan = try await session.vote(
-        on: id, proposal, approves: answer == .yes,
-        opinion: opinion ?? (answer == .yes ? "in favour" : "against"),
-        onStandstill: force ? .warn : .refuseUnlessForced
-      ) { try await connection.keeper(on: session.ledger) }
-      try await perform(
-        plan, in: session, done: answer == .yes ? "voted yes on \(id)" : "voted no on \(id)",
-        json: json)
-      guard !json else { return }
-      let (_, after) = try await session.ledger.readProposal(id)
-      Terminal.print("\(id) is \(after.status.words): \(after.count)")
-    }
+  func run(in session: Session) async throws {
+    let (proposal, view) = try await session.ledger.readProposal(id)
+    if !json { view.show() }
+    let plan = try await session.vote(
+      on: id, proposal, approves: answer == .yes,
+      opinion: opinion ?? (answer == .yes ? "in favour" : "against"),
+      onStandstill: force ? .warn : .refuseUnlessForced
+    ) { try await connection.keeper(on: session.ledger) }
+    try await perform(
+      plan, in: session, done: answer == .yes ? "voted yes on \(id)" : "voted no on \(id)",
+      json: json)
+    guard !json else { return }
+    let (_, after) = try await session.ledger.readProposal(id)
+    Terminal.print("\(id) is \(after.status.words): \(after.count)")
   }
 }

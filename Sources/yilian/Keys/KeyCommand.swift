@@ -3,6 +3,7 @@ internal import Cryptography
 internal import Foundation
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 struct KeyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

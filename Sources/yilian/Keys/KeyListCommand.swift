@@ -5,7 +5,7 @@ internal import Wording
 internal import Workflows
 
 extension KeyCommand {
-  struct List: AsyncParsableCommand {
+  struct List: LedgerCommand {
     static let configuration = CommandConfiguration(
       abstract: "Lists the keys that a chain has registered with their ages, proven.",
       discussion: "The exit code is 1 if a key that is not suspended is due for rotation.")
@@ -40,15 +40,13 @@ extension KeyCommand {
       var status: Status
     }
 
-    func run() async throws {
-      try await withLedger(connection) { ledger in
-        let holders = try await ledger.keyHolders(channels: channel)
-        let views = zip(holders, try await ledger.registrationTimes(of: holders)).map(view)
-        if json { try Terminal.json(views) } else { show(views) }
-        let due = views.filter { $0.status == .due || $0.status == .overdue }
-        guard due.isEmpty else {
-          throw Failure.refused("rotate the keys of \(due.map(\.name).joined(separator: ", "))")
-        }
+    func run(on ledger: RemoteLedger) async throws {
+      let holders = try await ledger.keyHolders(channels: channel)
+      let views = zip(holders, try await ledger.registrationTimes(of: holders)).map(view)
+      if json { try Terminal.json(views) } else { show(views) }
+      let due = views.filter { $0.status == .due || $0.status == .overdue }
+      guard due.isEmpty else {
+        throw Failure.refused("rotate the keys of \(due.map(\.name).joined(separator: ", "))")
       }
     }
 

@@ -2,6 +2,7 @@ internal import Cryptography
 internal import Foundation
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// Makes the folder of several new chains and their routers, with fresh keys.
 struct ChainsCreation {

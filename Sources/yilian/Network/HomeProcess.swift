@@ -2,6 +2,7 @@ internal import Foundation
 internal import Glibc
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// A program that runs from a home folder.
 enum HomeProgram: String {

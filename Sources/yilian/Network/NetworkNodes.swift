@@ -1,5 +1,6 @@
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// All nodes of a network folder as processes of this machine.
 struct NetworkNodes {
@@ -56,7 +57,7 @@ struct NetworkNodes {
       }
     }
     failures += faults.map { Failure($0) }
-    for failure in failures.dropLast() { Terminal.error("yilian: \(failure.message)") }
+    for failure in failures.dropLast() { Terminal.error("yilian: \(failure.reason)") }
     if let last = failures.last { throw last }
   }
 

@@ -3,6 +3,7 @@ internal import LedgerClient
 internal import NetworkLayout
 internal import Wire
 internal import Wording
+internal import Workflows
 
 extension NetworkCommand {
   struct Status: AsyncParsableCommand {

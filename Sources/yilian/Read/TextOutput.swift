@@ -1,5 +1,6 @@
 internal import Documents
 internal import Wording
+internal import Workflows
 
 /// What files say, for people.
 struct TextOutput: ReadOutput {
@@ -35,7 +36,7 @@ struct TextOutput: ReadOutput {
   }
 
   mutating func show(_ file: String, _ fault: DocumentFault) {
-    Terminal.print("\(file): refused: \(Failure(fault).message)")
+    Terminal.print("\(file): refused: \(Failure(fault).reason)")
   }
 
   mutating func finish(_ comparison: FileComparison) {

@@ -6,7 +6,7 @@ internal import Wording
 internal import Workflows
 
 /// Sends one record to another chain, as routers do with all that a channel's terms release.
-struct ForwardRecord<Kind: RecordDomain>: AsyncParsableCommand {
+struct ForwardRecord<Kind: RecordDomain>: RecordCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "forward", abstract: "Sends a record to another chain, as it is now.",
@@ -21,13 +21,11 @@ struct ForwardRecord<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var crossing: CrossingOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act(as: Kind.recorder) { session in
-      guard let plan = try await session.forward(name.asset, over: crossing.needed()) else {
-        return
-      }
-      try await perform(plan, in: session, done: "forwarded \(name.record)", json: json)
+  func run(in session: Session) async throws {
+    guard let plan = try await session.forward(name.asset, over: crossing.needed()) else {
+      return
     }
+    try await perform(plan, in: session, done: "forwarded \(name.record)", json: json)
   }
 }
 

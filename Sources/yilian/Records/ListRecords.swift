@@ -9,7 +9,7 @@ internal import Wording
 internal import Workflows
 
 /// Lists the records of a person or unit, or those in a kind's own lists, with their sums.
-struct ListRecords<Kind: RecordDomain>: AsyncParsableCommand {
+struct ListRecords<Kind: RecordDomain>: LedgerCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "list",
@@ -80,32 +80,30 @@ struct ListRecords<Kind: RecordDomain>: AsyncParsableCommand {
     }
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let lists = try await lists(on: ledger)
-      let listed = try await listed(in: lists, on: ledger)
-      guard let header = listed.header else { return }
-      let list = lists.first ?? Records.list(of: Kind.name, tag: [], year: 0)
-      let sums = BuiltinContracts.assets(in: list.namespace)?.sums ?? []
-      var totals = listed.totals
-      if totals.fen.isEmpty { totals.fen = sums.map { _ in 0 } }
-      let records = listed.records.compactMap { value in
-        BuiltinContracts.record(value.value, in: Kind.name).map { (value.asset.key, $0) }
-      }
-      if json {
-        let view = try ListView(records, totals, sums, at: header)
-        return try Terminal.json(view)
-      }
-      try show(records, sums)
-      let inYuan = zip(sums, totals.fen).map { sum, fen in
-        "\(Self.name(ofSum: sum)) \(Fen(rawValue: fen))"
-      }
-      Terminal.print(
-        sums.isEmpty
-          ? "\(totals.records) in force"
-          : "\(totals.records) in force, in yuan: \(inYuan.joined(separator: ", "))")
-      Terminal.print("complete, proven at \(header.stateInWords)")
+  func run(on ledger: RemoteLedger) async throws {
+    let lists = try await lists(on: ledger)
+    let listed = try await listed(in: lists, on: ledger)
+    guard let header = listed.header else { return }
+    let list = lists.first ?? Records.list(of: Kind.name, tag: [], year: 0)
+    let sums = BuiltinContracts.assets(in: list.namespace)?.sums ?? []
+    var totals = listed.totals
+    if totals.fen.isEmpty { totals.fen = sums.map { _ in 0 } }
+    let records = listed.records.compactMap { value in
+      BuiltinContracts.record(value.value, in: Kind.name).map { (value.asset.key, $0) }
     }
+    if json {
+      let view = try ListView(records, totals, sums, at: header)
+      return try Terminal.json(view)
+    }
+    try show(records, sums)
+    let inYuan = zip(sums, totals.fen).map { sum, fen in
+      "\(Self.name(ofSum: sum)) \(Fen(rawValue: fen))"
+    }
+    Terminal.print(
+      sums.isEmpty
+        ? "\(totals.records) in force"
+        : "\(totals.records) in force, in yuan: \(inYuan.joined(separator: ", "))")
+    Terminal.print("complete, proven at \(header.stateInWords)")
   }
 
   private func listed(in lists: [AssetID], on ledger: RemoteLedger) async throws -> ListedRecords {

@@ -12,7 +12,7 @@ internal import Wording
 internal import Workflows
 
 /// Shows a record as proven now; with a member, its sealed contents too.
-struct ShowRecord<Kind: RecordDomain>: AsyncParsableCommand {
+struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "show",
@@ -34,24 +34,22 @@ struct ShowRecord<Kind: RecordDomain>: AsyncParsableCommand {
 
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (record, header) = try await ledger.existingRecord(name.asset)
-      var view = try RecordView(name.record, record, at: header, json ? .json : .people)
-      var refusal: (any Error)?
-      if Kind.isPublic {
-        if !facts, files != nil { try save(await ledger.documents(of: name.asset, record.head)) }
-      } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
-        do {
-          view.contents = try await contents(on: ledger)
-        } catch {
-          refusal = error
-        }
+  func run(on ledger: RemoteLedger) async throws {
+    let (record, header) = try await ledger.existingRecord(name.asset)
+    var view = try RecordView(name.record, record, at: header, json ? .json : .people)
+    var refusal: (any Error)?
+    if Kind.isPublic {
+      if !facts, files != nil { try save(await ledger.documents(of: name.asset, record.head)) }
+    } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
+      do {
+        view.contents = try await contents(on: ledger)
+      } catch {
+        refusal = error
       }
-      if json { try Terminal.json(view) } else { view.show(Kind.name) }
-      if let refusal {
-        throw Failure.refused("the sealed content stays closed: \(Failure(refusal).message)")
-      }
+    }
+    if json { try Terminal.json(view) } else { view.show(Kind.name) }
+    if let refusal {
+      throw Failure.refused("the sealed content stays closed: \(Failure(refusal).reason)")
     }
   }
 
@@ -153,7 +151,7 @@ extension Schema {
 }
 
 /// Prints the complete history of a record, verified before it is printed.
-struct ShowRecordTrail<Kind: RecordDomain>: AsyncParsableCommand {
+struct ShowRecordTrail<Kind: RecordDomain>: LedgerCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "trail",
@@ -164,9 +162,7 @@ struct ShowRecordTrail<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var trail: TrailOptions
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      try await trail.show(name.asset, called: "\(name.asset)", on: ledger)
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    try await trail.show(name.asset, called: "\(name.asset)", on: ledger)
   }
 }

@@ -15,7 +15,7 @@ struct ChainCommand: ParsableCommand {
 }
 
 /// A joint decision to believe another chain's headers.
-struct LinkChain: AsyncParsableCommand {
+struct LinkChain: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "link",
     abstract: "Makes this chain trust another by joint decision: proposes or votes.",
@@ -53,22 +53,20 @@ struct LinkChain: AsyncParsableCommand {
     }
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let genesis = try Genesis(document: Files.read(URL(filePath: chain)))
-      guard genesis.chainID != ledger.genesis.chainID else {
-        throw Failure.usage("\(chain) is this chain's own genesis document: name another chain's")
-      }
-      guard let chainNode else { return try await link(ledger, genesis, nil) }
-      let node = try NodeConnection(url: chainNode)
-      do {
-        try await link(ledger, genesis, RemoteLedger(connection: node, genesis: genesis))
-      } catch {
-        await node.close()
-        throw error
-      }
-      await node.close()
+  func run(on ledger: RemoteLedger) async throws {
+    let genesis = try Genesis(document: Files.read(URL(filePath: chain)))
+    guard genesis.chainID != ledger.genesis.chainID else {
+      throw Failure.usage("\(chain) is this chain's own genesis document: name another chain's")
     }
+    guard let chainNode else { return try await link(ledger, genesis, nil) }
+    let node = try NodeConnection(url: chainNode)
+    do {
+      try await link(ledger, genesis, RemoteLedger(connection: node, genesis: genesis))
+    } catch {
+      await node.close()
+      throw error
+    }
+    await node.close()
   }
 
   private func link(

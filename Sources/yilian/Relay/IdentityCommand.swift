@@ -55,7 +55,7 @@ struct StatementFile {
 }
 
 /// The first of two signatures: of the member that will act on the other chain.
-struct StateIdentity: AsyncParsableCommand {
+struct StateIdentity: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "statement",
     abstract: "Signs a statement that this member is a certain member of another chain.",
@@ -87,27 +87,25 @@ struct StateIdentity: AsyncParsableCommand {
     }
   }
 
-  func run() async throws {
-    try await connection.act { session in
-      let chain = try await session.ledger.existingTerms(channel).remoteChain.octets
-      try await withOther(otherChain, of: chain, beside: connection.dir) { other in
-        guard let other else { throw Failure.otherChainMissing(chain) }
-        let (statement, message) = try await session.state(
-          being: member, on: other, scope: scope, days: days)
-        try StatementFile(message).write(to: out)
-        let view = StatementView(statement)
-        if json { return try Terminal.json(view) }
-        view.show()
-        Terminal.print(
-          "signed by \(statement.remoteMember) in \(out): \(member) accepts it on "
-            + "\(other.genesis.name) with 'yilian identity recognise \(out)'")
-      }
+  func run(in session: Session) async throws {
+    let chain = try await session.ledger.existingTerms(channel).remoteChain.octets
+    try await withOther(otherChain, of: chain, beside: connection.dir) { other in
+      guard let other else { throw Failure.otherChainMissing(chain) }
+      let (statement, message) = try await session.state(
+        being: member, on: other, scope: scope, days: days)
+      try StatementFile(message).write(to: out)
+      let view = StatementView(statement)
+      if json { return try Terminal.json(view) }
+      view.show()
+      Terminal.print(
+        "signed by \(statement.remoteMember) in \(out): \(member) accepts it on "
+          + "\(other.genesis.name) with 'yilian identity recognise \(out)'")
     }
   }
 }
 
 /// The second signature, and the call that makes the statement count.
-struct RecogniseIdentity: AsyncParsableCommand {
+struct RecogniseIdentity: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "recognise",
     abstract: "Accepts a statement about this member: signs and submits it.",
@@ -125,25 +123,23 @@ struct RecogniseIdentity: AsyncParsableCommand {
   @OptionGroup var otherChain: OtherChainOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act { session in
-      let signed = try StatementFile(file)
-      let statement = try signed.statement(in: file)
-      guard statement.localMember == session.identity.member else {
-        throw Failure.usage(
-          "\(file) is about \(statement.localMember): only that member can accept it")
-      }
-      if !json { StatementView(statement).show() }
-      let chain = statement.remoteChain.octets
-      let plan = try await withOther(otherChain, of: chain, beside: connection.dir) { other in
-        guard let other else { throw Failure.otherChainMissing(chain) }
-        return try await session.recognise(
-          signed.message, of: statement.remoteMember, on: other,
-          router: connection.router(on: session.ledger), waitSeconds: wait)
-      }
-      let done: Words = "\(statement.remoteMember) is recognised as \(statement.localMember)"
-      try await perform(plan, in: session, done: done, json: json)
+  func run(in session: Session) async throws {
+    let signed = try StatementFile(file)
+    let statement = try signed.statement(in: file)
+    guard statement.localMember == session.identity.member else {
+      throw Failure.usage(
+        "\(file) is about \(statement.localMember): only that member can accept it")
     }
+    if !json { StatementView(statement).show() }
+    let chain = statement.remoteChain.octets
+    let plan = try await withOther(otherChain, of: chain, beside: connection.dir) { other in
+      guard let other else { throw Failure.otherChainMissing(chain) }
+      return try await session.recognise(
+        signed.message, of: statement.remoteMember, on: other,
+        router: connection.router(on: session.ledger), waitSeconds: wait)
+    }
+    let done: Words = "\(statement.remoteMember) is recognised as \(statement.localMember)"
+    try await perform(plan, in: session, done: done, json: json)
   }
 }
 

@@ -5,6 +5,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// The chain at the other end of a channel.
 struct OtherChainOptions: ParsableArguments {

@@ -28,7 +28,7 @@ struct DirectionOptions: ParsableArguments {
 }
 
 /// Lists the newest packets of a channel, both ways.
-struct ListPackets: AsyncParsableCommand {
+struct ListPackets: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "Lists a channel's newest packets, sent and received, proven.")
 
@@ -52,24 +52,22 @@ struct ListPackets: AsyncParsableCommand {
     guard 1...1_000 ~= limit else { throw ValidationError("--limit is \(limit): use 1 to 1000.") }
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      _ = try await ledger.existingTerms(channel)
-      let (state, last) = try await ledger.message(
-        RelayChannelState.self, of: RelayContract.channel(channel))
-      var view = View(sent: [], received: [], proven: ProvenState(last.header))
-      let sent = (state?.sent ?? 0).newest(limit)
-      view.sent = try await ledger.messages(
-        RelaySentPacket.self, of: sent.map { RelayContract.sent(channel, $0) }
-      ).compactMap { $0.map { PacketView($0) } }
-      let received = (state?.received ?? 0).newest(limit)
-      let packets = try await ledger.messages(
-        RelayReceivedPacket.self, of: received.map { RelayContract.received(channel, $0) })
-      view.received = zip(received, packets).map { sequence, packet in
-        packet.map { PacketView($0) } ?? PacketView(skipped: "\(channel):\(sequence)")
-      }
-      if json { try Terminal.json(view) } else { show(view) }
+  func run(on ledger: RemoteLedger) async throws {
+    _ = try await ledger.existingTerms(channel)
+    let (state, last) = try await ledger.message(
+      RelayChannelState.self, of: RelayContract.channel(channel))
+    var view = View(sent: [], received: [], proven: ProvenState(last.header))
+    let sent = (state?.sent ?? 0).newest(limit)
+    view.sent = try await ledger.messages(
+      RelaySentPacket.self, of: sent.map { RelayContract.sent(channel, $0) }
+    ).compactMap { $0.map { PacketView($0) } }
+    let received = (state?.received ?? 0).newest(limit)
+    let packets = try await ledger.messages(
+      RelayReceivedPacket.self, of: received.map { RelayContract.received(channel, $0) })
+    view.received = zip(received, packets).map { sequence, packet in
+      packet.map { PacketView($0) } ?? PacketView(skipped: "\(channel):\(sequence)")
     }
+    if json { try Terminal.json(view) } else { show(view) }
   }
 
   private func show(_ view: View) {
@@ -96,7 +94,7 @@ struct ListPackets: AsyncParsableCommand {
 }
 
 /// Shows a packet as this chain has it.
-struct ShowPacket: AsyncParsableCommand {
+struct ShowPacket: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Shows a packet as this chain has it, proven.")
 
@@ -108,29 +106,27 @@ struct ShowPacket: AsyncParsableCommand {
 
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let asset = direction.asset(packet)
-      var view: PacketView?
-      let header: BlockHeader
-      if direction.received {
-        let (message, answer) = try await ledger.message(RelayReceivedPacket.self, of: asset)
-        (view, header) = (message.map { PacketView($0) }, answer.header)
-      } else {
-        let (message, answer) = try await ledger.message(RelaySentPacket.self, of: asset)
-        (view, header) = (message.map { PacketView($0) }, answer.header)
-      }
-      guard var view else {
-        throw Failure.refused(
-          direction.received
-            ? "packet \(packet) was not received here: its absence is proven at "
-              + "\(header.stateInWords)"
-            : "packet \(packet) was not sent from here: its absence is proven at "
-              + "\(header.stateInWords)")
-      }
-      view.proven = ProvenState(header)
-      if json { try Terminal.json(view) } else { view.show() }
+  func run(on ledger: RemoteLedger) async throws {
+    let asset = direction.asset(packet)
+    var view: PacketView?
+    let header: BlockHeader
+    if direction.received {
+      let (message, answer) = try await ledger.message(RelayReceivedPacket.self, of: asset)
+      (view, header) = (message.map { PacketView($0) }, answer.header)
+    } else {
+      let (message, answer) = try await ledger.message(RelaySentPacket.self, of: asset)
+      (view, header) = (message.map { PacketView($0) }, answer.header)
     }
+    guard var view else {
+      throw Failure.refused(
+        direction.received
+          ? "packet \(packet) was not received here: its absence is proven at "
+            + "\(header.stateInWords)"
+          : "packet \(packet) was not sent from here: its absence is proven at "
+            + "\(header.stateInWords)")
+    }
+    view.proven = ProvenState(header)
+    if json { try Terminal.json(view) } else { view.show() }
   }
 }
 

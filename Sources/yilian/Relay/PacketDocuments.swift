@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Foundation
+internal import LedgerClient
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -32,7 +33,7 @@ struct SendDocument: AsyncParsableCommand {
 }
 
 /// Saves the content of a packet that came here.
-struct OpenPacket: AsyncParsableCommand {
+struct OpenPacket: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "open", abstract: "Saves a notice or document that came for this member.")
 
@@ -42,13 +43,11 @@ struct OpenPacket: AsyncParsableCommand {
   @Option(help: "Write the content here.")
   var out: String
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let content = try await ledger.document(
-        in: packet, for: connection.identity(), timeMs: nowMs()
-      ).content
-      try Files.write(content, to: URL(filePath: out), isSecret: true)
-      Terminal.print("wrote \(content.count) bytes to \(out), commitment checked")
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let content = try await ledger.document(
+      in: packet, for: connection.identity(), timeMs: nowMs()
+    ).content
+    try Files.write(content, to: URL(filePath: out), isSecret: true)
+    Terminal.print("wrote \(content.count) bytes to \(out), commitment checked")
   }
 }

@@ -6,7 +6,7 @@ internal import Wording
 internal import Workflows
 
 /// Ends a recognition, on this chain or on the other.
-struct RevokeIdentity: AsyncParsableCommand {
+struct RevokeIdentity: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "revoke",
     abstract: "Revokes the recognition of a member of another chain.",
@@ -38,23 +38,21 @@ struct RevokeIdentity: AsyncParsableCommand {
     try checkTimeout(seconds: timeoutSeconds)
   }
 
-  func run() async throws {
-    try await connection.act { session in
-      let terms = try await session.ledger.existingTerms(channel)
-      if let member {
-        let plan = session.revokeRecognition(of: member, terms)
-        return try await perform(
-          plan, in: session, done: "\(member) is no longer recognised", json: json)
-      }
-      let version =
-        if let signed { signed } else { try await recognised(session.identity.member, terms) }
-      var crossing = Crossing(over: channel, to: to ?? "")
-      crossing.timeoutSeconds = timeoutSeconds
-      crossing.purpose = "identity"
-      try await perform(
-        session.revokeStatements(upTo: version, over: crossing), in: session,
-        done: "sent the revocation of statements up to version \(version)", json: json)
+  func run(in session: Session) async throws {
+    let terms = try await session.ledger.existingTerms(channel)
+    if let member {
+      let plan = session.revokeRecognition(of: member, terms)
+      return try await perform(
+        plan, in: session, done: "\(member) is no longer recognised", json: json)
     }
+    let version =
+      if let signed { signed } else { try await recognised(session.identity.member, terms) }
+    var crossing = Crossing(over: channel, to: to ?? "")
+    crossing.timeoutSeconds = timeoutSeconds
+    crossing.purpose = "identity"
+    try await perform(
+      session.revokeStatements(upTo: version, over: crossing), in: session,
+      done: "sent the revocation of statements up to version \(version)", json: json)
   }
 
   /// The newest version that the other chain knows.

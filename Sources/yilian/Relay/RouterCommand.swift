@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Foundation
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 struct RouterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -5,7 +5,7 @@ internal import NetworkLayout
 internal import Wording
 internal import Workflows
 
-struct SendPacket: AsyncParsableCommand {
+struct SendPacket: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "send", abstract: "Sends a sealed notice to a member of the channel's other chain."
   )
@@ -31,23 +31,21 @@ struct SendPacket: AsyncParsableCommand {
 
   func validate() throws { try checkTimeout(seconds: timeoutSeconds) }
 
-  func run() async throws {
-    try await connection.act { session in
-      let content = try Files.read(URL(filePath: file))
-      guard content.count <= Self.contentMax else {
-        throw Failure.usage("\(file) has \(content.count) bytes: send at most \(Self.contentMax)")
-      }
-      var crossing = Crossing(over: channel, to: to)
-      crossing.timeoutSeconds = timeoutSeconds
-      crossing.purpose = purpose
-      crossing.policy = policy
-      let (name, height) = try await session.send(
-        session.notice(content, matter: matter, key: businessKey, over: crossing))
-      if json {
-        try Terminal.json(["packet": "\(name)", "height": "\(height)"])
-      } else {
-        Terminal.print("sent packet \(name) at height \(height)")
-      }
+  func run(in session: Session) async throws {
+    let content = try Files.read(URL(filePath: file))
+    guard content.count <= Self.contentMax else {
+      throw Failure.usage("\(file) has \(content.count) bytes: send at most \(Self.contentMax)")
+    }
+    var crossing = Crossing(over: channel, to: to)
+    crossing.timeoutSeconds = timeoutSeconds
+    crossing.purpose = purpose
+    crossing.policy = policy
+    let (name, height) = try await session.send(
+      session.notice(content, matter: matter, key: businessKey, over: crossing))
+    if json {
+      try Terminal.json(["packet": "\(name)", "height": "\(height)"])
+    } else {
+      Terminal.print("sent packet \(name) at height \(height)")
     }
   }
 

@@ -8,7 +8,7 @@ internal import Wording
 internal import Workflows
 
 /// Shows a channel as proven now, and why packets wait if they do.
-struct ShowChannel: AsyncParsableCommand {
+struct ShowChannel: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "status",
     abstract: "Shows a channel's terms, packets and light client, proven, and why it is stalled.")
@@ -21,15 +21,13 @@ struct ShowChannel: AsyncParsableCommand {
 
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let terms = try await ledger.existingTerms(id)
-      let remote = terms.remoteChain.octets
-      let view = try await withOther(otherChain, of: remote, beside: connection.dir) { other in
-        try await ChannelView(terms, on: ledger, other: other, nowMs: nowMs())
-      }
-      if json { try Terminal.json(view) } else { view.show() }
+  func run(on ledger: RemoteLedger) async throws {
+    let terms = try await ledger.existingTerms(id)
+    let remote = terms.remoteChain.octets
+    let view = try await withOther(otherChain, of: remote, beside: connection.dir) { other in
+      try await ChannelView(terms, on: ledger, other: other, nowMs: nowMs())
     }
+    if json { try Terminal.json(view) } else { view.show() }
   }
 }
 

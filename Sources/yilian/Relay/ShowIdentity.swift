@@ -7,7 +7,7 @@ internal import Wording
 internal import Workflows
 
 /// Shows which member a member of another chain acts as.
-struct ShowIdentity: AsyncParsableCommand {
+struct ShowIdentity: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "show",
     abstract: "Shows as which member here a member of another chain is recognised, proven.")
@@ -19,22 +19,20 @@ struct ShowIdentity: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let terms = try await ledger.existingTerms(channel)
-      let chain = terms.remoteChain.octets
-      let (identity, header) = try await IdentityView.read(of: member, from: chain, on: ledger)
-      guard let view = identity else {
-        throw Failure.refused(
-          "\(member) is not recognised here: proven at \(header.stateInWords)")
-      }
-      if json { try Terminal.json(view) } else { view.show() }
+  func run(on ledger: RemoteLedger) async throws {
+    let terms = try await ledger.existingTerms(channel)
+    let chain = terms.remoteChain.octets
+    let (identity, header) = try await IdentityView.read(of: member, from: chain, on: ledger)
+    guard let view = identity else {
+      throw Failure.refused(
+        "\(member) is not recognised here: proven at \(header.stateInWords)")
     }
+    if json { try Terminal.json(view) } else { view.show() }
   }
 }
 
 /// Lists all members of other chains who are or were recognised.
-struct ListIdentities: AsyncParsableCommand {
+struct ListIdentities: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "Lists the members of other chains who are or were recognised here, each proven.",
@@ -46,19 +44,17 @@ struct ListIdentities: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      var views: [IdentityView] = []
-      for (chain, member) in try await names(on: ledger) {
-        let view = try await IdentityView.read(of: member, from: chain, on: ledger).view
-        if let view { views.append(view) }
-      }
-      if json { return try Terminal.json(views) }
-      if views.isEmpty {
-        Terminal.print("the node reports no member of another chain that was recognised here")
-      }
-      for view in views { view.show() }
+  func run(on ledger: RemoteLedger) async throws {
+    var views: [IdentityView] = []
+    for (chain, member) in try await names(on: ledger) {
+      let view = try await IdentityView.read(of: member, from: chain, on: ledger).view
+      if let view { views.append(view) }
     }
+    if json { return try Terminal.json(views) }
+    if views.isEmpty {
+      Terminal.print("the node reports no member of another chain that was recognised here")
+    }
+    for view in views { view.show() }
   }
 
   /// In the order in which they were first recognised.

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Foundation
+internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
@@ -7,7 +8,7 @@ internal import Wording
 internal import Workflows
 
 /// Follows a packet over both chains.
-struct TracePacket: AsyncParsableCommand {
+struct TracePacket: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "trace",
     abstract: "Shows how a packet passed both chains, each step proven.",
@@ -30,31 +31,29 @@ struct TracePacket: AsyncParsableCommand {
 
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let terms = try await ledger.existingTerms(packet.channel)
-      guard !terms.leadsToPlace else {
-        throw Failure.usage(
-          "\(terms.place) is a system without a chain: see 'yilian packet show \(packet)'")
+  func run(on ledger: RemoteLedger) async throws {
+    let terms = try await ledger.existingTerms(packet.channel)
+    guard !terms.leadsToPlace else {
+      throw Failure.usage(
+        "\(terms.place) is a system without a chain: see 'yilian packet show \(packet)'")
+    }
+    let remote = terms.remoteChain.octets
+    try await withOther(otherChain, of: remote, beside: connection.dir) { other in
+      guard let other else {
+        throw Failure.usage("name the other chain with --other DIR, or --other URL GENESIS")
       }
-      let remote = terms.remoteChain.octets
-      try await withOther(otherChain, of: remote, beside: connection.dir) { other in
-        guard let other else {
-          throw Failure.usage("name the other chain with --other DIR, or --other URL GENESIS")
-        }
-        let source = AskedFacts(direction.received ? other : ledger)
-        let destination = AskedFacts(direction.received ? ledger : other)
-        let trace = try await PacketTracer(
-          name: packet, source: source, destination: destination
-        ).trace()
-        if json { try Terminal.json(trace) } else { trace.show() }
-        if let bundle {
-          let size = try save(source.proofs, destination.proofs, to: URL(filePath: bundle))
-          if !json { Terminal.print("proof", "\(bundle), \(size) bytes") }
-        }
-        guard trace.isSound else {
-          throw Failure.refused("the two chains do not agree on packet \(packet)")
-        }
+      let source = AskedFacts(direction.received ? other : ledger)
+      let destination = AskedFacts(direction.received ? ledger : other)
+      let trace = try await PacketTracer(
+        name: packet, source: source, destination: destination
+      ).trace()
+      if json { try Terminal.json(trace) } else { trace.show() }
+      if let bundle {
+        let size = try save(source.proofs, destination.proofs, to: URL(filePath: bundle))
+        if !json { Terminal.print("proof", "\(bundle), \(size) bytes") }
+      }
+      guard trace.isSound else {
+        throw Failure.refused("the two chains do not agree on packet \(packet)")
       }
     }
   }

@@ -19,7 +19,14 @@ struct AccountCommand: ParsableCommand {
 
 extension Accounts: ImportedDomain {}
 
-/// Whose account it is.
+/// A command about a person. By default, the registrar of accounts acts.
+protocol RegistrarCommand: SessionCommand {}
+
+extension RegistrarCommand {
+  var defaultMember: String? { Accounts.recorder }
+}
+
+/// The owner of an account.
 struct OwnerOptions: ParsableArguments {
   @Option(help: "The person's identity number, or a phone number or code that their account has.")
   var person: String?
@@ -77,7 +84,7 @@ struct CloseAccount: AsyncParsableCommand {
 }
 
 /// Shows an account with everything that authorities say of its owner.
-struct ShowAccount: AsyncParsableCommand {
+struct ShowAccount: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "show",
     abstract: "Shows an account, proven: standings, lists, the latest identity check.",
@@ -87,20 +94,18 @@ struct ShowAccount: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act(as: Accounts.recorder) { session in
-      let name = try await session.account(of: owner.value)
-      let (record, header) = try await session.ledger.existingRecord(Accounts.asset(name))
-      let outline = try Outline(record, json ? .json : .people, without: ["head"])
-      if json { return try Terminal.json(outline) }
-      Terminal.print("account", "\(name)")
-      for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
-      Terminal.print("proven", ProvenState(header).words)
-    }
+  func run(in session: Session) async throws {
+    let name = try await session.account(of: owner.value)
+    let (record, header) = try await session.ledger.existingRecord(Accounts.asset(name))
+    let outline = try Outline(record, json ? .json : .people, without: ["head"])
+    if json { return try Terminal.json(outline) }
+    Terminal.print("account", "\(name)")
+    for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
+    Terminal.print("proven", ProvenState(header).words)
   }
 }
 
-struct ShowAccountTrail: AsyncParsableCommand {
+struct ShowAccountTrail: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "trail",
     abstract: "Shows the history of an account, proven; can save the proof.")
@@ -109,12 +114,10 @@ struct ShowAccountTrail: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var trail: TrailOptions
 
-  func run() async throws {
-    try await connection.act(as: Accounts.recorder) { session in
-      let name = try await session.account(of: owner.value)
-      try await trail.show(
-        AssetID(namespace: AccountContract.name, key: name), called: "account", on: session.ledger)
-    }
+  func run(in session: Session) async throws {
+    let name = try await session.account(of: owner.value)
+    try await trail.show(
+      AssetID(namespace: AccountContract.name, key: name), called: "account", on: session.ledger)
   }
 }
 

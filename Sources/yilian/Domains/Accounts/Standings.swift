@@ -131,7 +131,7 @@ struct ShareStanding: AsyncParsableCommand {
 }
 
 /// Who is on a list of a place.
-struct ListStandings: AsyncParsableCommand {
+struct ListStandings: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "listed",
     abstract: "Counts who is on the black or the white list of a place, proven to be complete.")
@@ -148,22 +148,20 @@ struct ListStandings: AsyncParsableCommand {
     var proven: ProvenState
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let list = try choice(list, "LIST", of: ["black", "white"])
-      let asset = AssetID(namespace: AccountContract.listed, key: "\(list):\(place)")
-      let answer = try await ledger.trail(of: asset)
-      var entries: [String: Int] = [:]
-      for event in answer.fact?.events ?? [] {
-        let account = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
-        entries[account, default: 0] += event.operation == "list" ? 1 : -1
-      }
-      // A person with two entries stays on the list when one ends.
-      let accounts = entries.filter { $0.value > 0 }.keys.sorted()
-      let result = Answer(accounts: accounts, proven: ProvenState(answer.header))
-      if json { return try Terminal.json(result) }
-      for account in accounts { Terminal.print("\(account)") }
-      Terminal.print("accounts on the list: \(accounts.count), complete, \(result.proven.words)")
+  func run(on ledger: RemoteLedger) async throws {
+    let list = try choice(list, "LIST", of: ["black", "white"])
+    let asset = AssetID(namespace: AccountContract.listed, key: "\(list):\(place)")
+    let answer = try await ledger.trail(of: asset)
+    var entries: [String: Int] = [:]
+    for event in answer.fact?.events ?? [] {
+      let account = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
+      entries[account, default: 0] += event.operation == "list" ? 1 : -1
     }
+    // A person with two entries stays on the list when one ends.
+    let accounts = entries.filter { $0.value > 0 }.keys.sorted()
+    let result = Answer(accounts: accounts, proven: ProvenState(answer.header))
+    if json { return try Terminal.json(result) }
+    for account in accounts { Terminal.print("\(account)") }
+    Terminal.print("accounts on the list: \(accounts.count), complete, \(result.proven.words)")
   }
 }

@@ -71,7 +71,7 @@ struct ConsentDecision: ParsableArguments {
 }
 
 /// Shows what an authorisation allows, and how often it was used.
-struct ShowAuthorisation: AsyncParsableCommand {
+struct ShowAuthorisation: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Shows an authorisation, proven: who may read what, until when.")
 
@@ -80,14 +80,12 @@ struct ShowAuthorisation: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let (state, header) = try await ledger.authorisation(number)
-      let outline = try Outline(state, json ? .json : .people)
-      if json { return try Terminal.json(outline) }
-      for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
-      Terminal.print("proven", ProvenState(header).words)
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let (state, header) = try await ledger.authorisation(number)
+    let outline = try Outline(state, json ? .json : .people)
+    if json { return try Terminal.json(outline) }
+    for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
+    Terminal.print("proven", ProvenState(header).words)
   }
 }
 
@@ -107,7 +105,7 @@ struct ShowAuthorisationTrail: AsyncParsableCommand {
 }
 
 /// To whom a person consented.
-struct ListAuthorisations: AsyncParsableCommand {
+struct ListAuthorisations: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "Lists a person's consents of the last 30 years, proven to be complete.")
@@ -116,36 +114,34 @@ struct ListAuthorisations: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act(as: Accounts.recorder) { session in
-      let now = today().number / 10_000
-      // Lists go by the year in which a consent ends.
-      let consents = try await session.ledger.records(
-        of: [AuthorisationContract.name], in: (now - 29)...(now + 2),
-        concerning: session.tags(of: owner.value)
-      ).map { ($0.asset.key, try AuthorisationState(strict: $0.value, limit: Limits.valueBytes)) }
-      guard !json else {
-        return try Terminal.json(
-          Dictionary(uniqueKeysWithValues: consents.map { ($0, try Outline($1, .json)) }))
-      }
-      var rows: [[Words]] = [
-        ["AUTHORISATION", "STATUS", "ORGANISATION", "PURPOSE", "USES", "UNTIL"]
-      ]
-      for (number, state) in consents {
-        rows.append([
-          "\(number)",
-          "\(Schema.inWords("\(state.status)", of: AuthorisationState.protoMessageName))",
-          "\(state.facts.grantee)", "\(state.facts.purpose)",
-          "\(state.used)", "\(isoTime(state.facts.expiresMs))",
-        ])
-      }
-      Terminal.print(table: rows)
+  func run(in session: Session) async throws {
+    let now = today().number / 10_000
+    // Lists go by the year in which a consent ends.
+    let consents = try await session.ledger.records(
+      of: [AuthorisationContract.name], in: (now - 29)...(now + 2),
+      concerning: session.tags(of: owner.value)
+    ).map { ($0.asset.key, try AuthorisationState(strict: $0.value, limit: Limits.valueBytes)) }
+    guard !json else {
+      return try Terminal.json(
+        Dictionary(uniqueKeysWithValues: consents.map { ($0, try Outline($1, .json)) }))
     }
+    var rows: [[Words]] = [
+      ["AUTHORISATION", "STATUS", "ORGANISATION", "PURPOSE", "USES", "UNTIL"]
+    ]
+    for (number, state) in consents {
+      rows.append([
+        "\(number)",
+        "\(Schema.inWords("\(state.status)", of: AuthorisationState.protoMessageName))",
+        "\(state.facts.grantee)", "\(state.facts.purpose)",
+        "\(state.used)", "\(isoTime(state.facts.expiresMs))",
+      ])
+    }
+    Terminal.print(table: rows)
   }
 }
 
 /// Tells the chain that keeps the records of a consent, or of its end.
-struct ShareAuthorisation: AsyncParsableCommand {
+struct ShareAuthorisation: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "share", abstract: "Reports a consent or its end to a registrar of another chain.",
     discussion: "Its recipient reads it with 'yilian packet open', and grants the same there.")
@@ -157,10 +153,8 @@ struct ShareAuthorisation: AsyncParsableCommand {
   @OptionGroup var crossing: CrossingOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act(as: Accounts.recorder) { session in
-      let plan = try await session.shareConsent(number, of: owner.value, over: crossing.needed())
-      try await perform(plan, in: session, done: "forwarded \(number)", json: json)
-    }
+  func run(in session: Session) async throws {
+    let plan = try await session.shareConsent(number, of: owner.value, over: crossing.needed())
+    try await perform(plan, in: session, done: "forwarded \(number)", json: json)
   }
 }

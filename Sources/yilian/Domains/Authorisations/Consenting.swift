@@ -35,7 +35,7 @@ struct ScopeOptions: ParsableArguments {
 }
 
 /// The registrar gives a person a code to show.
-struct IssueCode: AsyncParsableCommand {
+struct IssueCode: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "code", abstract: "Prints a one-time code that a person shows to a unit (授权码).",
     discussion: """
@@ -46,15 +46,13 @@ struct IssueCode: AsyncParsableCommand {
   @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
 
-  func run() async throws {
-    try await connection.act(as: Accounts.recorder) { session in
-      Terminal.print("\(try await session.issueCode(for: owner.value))")
-    }
+  func run(in session: Session) async throws {
+    Terminal.print("\(try await session.issueCode(for: owner.value))")
   }
 }
 
 /// An organisation asks to read the records of a person, or of a custodian.
-struct RequestAuthorisation: AsyncParsableCommand {
+struct RequestAuthorisation: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "request", abstract: "Asks a person for the right to read records (申请).",
     discussion: """
@@ -72,23 +70,21 @@ struct RequestAuthorisation: AsyncParsableCommand {
   var levels: UInt32 = 0
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act { session in
-      let (number, ledger) = (randomBytes(16).hex, session.ledger)
-      let digest = code.flatMap(ledger.digest(ofCode:))
-      guard code == nil || digest != nil else {
-        throw Failure.usage("--code is not of this chain: its codes begin \(ledger.codePrefix)")
-      }
-      let plan = try await session.requestConsent(
-        number, scope.facts(custodian: custodian, levels: levels), code: digest,
-        namesOutlet: scope.outlet != nil)
-      try await begin(number, plan, in: session, done: "asked: authorisation \(number)", json: json)
+  func run(in session: Session) async throws {
+    let (number, ledger) = (randomBytes(16).hex, session.ledger)
+    let digest = code.flatMap(ledger.digest(ofCode:))
+    guard code == nil || digest != nil else {
+      throw Failure.usage("--code is not of this chain: its codes begin \(ledger.codePrefix)")
     }
+    let plan = try await session.requestConsent(
+      number, scope.facts(custodian: custodian, levels: levels), code: digest,
+      namesOutlet: scope.outlet != nil)
+    try await begin(number, plan, in: session, done: "asked: authorisation \(number)", json: json)
   }
 }
 
 /// The registrar of a person's account registers the consent, or a custodian gives its own.
-struct AcceptAuthorisation: AsyncParsableCommand {
+struct AcceptAuthorisation: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "accept", abstract: "Registers a person's consent (同意).",
     discussion: """
@@ -107,20 +103,18 @@ struct AcceptAuthorisation: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var options: CallOptions
 
-  func run() async throws {
-    try await connection.act(as: Accounts.recorder) { session in
-      let facts = try await session.ledger.authorisation(number).state.facts
-      let (plan, records) = try await naming.explained {
-        try await session.acceptConsent(number, facts, naming: $0, checksIdentityFirst: false) {
-          guard (person == nil) != (unit == nil) else {
-            throw Failure.usage("Name either the person with --person or the unit with --unit.")
-          }
-          return person.map(AccountOwner.person) ?? .unit(unit ?? "")
+  func run(in session: Session) async throws {
+    let facts = try await session.ledger.authorisation(number).state.facts
+    let (plan, records) = try await naming.explained {
+      try await session.acceptConsent(number, facts, naming: $0, checksIdentityFirst: false) {
+        guard (person == nil) != (unit == nil) else {
+          throw Failure.usage("Name either the person with --person or the unit with --unit.")
         }
+        return person.map(AccountOwner.person) ?? .unit(unit ?? "")
       }
-      try await options.run(plan, in: session, done: "granted \(number)")
-      if !options.json { for record in records { Terminal.print("\(record)") } }
     }
+    try await options.run(plan, in: session, done: "granted \(number)")
+    if !options.json { for record in records { Terminal.print("\(record)") } }
   }
 }
 

@@ -1,9 +1,10 @@
 internal import ArgumentParser
+internal import LedgerClient
 internal import Wording
 internal import Workflows
 
 /// A joint decision that a wrong invoice counts no longer, carried out as soon as it is made.
-struct AnnulInvoice: AsyncParsableCommand {
+struct AnnulInvoice: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "annul",
     abstract: "Annuls a wrong invoice by joint decision: proposes, votes and carries out.",
@@ -20,13 +21,11 @@ struct AnnulInvoice: AsyncParsableCommand {
   var deadline: UInt64 = 168
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let annulment = try await JointDecision(on: ledger, json: json)
-        .annul(
-          invoice.asset, because: reason, hours: deadline, by: connection.governors(on: ledger))
-      guard let (plan, session) = annulment else { return }
-      try await perform(plan, in: session, done: "annulled \(invoice.text)", json: json)
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let annulment = try await JointDecision(on: ledger, json: json)
+      .annul(
+        invoice.asset, because: reason, hours: deadline, by: connection.governors(on: ledger))
+    guard let (plan, session) = annulment else { return }
+    try await perform(plan, in: session, done: "annulled \(invoice.text)", json: json)
   }
 }

@@ -5,6 +5,7 @@ internal import Foundation
 internal import LedgerClient
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// What who reimburses asks of an invoice's file.
 struct GenuinenessOptions: ParsableArguments {

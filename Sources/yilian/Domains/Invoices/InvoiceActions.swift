@@ -159,7 +159,7 @@ struct RevokeInvoice: AsyncParsableCommand {
   }
 }
 
-struct AttributeInvoice: AsyncParsableCommand {
+struct AttributeInvoice: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "attribute",
     abstract: "Says whom an invoice concerns, if who recorded it could not.",
@@ -175,12 +175,10 @@ struct AttributeInvoice: AsyncParsableCommand {
   var person: String?
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act { session in
-      let plan = try await session.attribute(
-        invoice: invoice.asset, parser: dialects.parser(), person: person,
-        for: opening.purpose ?? "invoice attribute", by: opening.person.name)
-      try await perform(plan, in: session, done: "named whom \(invoice.text) concerns", json: json)
-    }
+  func run(in session: Session) async throws {
+    let plan = try await session.attribute(
+      invoice: invoice.asset, parser: dialects.parser(), person: person,
+      for: opening.purpose ?? "invoice attribute", by: opening.person.name)
+    try await perform(plan, in: session, done: "named whom \(invoice.text) concerns", json: json)
   }
 }

@@ -3,7 +3,7 @@ internal import LedgerClient
 internal import Wording
 
 /// Prints the complete history of an invoice, verified before it is printed.
-struct InvoiceTrail: AsyncParsableCommand {
+struct InvoiceTrail: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "trail",
     abstract: "Shows the history of an invoice, proven; can save the proof.")
@@ -12,9 +12,7 @@ struct InvoiceTrail: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var trail: TrailOptions
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      try await trail.show(invoice.asset, called: "invoice \(invoice.text)", on: ledger)
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    try await trail.show(invoice.asset, called: "invoice \(invoice.text)", on: ledger)
   }
 }

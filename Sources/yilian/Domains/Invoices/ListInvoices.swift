@@ -7,7 +7,7 @@ internal import Wording
 internal import Workflows
 
 /// Lists the invoices of a person or unit, for members who have the chain's index key.
-struct ListInvoices: AsyncParsableCommand {
+struct ListInvoices: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "Lists the invoices of a person or unit, proven to be complete.",
@@ -39,32 +39,30 @@ struct ListInvoices: AsyncParsableCommand {
     }
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let tags = try await ledger.blindIndexes(for: connection.identity()).map { index in
-        person.map(index.person) ?? index.unit(unit ?? "")
-      }
-      let listed = try await ledger.records(of: InvoiceContract.name, in: year, concerning: tags)
-      guard let header = listed.header else { return }
-      let fen = listed.totals.fen.first ?? 0
-      let answer = Answer(
-        inForce: listed.totals.records, yuan: "\(Fen(rawValue: fen))",
-        invoices: try listed.records.map {
-          InvoiceView(try ledger.invoiceState($0.value), at: header)
-        },
-        proven: ProvenState(header))
-      if json { return try Terminal.json(answer) }
-      var rows: [[Words]] = [["CODE", "NUMBER", "DATE", "YUAN", "POSTED", "REVERSED"]]
-      for invoice in answer.invoices {
-        rows.append([
-          "\(invoice.code)", "\(invoice.number)", "\(invoice.issueDate)", "\(invoice.amountYuan)",
-          "\(invoice.postedYuan)", invoice.redFlushed ? "yes" : "no",
-        ])
-      }
-      Terminal.print(table: rows)
-      Terminal.print(
-        "\(answer.inForce) in force with \(answer.yuan) yuan: complete, proven at "
-          + "\(header.stateInWords)")
+  func run(on ledger: RemoteLedger) async throws {
+    let tags = try await ledger.blindIndexes(for: connection.identity()).map { index in
+      person.map(index.person) ?? index.unit(unit ?? "")
     }
+    let listed = try await ledger.records(of: InvoiceContract.name, in: year, concerning: tags)
+    guard let header = listed.header else { return }
+    let fen = listed.totals.fen.first ?? 0
+    let answer = Answer(
+      inForce: listed.totals.records, yuan: "\(Fen(rawValue: fen))",
+      invoices: try listed.records.map {
+        InvoiceView(try ledger.invoiceState($0.value), at: header)
+      },
+      proven: ProvenState(header))
+    if json { return try Terminal.json(answer) }
+    var rows: [[Words]] = [["CODE", "NUMBER", "DATE", "YUAN", "POSTED", "REVERSED"]]
+    for invoice in answer.invoices {
+      rows.append([
+        "\(invoice.code)", "\(invoice.number)", "\(invoice.issueDate)", "\(invoice.amountYuan)",
+        "\(invoice.postedYuan)", invoice.redFlushed ? "yes" : "no",
+      ])
+    }
+    Terminal.print(table: rows)
+    Terminal.print(
+      "\(answer.inForce) in force with \(answer.yuan) yuan: complete, proven at "
+        + "\(header.stateInWords)")
   }
 }

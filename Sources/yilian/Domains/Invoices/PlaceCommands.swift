@@ -94,7 +94,7 @@ struct CheckInvoice: AsyncParsableCommand {
   }
 }
 
-struct CompareInvoices: AsyncParsableCommand {
+struct CompareInvoices: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "compare",
     abstract:
@@ -129,22 +129,20 @@ struct CompareInvoices: AsyncParsableCommand {
     var unanswered: Int
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let forwarder = try await Forwarder(
-        over: channel, on: ledger, as: connection.identity(),
-        policy: RouterConfiguration.Shares.standardPolicy, nowMs: nowMs)
-      guard forwarder.takesReports else {
-        throw Failure.usage("channel \(channel) leads to no place that takes invoice.post")
-      }
-      let found = try await forwarder.compare(
-        sinceMs: nowMs() - min(nowMs(), UInt64(days) * 86_400_000), as: randomBytes(8).hex,
-        patience: .seconds(wait))
-      try show(
-        View(
-          compared: found.compared, repaired: found.repaired.map(View.Posting.init),
-          disputed: found.disputed.map(View.Posting.init), unanswered: found.unanswered))
+  func run(on ledger: RemoteLedger) async throws {
+    let forwarder = try await Forwarder(
+      over: channel, on: ledger, as: connection.identity(),
+      policy: RouterConfiguration.Shares.standardPolicy, nowMs: nowMs)
+    guard forwarder.takesReports else {
+      throw Failure.usage("channel \(channel) leads to no place that takes invoice.post")
     }
+    let found = try await forwarder.compare(
+      sinceMs: nowMs() - min(nowMs(), UInt64(days) * 86_400_000), as: randomBytes(8).hex,
+      patience: .seconds(wait))
+    try show(
+      View(
+        compared: found.compared, repaired: found.repaired.map(View.Posting.init),
+        disputed: found.disputed.map(View.Posting.init), unanswered: found.unanswered))
   }
 
   private func show(_ view: View) throws {

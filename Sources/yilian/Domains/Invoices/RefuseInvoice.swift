@@ -3,7 +3,7 @@ internal import Wording
 internal import Workflows
 
 /// Tells another chain that the file of an invoice that it shared is of no use.
-struct RefuseInvoice: AsyncParsableCommand {
+struct RefuseInvoice: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "refuse",
     abstract: "Refuses the file of an invoice that another chain shared, if it is wrong.",
@@ -18,15 +18,13 @@ struct RefuseInvoice: AsyncParsableCommand {
   @OptionGroup var dialects: DialectOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act { session in
-      let plan = try await session.refuse(
-        invoice: invoice.asset, parser: dialects.parser(), for: opening.purpose ?? "invoice refuse",
-        by: opening.person.name)
-      guard let plan else {
-        throw Failure.refused("the file of \(invoice.text) opens and is this invoice's: keep it")
-      }
-      try await perform(plan, in: session, done: "refused the file of \(invoice.text)", json: json)
+  func run(in session: Session) async throws {
+    let plan = try await session.refuse(
+      invoice: invoice.asset, parser: dialects.parser(), for: opening.purpose ?? "invoice refuse",
+      by: opening.person.name)
+    guard let plan else {
+      throw Failure.refused("the file of \(invoice.text) opens and is this invoice's: keep it")
     }
+    try await perform(plan, in: session, done: "refused the file of \(invoice.text)", json: json)
   }
 }

@@ -5,7 +5,7 @@ internal import LedgerModel
 internal import Wording
 internal import Workflows
 
-struct ShareInvoices: AsyncParsableCommand {
+struct ShareInvoices: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "share",
     abstract: "Shares invoices with a member of another chain.",
@@ -43,32 +43,30 @@ struct ShareInvoices: AsyncParsableCommand {
     }
   }
 
-  func run() async throws {
-    try await connection.act { session in
-      var recorded: [AssetID] = []
-      if let from {
-        recorded = try await session.ledger.recordedInvoices(from: from).invoices
-      } else if let code = invoice.first, let number = invoice.last {
-        recorded = [InvoiceContract.asset(code: code, number: number)]
+  func run(in session: Session) async throws {
+    var recorded: [AssetID] = []
+    if let from {
+      recorded = try await session.ledger.recordedInvoices(from: from).invoices
+    } else if let code = invoice.first, let number = invoice.last {
+      recorded = [InvoiceContract.asset(code: code, number: number)]
+    }
+    var refused = 0
+    let sharing: InvoiceSharing = status ? .status : again ? .fileAgain : .file
+    try await session.share(recorded, sharing, over: crossing.needed(), by: person.name) {
+      invoice, plan in
+      let name = invoice.key.replacing(":", with: " ")
+      let done: Words = status ? "reported the status of \(name)" : "shared \(name)"
+      do { try await perform(plan.get(), in: session, done: done, json: json) } catch {
+        guard recorded.count > 1 else { throw error }
+        refused += 1
+        Terminal.error("\(invoice.key): \(Failure(error).reason)")
       }
-      var refused = 0
-      let sharing: InvoiceSharing = status ? .status : again ? .fileAgain : .file
-      try await session.share(recorded, sharing, over: crossing.needed(), by: person.name) {
-        invoice, plan in
-        let name = invoice.key.replacing(":", with: " ")
-        let done: Words = status ? "reported the status of \(name)" : "shared \(name)"
-        do { try await perform(plan.get(), in: session, done: done, json: json) } catch {
-          guard recorded.count > 1 else { throw error }
-          refused += 1
-          Terminal.error("\(invoice.key): \(Failure(error).message)")
-        }
-      }
-      if from != nil, !json {
-        Terminal.print("\(recorded.count - refused) shared, \(refused) refused")
-      }
-      if refused > 0 {
-        throw Failure.refused("\(refused) invoices were not shared: see the reasons")
-      }
+    }
+    if from != nil, !json {
+      Terminal.print("\(recorded.count - refused) shared, \(refused) refused")
+    }
+    if refused > 0 {
+      throw Failure.refused("\(refused) invoices were not shared: see the reasons")
     }
   }
 }

@@ -8,7 +8,7 @@ internal import Wording
 internal import Workflows
 
 /// Shows an invoice as proven now; with a member, its sealed content too.
-struct ShowInvoice: AsyncParsableCommand {
+struct ShowInvoice: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "show",
     abstract: "Shows an invoice, proven; with --as MEMBER its sealed content as well.",
@@ -34,47 +34,45 @@ struct ShowInvoice: AsyncParsableCommand {
 
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let parser = try dialects.parser()
-      let (state, answer) = try await ledger.invoice(code: invoice.code, number: invoice.number)
-      guard let state else {
-        throw Failure.refused(
-          "there is no invoice \(invoice.text): its absence is proven at "
-            + "\(answer.header.stateInWords)")
-      }
-      guard state.status != .annulled else {
-        throw Failure.refused(
-          "\(invoice.text) was annulled by joint decision: proven at \(answer.header.stateInWords)")
-      }
-      var view = InvoiceView(state, at: answer.header)
-      var refusal: (any Error)?
-      if connection.namesMember, !facts {
-        do {
-          let identity = try connection.identity()
-          let use = try await ledger.open(
-            [invoice.asset], because: opening.reason("invoice show", by: identity), by: identity)
-          let (sealed, file) = try await ledger.read(
-            code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
-          if let original { try Files.write(file, to: URL(filePath: original), isSecret: true) }
-          if let files {
-            let further = try await ledger.furtherFiles(
-              of: sealed, under: use, by: identity, timeMs: nowMs())
-            try save(further, to: URL(filePath: files))
-          }
-          view.sealed = try SealedView(file, parser, furtherFiles: sealed.head.contents.count - 1)
-        } catch {
-          refusal = error
+  func run(on ledger: RemoteLedger) async throws {
+    let parser = try dialects.parser()
+    let (state, answer) = try await ledger.invoice(code: invoice.code, number: invoice.number)
+    guard let state else {
+      throw Failure.refused(
+        "there is no invoice \(invoice.text): its absence is proven at "
+          + "\(answer.header.stateInWords)")
+    }
+    guard state.status != .annulled else {
+      throw Failure.refused(
+        "\(invoice.text) was annulled by joint decision: proven at \(answer.header.stateInWords)")
+    }
+    var view = InvoiceView(state, at: answer.header)
+    var refusal: (any Error)?
+    if connection.namesMember, !facts {
+      do {
+        let identity = try connection.identity()
+        let use = try await ledger.open(
+          [invoice.asset], because: opening.reason("invoice show", by: identity), by: identity)
+        let (sealed, file) = try await ledger.read(
+          code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
+        if let original { try Files.write(file, to: URL(filePath: original), isSecret: true) }
+        if let files {
+          let further = try await ledger.furtherFiles(
+            of: sealed, under: use, by: identity, timeMs: nowMs())
+          try save(further, to: URL(filePath: files))
         }
+        view.sealed = try SealedView(file, parser, furtherFiles: sealed.head.contents.count - 1)
+      } catch {
+        refusal = error
       }
-      if json { try Terminal.json(view) } else { view.show() }
-      if let refusal {
-        throw refusal is DocumentFault
-          ? Failure.refused(
-            "the sealed content was opened but cannot be shown: \(refusal) Name its dialect with "
-              + "--dialect, or save the file with --original")
-          : Failure.refused("the sealed content stays closed: \(Failure(refusal).message)")
-      }
+    }
+    if json { try Terminal.json(view) } else { view.show() }
+    if let refusal {
+      throw refusal is DocumentFault
+        ? Failure.refused(
+          "the sealed content was opened but cannot be shown: \(refusal) Name its dialect with "
+            + "--dialect, or save the file with --original")
+        : Failure.refused("the sealed content stays closed: \(Failure(refusal).reason)")
     }
   }
 }

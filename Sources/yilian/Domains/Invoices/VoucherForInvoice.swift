@@ -3,6 +3,7 @@ internal import Documents
 internal import Foundation
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 /// Writes a posting back into the accounting form of an invoice, as the Ministry's standard for
 /// electronic vouchers asks of who books it.

@@ -5,7 +5,7 @@ internal import Wording
 internal import Workflows
 
 /// Claims what an institution has settled in a month and not claimed yet (月结).
-struct ClaimMonth: AsyncParsableCommand {
+struct ClaimMonth: RecordCommand {
   static let configuration = CommandConfiguration(
     commandName: "month",
     abstract: "Submits an institution's monthly claim (月结), as its proven lists make it.",
@@ -23,14 +23,12 @@ struct ClaimMonth: AsyncParsableCommand {
   var update = false
   @OptionGroup var options: CallOptions
 
-  func run() async throws {
-    try await connection.act(as: Claims.recorder) { session in
-      let (plan, asked) = try await session.claimMonth(
-        name.record, institution: institution, insurance: insurance, period: period.number,
-        updates: update)
-      try await options.run(
-        plan, in: session, done: "\(name.record) asks for \(Fen(rawValue: asked)) yuan")
-    }
+  func run(in session: Session) async throws {
+    let (plan, asked) = try await session.claimMonth(
+      name.record, institution: institution, insurance: insurance, period: period.number,
+      updates: update)
+    try await options.run(
+      plan, in: session, done: "\(name.record) asks for \(Fen(rawValue: asked)) yuan")
   }
 }
 

@@ -3,7 +3,7 @@ internal import LedgerClient
 internal import Wording
 internal import Workflows
 
-struct CheckStatements: AsyncParsableCommand {
+struct CheckStatements: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
     abstract: "Proves that a month's sums agree, or names the records where they do not.",
@@ -39,19 +39,17 @@ struct CheckStatements: AsyncParsableCommand {
     }
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      var check = try await check(ledger)
-      // Records are read one after the other, so a step in between looks like a difference.
-      if !check.differences.isEmpty { check = try await self.check(ledger) }
-      let proven = ProvenState(try await ledger.registers().answer.header)
-      if json { try Terminal.json(View(findings: check.findings, proven: proven)) }
-      for finding in check.findings where !json {
-        Terminal.print(finding.verdict.words, "\(finding.record): \(finding.words)")
-      }
-      if !json { Terminal.print("proven", proven.words) }
-      guard check.differences.isEmpty else { throw Failure.refused("the sums do not agree") }
+  func run(on ledger: RemoteLedger) async throws {
+    var check = try await check(ledger)
+    // Records are read one after the other, so a step in between looks like a difference.
+    if !check.differences.isEmpty { check = try await self.check(ledger) }
+    let proven = ProvenState(try await ledger.registers().answer.header)
+    if json { try Terminal.json(View(findings: check.findings, proven: proven)) }
+    for finding in check.findings where !json {
+      Terminal.print(finding.verdict.words, "\(finding.record): \(finding.words)")
     }
+    if !json { Terminal.print("proven", proven.words) }
+    guard check.differences.isEmpty else { throw Failure.refused("the sums do not agree") }
   }
 
   private func check(_ ledger: RemoteLedger) async throws -> MoneyCheck {

@@ -43,7 +43,7 @@ struct GenerateBatch: AsyncParsableCommand {
   }
 }
 
-struct StopPayments: AsyncParsableCommand {
+struct StopPayments: RecordCommand {
   static let configuration = CommandConfiguration(
     commandName: "stop", abstract: "Takes payments out of a batch that is not ordered (抽单止付).")
 
@@ -54,11 +54,9 @@ struct StopPayments: AsyncParsableCommand {
   @OptionGroup var why: ReasonOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act(as: Funds.recorder) { session in
-      try await session.stop(payments, of: name.record, why.value)
-      try await summarise(batch: name.record, on: session.ledger, json: json)
-    }
+  func run(in session: Session) async throws {
+    try await session.stop(payments, of: name.record, why.value)
+    try await summarise(batch: name.record, on: session.ledger, json: json)
   }
 }
 

@@ -4,7 +4,7 @@ internal import Documents
 internal import Wording
 internal import Workflows
 
-struct PostClaim: AsyncParsableCommand {
+struct PostClaim: RecordCommand {
   static let configuration = CommandConfiguration(
     commandName: "post", abstract: "Posts what is granted on the claim's invoices (入账).",
     discussion: """
@@ -17,15 +17,13 @@ struct PostClaim: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var crossing: CrossingOptions
 
-  func run() async throws {
-    try await connection.act(as: Claims.recorder) { session in
-      let wasLeft = try await session.post(claim: name.record, over: crossing.value) {
-        plan, share in
-        let done: Words = "posted \(Fen(rawValue: share.fen)) yuan of \(share.invoiceName)"
-        try await perform(plan, in: session, done: done, json: false)
-      }
-      if !wasLeft { Terminal.print("nothing is left to post") }
+  func run(in session: Session) async throws {
+    let wasLeft = try await session.post(claim: name.record, over: crossing.value) {
+      plan, share in
+      let done: Words = "posted \(Fen(rawValue: share.fen)) yuan of \(share.invoiceName)"
+      try await perform(plan, in: session, done: done, json: false)
     }
+    if !wasLeft { Terminal.print("nothing is left to post") }
   }
 }
 
@@ -51,7 +49,7 @@ struct ApproveClaim: AsyncParsableCommand {
 }
 
 /// Tells finance what became of the money for its invoices (入账反馈).
-struct FeedBackClaim: AsyncParsableCommand {
+struct FeedBackClaim: RecordCommand {
   static let configuration = CommandConfiguration(
     commandName: "feedback",
     abstract: "Tells finance the postings and the payment of a claim (入账反馈).",
@@ -65,10 +63,8 @@ struct FeedBackClaim: AsyncParsableCommand {
   @OptionGroup var crossing: CrossingOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act(as: Claims.recorder) { session in
-      let plan = try await session.feedBack(claim: name.record, over: crossing.needed())
-      try await perform(plan, in: session, done: "forwarded \(name.record)", json: json)
-    }
+  func run(in session: Session) async throws {
+    let plan = try await session.feedBack(claim: name.record, over: crossing.needed())
+    try await perform(plan, in: session, done: "forwarded \(name.record)", json: json)
   }
 }

@@ -1,10 +1,11 @@
 internal import ArgumentParser
 internal import Documents
+internal import LedgerClient
 internal import Wording
 internal import Workflows
 
 /// What a code of a publication means on a day.
-struct LookUpCode: AsyncParsableCommand {
+struct LookUpCode: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "lookup",
     abstract: "Shows what a code means on a day: one answer, or proof that there is none.")
@@ -17,21 +18,19 @@ struct LookUpCode: AsyncParsableCommand {
   var date: UInt32?
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let day = try date.map(day) ?? today()
-      let (terms, header) = try await ledger.publishedTerms(of: [code], in: name.record, on: day)
-      guard let header else { return }
-      guard let term = terms.first ?? nil else {
-        throw Failure.refused(
-          "\(name.record) has no code \(code) on \(day): its absence is proven at "
-            + "\(header.stateInWords)")
-      }
-      let outline = try Outline(term, json ? .json : .people)
-      if json { return try Terminal.json(outline) }
-      for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
-      Terminal.print("proven", ProvenState(header).words)
+  func run(on ledger: RemoteLedger) async throws {
+    let day = try date.map(day) ?? today()
+    let (terms, header) = try await ledger.publishedTerms(of: [code], in: name.record, on: day)
+    guard let header else { return }
+    guard let term = terms.first ?? nil else {
+      throw Failure.refused(
+        "\(name.record) has no code \(code) on \(day): its absence is proven at "
+          + "\(header.stateInWords)")
     }
+    let outline = try Outline(term, json ? .json : .people)
+    if json { return try Terminal.json(outline) }
+    for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
+    Terminal.print("proven", ProvenState(header).words)
   }
 
   private func day(_ number: UInt32) throws -> CalendarDate {
@@ -43,7 +42,7 @@ struct LookUpCode: AsyncParsableCommand {
 }
 
 /// Divides an invoice by a catalogue: what is within the policy's scope, and what is not.
-struct DivideInvoice: AsyncParsableCommand {
+struct DivideInvoice: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "assess",
     abstract: "Divides the lines of an invoice's file by a catalogue on the ledger.",
@@ -63,13 +62,11 @@ struct DivideInvoice: AsyncParsableCommand {
   var policy: String?
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let invoice = try dialects.parser().parse(try OriginalFiles().read(single()))
-      let answer = try await ledger.assess(invoice, by: name.record, codes: codes, policy: policy)
-      guard let answer else { return }
-      if json { try Terminal.json(answer) } else { show(answer) }
-    }
+  func run(on ledger: RemoteLedger) async throws {
+    let invoice = try dialects.parser().parse(try OriginalFiles().read(single()))
+    let answer = try await ledger.assess(invoice, by: name.record, codes: codes, policy: policy)
+    guard let answer else { return }
+    if json { try Terminal.json(answer) } else { show(answer) }
   }
 
   private func single() throws -> OriginalFile {

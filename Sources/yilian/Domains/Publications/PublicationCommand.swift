@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
 internal import Foundation
+internal import LedgerClient
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -52,7 +53,7 @@ struct Publish: AsyncParsableCommand {
 }
 
 /// Sets what the codes of a publication mean, from catalogues of any size.
-struct SetPublicationItems: AsyncParsableCommand {
+struct SetPublicationItems: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "items",
     abstract: "Sets the codes of a publication from catalogues (1301 to 1319).",
@@ -76,21 +77,19 @@ struct SetPublicationItems: AsyncParsableCommand {
     guard classB <= 100 else { throw ValidationError("--class-b is \(classB): use 0 to 100.") }
   }
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let identity = try connection.identity(default: Publications.recorder)
-      let (record, _) = try await ledger.existingRecord(name.asset)
-      let first = from ?? (record as? PublicationState)?.facts.fromDate ?? 0
-      guard let first = CalendarDate(number: first) else {
-        throw Failure.usage("--from is \(first): write the day as yyyymmdd")
-      }
-      var catalogue = CatalogueImport(
-        into: name.record, from: first, classBPercent: classB, on: ledger, by: identity)
-      catalogue.progress = { Terminal.progress("\($0) codes") }
-      let count = try await catalogue.run(FileList(paths))
-      Terminal.progress("")
-      Terminal.print("\(name.record) has what \(count) entries say")
+  func run(on ledger: RemoteLedger) async throws {
+    let identity = try connection.identity(default: Publications.recorder)
+    let (record, _) = try await ledger.existingRecord(name.asset)
+    let first = from ?? (record as? PublicationState)?.facts.fromDate ?? 0
+    guard let first = CalendarDate(number: first) else {
+      throw Failure.usage("--from is \(first): write the day as yyyymmdd")
     }
+    var catalogue = CatalogueImport(
+      into: name.record, from: first, classBPercent: classB, on: ledger, by: identity)
+    catalogue.progress = { Terminal.progress("\($0) codes") }
+    let count = try await catalogue.run(FileList(paths))
+    Terminal.progress("")
+    Terminal.print("\(name.record) has what \(count) entries say")
   }
 }
 

@@ -1,9 +1,10 @@
 internal import ArgumentParser
+internal import LedgerClient
 internal import Wording
 internal import Workflows
 
 /// Compares what an institution states (3201, 3202) with the ledger (对账), and names what differs.
-struct ReconcileSettlements: AsyncParsableCommand {
+struct ReconcileSettlements: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "reconcile",
     abstract: "Compares the sums and settlements of an institution with the ledger's.",
@@ -19,13 +20,11 @@ struct ReconcileSettlements: AsyncParsableCommand {
   var institution: String
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await withLedger(connection) { ledger in
-      let report = try await ledger.reconcile(FileList(paths), of: institution)
-      if json { try Terminal.json(report) } else { report.show() }
-      guard report.differing.isEmpty, report.settlements.isEmpty else {
-        throw Failure.refused("the ledger has something else")
-      }
+  func run(on ledger: RemoteLedger) async throws {
+    let report = try await ledger.reconcile(FileList(paths), of: institution)
+    if json { try Terminal.json(report) } else { report.show() }
+    guard report.differing.isEmpty, report.settlements.isEmpty else {
+      throw Failure.refused("the ledger has something else")
     }
   }
 }

@@ -13,7 +13,7 @@ struct SettlementCommand: ParsableCommand {
 }
 
 /// Compares an invoice with its settlement (票据关联).
-struct LinkSettlement: AsyncParsableCommand {
+struct LinkSettlement: RecordCommand {
   static let configuration = CommandConfiguration(
     commandName: "link",
     abstract: "Compares a settlement with its invoice, and joins them on the ledger.",
@@ -24,15 +24,13 @@ struct LinkSettlement: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
 
-  func run() async throws {
-    try await connection.act(as: Settlements.recorder) { session in
-      try await perform(
-        session.link(settlement: name.record, to: invoice.asset.key), in: session,
-        done: "compared \(name.record) with \(invoice.text)", json: json)
-      let state = try await session.ledger.invoice(code: invoice.code, number: invoice.number).state
-      if let difference = state?.link.words(invoice.asset.key) {
-        throw Failure.refused("they differ: \(difference)")
-      }
+  func run(in session: Session) async throws {
+    try await perform(
+      session.link(settlement: name.record, to: invoice.asset.key), in: session,
+      done: "compared \(name.record) with \(invoice.text)", json: json)
+    let state = try await session.ledger.invoice(code: invoice.code, number: invoice.number).state
+    if let difference = state?.link.words(invoice.asset.key) {
+      throw Failure.refused("they differ: \(difference)")
     }
   }
 }

@@ -1,0 +1,37 @@
+internal import ArgumentParser
+internal import LedgerClient
+internal import Workflows
+
+/// A command that needs a chain, and no member who acts.
+protocol LedgerCommand: AsyncParsableCommand {
+  var connection: ConnectionOptions { get }
+  func run(on ledger: RemoteLedger) async throws
+}
+
+extension LedgerCommand {
+  func run() async throws { try await withLedger(connection, run(on:)) }
+}
+
+/// A command that runs workflows as a member.
+protocol SessionCommand: AsyncParsableCommand {
+  var connection: ConnectionOptions { get }
+  /// The member of a network's folder who acts if none is named.
+  var defaultMember: String? { get }
+  func run(in session: Session) async throws
+}
+
+extension SessionCommand {
+  var defaultMember: String? { nil }
+
+  func run() async throws { try await connection.act(as: defaultMember, run(in:)) }
+}
+
+/// A command about one record. By default, the member who records its kind acts.
+protocol RecordCommand: SessionCommand {
+  associatedtype Kind: RecordDomain
+  var name: RecordName<Kind> { get }
+}
+
+extension RecordCommand {
+  var defaultMember: String? { Kind.recorder }
+}
