@@ -93,7 +93,8 @@ let contracts = area(
 let runtime = area(
   "Sources/runtime",
   [
-    .target(name: "Wording"),
+    .target(name: "CTranslations", exclude: ["zh"]),
+    .target(name: "Wording", dependencies: ["CTranslations"]),
     .target(name: "NetworkLayout", dependencies: ["Cryptography"]),
     .target(name: "Clocks"),
     .target(

@@ -40,6 +40,9 @@ extension Failure {
     case .node(.unreachable), .node(.timedOut): self = .unreachable("\(fault)")
     case .node(.refused(let report)) where !report.value.isEmpty:
       self = .refused(.refusal(report.code, report.field, report.value, report.remedy))
+    case .node(.refused(let report)):
+      let remedy = Words(remedy: report.remedy, of: report.code)
+      self = .refused("\(report.code): \(report.field): \(remedy)")
     case .refused(let code, let field, let value, let remedy):
       self = .refused(.refusal(code, field, value, remedy))
     default: self = .refused("\(fault)")

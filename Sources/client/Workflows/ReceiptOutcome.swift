@@ -51,6 +51,6 @@ extension Words {
   package static func refusal(_ code: String, _ field: String, _ value: String, _ remedy: String)
     -> Words
   {
-    "\(code): \(field) is '\(Words(finished: value))': \(Words(finished: remedy))"
+    "\(code): \(field) is '\(Words(finished: value))': \(Words(remedy: remedy, of: code))"
   }
 }

@@ -1,35 +1,38 @@
+internal import CTranslations
+
 /// What the programs say, in Chinese.
 ///
-/// `Chinese/` has one table for each area: an English text, the Chinese one below it, and an empty
-/// line. `{1}`, `{2}` … are places of values. A backslash continues a line.
-public enum Chinese {
-  /// Texts that come finished: from the parser of the command line, libraries and nodes.
-  private static let finished = read([
-    foreign, usage, usageOfNetworks, usageOfInvoices, usageOfRecords, usageOfGovernance,
-    usageOfRelay, refusals, refusalsOfMoney, faults, nodes, documents, desk, operation, places,
-    custody, auditFaults, joining, usageOfMoney,
-  ])
+/// The catalogues are `CTranslations/zh/*.po`, which `scripts/translations` keeps in step with the
+/// sources. They are parsed on first use, so a run in English never parses them.
+enum Chinese {
+  /// English texts that no source here has: those of the command-line parser and the system.
+  private static let foreign = unsafe Translation.all(in: String(cString: chinese_foreign()))
+  private static let help = unsafe Translation.all(in: String(cString: chinese_help()))
+  private static let remedies = unsafe Translation.all(in: String(cString: chinese_remedies()))
+  private static let errors = unsafe Translation.all(in: String(cString: chinese_errors()))
+  private static let messages = unsafe Translation.all(in: String(cString: chinese_messages()))
 
-  /// Every English text with its Chinese one, in the order of the tables.
-  public static let pairs =
-    finished
-    + read([
-      common, records, invoices, networks, governance, relay, audit, assessments, money,
-    ])
+  static let translations = foreign + help + remedies + errors + messages
 
-  /// English texts that no source here has.
-  static let foreignTexts = read([foreign]).map(\.english)
-
-  private static func read(_ tables: [String]) -> [(english: String, chinese: String)] {
-    let lines = tables.flatMap { $0.split(separator: "\n") }.map(String.init)
-    return stride(from: 0, to: lines.count - 1, by: 2).map { (lines[$0], lines[$0 + 1]) }
-  }
+  /// Texts that arrive as finished strings: from the command-line parser, libraries and nodes.
+  private static let finished = (foreign + help + remedies + errors).flatMap(\.pairs)
 
   /// Chinese texts by English ones.
-  static let texts = Dictionary(pairs.map { ($0, $1) }, uniquingKeysWith: { first, _ in first })
+  static let texts = Dictionary(
+    translations.flatMap(\.pairs), uniquingKeysWith: { first, _ in first })
 
-  private static let finishedTexts = Dictionary(
-    finished.map { ($0, $1) }, uniquingKeysWith: { first, _ in first })
+  private static let finishedTexts = Dictionary(finished, uniquingKeysWith: { first, _ in first })
+
+  private static let remediesByCode = Dictionary(grouping: remedies, by: \.scope)
+
+  /// The remedy of a code, for an English wording that the catalogues do not have.
+  /// - Returns: `nil` if the code has several remedies, or one with values.
+  static func remedy(_ english: String, of code: String) -> String? {
+    let isTranslated = english.columns > english.unicodeScalars.count
+    guard texts[english] == nil, !isTranslated, let known = remediesByCode[code], known.count == 1
+    else { return nil }
+    return known.map(\.chinese).first { Template($0).places.isEmpty }
+  }
 
   /// Finished texts that have values, those first that say most themselves.
   private static let patterns: [(english: Template, chinese: Template)] =

@@ -12,6 +12,15 @@ public struct Words: Hashable, Sendable {
     values = []
   }
 
+  /// The remedy that came with a refusal or problem, perhaps from a node of another version.
+  public init(remedy: String, of code: String) {
+    guard Language.current == .chinese, let chinese = Chinese.remedy(remedy, of: code) else {
+      self.init(finished: remedy)
+      return
+    }
+    self.init(stringLiteral: chinese)
+  }
+
   /// One text of two, so that a long one can stand on several lines.
   public static func + (first: Words, second: Words) -> Words {
     var sum = first

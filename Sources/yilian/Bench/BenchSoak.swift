@@ -117,7 +117,8 @@ struct BenchSoak {
     guard let problem = try? WireProblem(serializedBytes: Array(body)), !problem.code.isEmpty else {
       return "the node answered with HTTP status \(status)"
     }
-    return "\(problem.code): \(problem.field) \(problem.value): \(Words(finished: problem.remedy))"
+    let remedy = Words(remedy: problem.remedy, of: problem.code)
+    return "\(problem.code): \(problem.field) \(problem.value): \(remedy)"
   }
 
   private func row(_ interval: Interval, seconds: Int, elapsed: Int) async throws -> [String] {

@@ -4,104 +4,93 @@ import Testing
 
 @testable import Wording
 
-/// The table of Chinese texts against the sources.
+/// The catalogues of Chinese texts against the sources.
 @Suite("Chinese") struct ChineseTests {
-  private static let root = Checkout.root
-
-  /// Where the texts of programs for people are made.
-  private static let programs = [
-    "Sources/yilian", "Sources/node/yilian-node", "Sources/relay/yilian-router",
-    "Sources/desk/yilian-desk", "Sources/client/Workflows",
-    "Sources/runtime/Console/TraceExport.swift", "Sources/runtime/Console/HomeOwner.swift",
-    "Sources/runtime/Console/LogOptions.swift", "Sources/runtime/Wording/Language.swift",
-  ]
-  /// Where libraries and nodes say what is wrong, and what to do.
-  private static let libraries = [
-    "Sources/ledger/LedgerModel", "Sources/ledger/LightVerifier",
-    "Sources/ledger/LedgerStore/LedgerFault.swift", "Sources/client", "Sources/relay",
-    "Sources/node/NodeAssembly", "Sources/node/NodeAPI",
-    "Sources/node/NodeCore/NodeCoreFault+Words.swift", "Sources/node/NodeCore/Overview.swift",
-    "Sources/node/NodeCore/Joining.swift", "Sources/node/NodeCore/Abstention.swift",
-    "Sources/node/NodeCore/NodeCore+Inspection.swift",
-    "Sources/foundation/Cryptography", "Sources/runtime/NetworkLayout",
-    "Sources/foundation/Listening", "Sources/node/Backup",
-  ]
-  /// Where they also name parts of files and values in phrases.
-  private static let ofTheField = ["contracts", "Sources/documents/Documents"]
-  /// Reports of measurements, which are compared with others.
-  private static let left: Set = ["BenchReport.swift"]
+  private let pairs = Chinese.translations.flatMap(\.pairs)
 
   @Test("Every text that people read has a Chinese one, and no Chinese one is left over")
   func complete() throws {
-    let texts =
-      try Self.texts(in: Self.programs, declaring: true)
-      + Self.texts(in: Self.libraries) + Self.texts(in: Self.ofTheField, hasPhrases: true)
-    let table = Set(Chinese.pairs.map(\.english))
-    for (place, text) in texts where Self.hasWords(text) && !table.contains(text) {
-      Issue.record("\(place): add '\(text)' to Sources/runtime/Wording/Chinese")
+    let run = try TranslationsRun(in: Checkout.root, "--check")
+    #expect(run.status == 0, "\(run.output)")
+  }
+
+  @Test("The programs hold every entry of the catalogues as they are now")
+  func embedded() throws {
+    let catalogues = try ["foreign", "help", "remedies", "errors", "messages"].map {
+      try TranslationsRun.catalogue($0, in: Checkout.root)
     }
-    let used = Set(texts.map(\.text) + Chinese.foreignTexts)
-    for text in table.subtracting(used).sorted() { Issue.record("nobody says '\(text)'") }
+    let entries = catalogues.map { $0.components(separatedBy: "\nmsgid ").count - 2 }
+    #expect(Chinese.translations.count == entries.reduce(0, +))
+    let isCurrent = Chinese.translations == catalogues.flatMap(Translation.all)
+    #expect(isCurrent)
   }
 
   @Test("A Chinese text has the values of the English one")
   func values() {
-    for (english, chinese) in Chinese.pairs {
+    for (english, chinese) in pairs {
       #expect(Template(chinese).places.sorted() == Template(english).places, "\(chinese)")
     }
   }
 
-  @Test("Each English text is translated once")
+  @Test("Each English text has one translation")
   func unique() {
-    let counts = Dictionary(Chinese.pairs.map { ($0.english, 1) }, uniquingKeysWith: +)
-    #expect(counts.filter { $0.value > 1 }.isEmpty)
+    let translations = Dictionary(pairs.map { ($0, Set([$1])) }) { $0.union($1) }
+    #expect(translations.filter { $0.value.count > 1 }.isEmpty)
   }
 
   @Test("Chinese is written with its own marks")
   func marks() {
-    for (_, chinese) in Chinese.pairs {
-      #expect(!chinese.contains(#/\p{Han}[,;:!?]|[,;:!?]\p{Han}|\p{Han}'|'\p{Han}/#), "\(chinese)")
-    }
+    let mixed = #/\p{Han}[,;:!?]|[,;:!?]\p{Han}|\p{Han}'|'\p{Han}/#
+    for (_, chinese) in pairs { #expect(!chinese.contains(mixed), "\(chinese)") }
   }
 
-  @Test("Names in a text are joined by marks, since no table has the words between them")
+  @Test("Names in a text are joined by marks, since no catalogue has the words between them")
   func lists() throws {
-    let paths = Self.programs + Self.libraries + Self.ofTheField + ["Sources/node/NodeCore"]
-    for (file, source) in try paths.flatMap(Self.sources) {
-      #expect(!source.contains(#"separator: " and"#), "\(file)")
-    }
-  }
-
-  /// The lines of all texts for people in these folders and files.
-  private static func texts(
-    in paths: [String], declaring: Bool = false, hasPhrases: Bool = false
-  ) throws -> [(place: String, text: String)] {
-    let files = try paths.flatMap(sources)
-    let spoken = SpokenTexts(
-      declaredIn: declaring ? files.map(\.source) : [], hasPhrases: hasPhrases)
-    return files.flatMap { file, source in
-      SourceText.all(in: source).filter(spoken.contains).flatMap { text in
-        text.text.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
-          .map { ("\(file):\(text.line)", $0) }
+    for folder in ["Sources", "contracts"].map({ Checkout.root.appending(path: $0) }) {
+      for name in try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+      where name.hasSuffix(".swift") && !name.contains("Generated/") {
+        let source = try Data(contentsOf: folder.appending(path: name))
+        #expect(source.range(of: Data(#"separator: " and"#.utf8)) == nil, "\(name)")
       }
     }
   }
 
-  /// Whether a text is more than codes, options and names of files.
-  private static func hasWords(_ text: String) -> Bool {
-    text.replacing(#/\{\d+\}/#, with: "0")
-      .replacing(#/\w+(?:\[\w+\])?(?:[._\/:]\w+)+|--[a-z-]+/#, with: "")
-      .contains(#/[A-Za-z]/#)
+  @Test("A remedy in unknown words is found by its code, if the code has only one")
+  func remedyByCode() {
+    func chinese(_ remedy: String, _ code: String) -> String {
+      Language.$current.withValue(.chinese) { "\(Words(remedy: remedy, of: code))" }
+    }
+    #expect(chinese("take the next", "settlement.known") == "该标识的结算已上传：请上传下一笔")
+    #expect("\(Words(remedy: "take the next", of: "settlement.known"))" == "take the next")
+    #expect(chinese("请用下一个", "settlement.known") == "请用下一个")
+    #expect(chinese("take the next", "request.invalid") == "take the next")
+    #expect(chinese("take the next", "no.such_code") == "take the next")
+    #expect(chinese("use 1 to 9 bytes", "request.invalid") == "请使用 1 至 9 字节")
   }
 
-  private static func sources(in path: String) throws -> [(file: String, source: String)] {
-    let base = root.appending(path: path)
-    let names =
-      path.hasSuffix(".swift")
-      ? [""] : FileManager.default.enumerator(atPath: base.path)?.compactMap { $0 as? String } ?? []
-    return try names.sorted().map { $0.isEmpty ? base : base.appending(path: $0) }
-      .filter { $0.pathExtension == "swift" && !$0.path.contains("/Generated/") }
-      .filter { !left.contains($0.lastPathComponent) }
-      .map { ($0.lastPathComponent, try String(contentsOf: $0, encoding: .utf8)) }
+  @Test("A catalogue may have continued lines, escapes, and entries that are unused or empty")
+  func parsing() {
+    let entries = Translation.all(
+      in: #"""
+        # A "comment".
+        msgid ""
+        msgstr "Language: zh_CN\n"
+
+        #| msgid "say "
+        #| "it"
+        msgctxt "a.b#2"
+        msgid ""
+        "write \"a\\b\""
+        msgstr "请写"
+
+        msgid "new"
+        msgstr ""
+
+        #~ msgid "old"
+        #~ msgstr "旧"
+        """#)
+    #expect(entries.map(\.scope) == ["a.b"])
+    #expect(entries.flatMap(\.pairs).map(\.english) == [#"write "a\b""#, "say it"])
+    #expect(entries.map(\.chinese) == ["请写"])
   }
 }

@@ -105,7 +105,7 @@ extension Problem {
   var json: JSON {
     [
       "status": .number(status), "code": .text(code), "field": .text(field), "value": .text(value),
-      "remedy": .text(Words(finished: remedy).description),
+      "remedy": .text(Words(remedy: remedy, of: code).description),
     ]
   }
 }
