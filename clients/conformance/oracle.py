@@ -16,7 +16,7 @@ FAULTS = {
     "brokenLink": "the link from epoch",
     "notLinked": r"header \d+ does not follow",
     "contradiction": "its header contradicts itself",
-    "notFinalised": "its header is not finalised",
+    "notFinalised": "its header is not finalized",
     "notInIndex": ".* is not in the index",
     "absenceNotShown": "it does not show",
     "wrongValue": "the value of",

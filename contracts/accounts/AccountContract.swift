@@ -54,13 +54,14 @@ public enum AccountContract {
   static let changedThisMonth = Refusal.Code(
     "account.changed_this_month", "an institution is chosen once a month: choose again next month")
   static let otherList = Refusal.Code(
-    "account.other_list", "nobody is on the black and the white list: end the other entry first")
+    "account.other_list",
+    "an account cannot be on both the black and the white list: end the other entry first")
   static let unknownStanding = Refusal.Code(
-    "account.unknown_standing", "the account has no standing of this kind, number and status")
+    "account.unknown_standing", "the account has no status entry of this kind, number and status")
   static let notProposed = Refusal.Code(
-    "account.not_proposed", "the new place proposes its enrolment first: 'setStanding'")
+    "account.not_proposed", "the new region must propose its enrolment first: 'setStanding'")
   static let standingOpen = Refusal.Code(
-    "account.standing_open", "end the standing named first")
+    "account.standing_open", "end the named status entry first")
 
   /// A1.
   @Sendable private static func check(_ facts: AccountFacts) throws(Refusal) {

@@ -32,7 +32,7 @@ public enum ArchiveContract {
     messages: [RecordMessage<ArchiveNews>.self, RecordMessage<ArchiveRevocation>.self])
 
   static let category = Refusal.Code(
-    "archive.category", "how a matter was handled is said of business archives, and only of these")
+    "archive.category", "give the handling result for business archives, and only for them")
 
   /// F3. The value has the latest check of each stage, the trail all.
   static let check = Method(

@@ -64,9 +64,10 @@ public enum AuthorisationContract {
   static let usedUp = Refusal.Code(
     "authorisation.used_up", "it was used as often as the person allowed: ask again")
   static let outsideScope = Refusal.Code(
-    "authorisation.outside_scope", "the person did not consent to the record named")
+    "authorisation.outside_scope", "the person did not consent to access to the named record")
   static let notAsked = Refusal.Code(
-    "authorisation.not_asked", "nobody waits for these keys: the use is answered or a day old")
+    "authorisation.not_asked",
+    "no access is waiting for these keys: it is already answered, or a day old")
   static let unknownCode = Refusal.Code(
     "authorisation.unknown_code",
     "a code is good for one request within five minutes: ask the person for a new one")

@@ -97,24 +97,26 @@ public enum ClaimContract {
   static let suspended = Refusal.Code(
     "claim.suspended", "the claimant's benefits are suspended: end that, or withdraw the claim")
   static let sumsDiffer = Refusal.Code(
-    "claim.sums_differ", "the amount named does not follow from the others: assess the claim again")
+    "claim.sums_differ", "the named amount does not follow from the others: assess the claim again")
   static let noBasis = Refusal.Code(
     "claim.no_basis",
     "name the invoices, the final statement or the paid claim on which this business rests")
   static let notPosted = Refusal.Code(
     "claim.not_posted",
-    "post what is granted on the invoices under the claim's name, and wait until that is settled")
+    "post the granted amount on the invoices under the claim's name, and wait until it is settled")
   static let invoiceDiffers = Refusal.Code(
     "claim.invoice_differs",
     "name each invoice with its settlement; both must be in force and agree")
   static let otherPerson = Refusal.Code(
-    "claim.other_person", "the record named concerns somebody else: correct it or the claim")
+    "claim.other_person",
+    "the named record belongs to another person or unit: correct it or the claim")
   static let inClaim = Refusal.Code(
-    "claim.in_claim", "the claim named was approved for it: refuse this one, or submit a MAKE_UP")
+    "claim.in_claim", "the named claim was approved for it: refuse this one, or submit a MAKE_UP")
   static let overRecovered = Refusal.Code(
-    "claim.over_recovered", "recover at most what is left of the amount named")
+    "claim.over_recovered", "recover at most the remainder of the named amount")
   static let ledgerDiffers = Refusal.Code(
-    "claim.ledger_differs", "ask for what the ledger shows now: return the claim and update it")
+    "claim.ledger_differs",
+    "request the amount that the ledger shows now: return the claim and update it")
   static let cleared = Refusal.Code(
     "claim.cleared", "the institution's year is cleared: change it by a further CLEARING")
 

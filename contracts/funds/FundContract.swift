@@ -108,7 +108,7 @@ public enum FundContract {
   static let unknownBank = Refusal.Code(
     "fund.unknown_bank", "name the organisation whose members report for the bank")
   static let sumsDiffer = Refusal.Code(
-    "fund.sums_differ", "the count or sum named is not that of its parts: compare them")
+    "fund.sums_differ", "the named count or sum does not match its parts: compare them")
   static let notApproved = Refusal.Code(
     "fund.not_approved", "only an approved claim that is in no other payment can be paid")
   static let otherAmount = Refusal.Code(
@@ -119,19 +119,20 @@ public enum FundContract {
   static let otherInsurance = Refusal.Code(
     "fund.other_insurance", "a batch pays from one fund: put the claim into a batch of its own")
   static let otherBatch = Refusal.Code(
-    "fund.other_batch", "the payment is of the batch named: check that this is the right file")
+    "fund.other_batch", "the payment belongs to the named batch: check that this is the right file")
   static let otherBank = Refusal.Code(
-    "fund.other_bank", "only the batch's bank, or its successor, says what became of its payments")
+    "fund.other_bank",
+    "only the batch's bank, or its successor, can report the results of its payments")
   static let contradicts = Refusal.Code(
     "fund.contradicts",
-    "the payment has the status named: ask the bank, then use 'correct' or a RECOVERY claim")
+    "the payment has the named status: ask the bank, then use 'correct' or a RECOVERY claim")
   static let corrected = Refusal.Code(
     "fund.corrected",
     "a recovery rests on this payment: even it out by a claim that has the payment as its basis")
   static let siblingReturned = Refusal.Code(
-    "fund.sibling_returned", "the batch named has the same summary: return this one as well")
+    "fund.sibling_returned", "the named batch has the same summary: return this one as well")
   static let siblingOrdered = Refusal.Code(
-    "fund.sibling_ordered", "the batch named has the same summary: stop the payments of this one")
+    "fund.sibling_ordered", "the named batch has the same summary: stop the payments of this one")
 
   /// FU1.
   @Sendable private static func check(_ facts: FundFacts) throws(Refusal) {

@@ -30,11 +30,12 @@ extension GovernanceContract {
   static let otherChanges = Refusal.Code(
     "governance.other_changes", "repeat exactly the changes of the proposal that the vote is about")
   static let alreadyVoted = Refusal.Code(
-    "governance.already_voted", "nothing to do: the member named voted so for the organisation",
+    "governance.already_voted",
+    "nothing to do: the named member cast this vote for the organisation",
     isDoneAlready: true)
   static let votedOtherwise = Refusal.Code(
     "governance.voted_otherwise",
-    "an organisation votes once: the member named gave its other answer")
+    "an organisation votes once: the named member cast the opposite vote")
   static let notProposer = Refusal.Code(
     "governance.not_proposer", "only a governor of the proposing organisation withdraws")
   static let alreadyWithdrawn = Refusal.Code(
@@ -53,6 +54,6 @@ extension GovernanceContract {
     "both votes must carry the validator's signature for this chain: this proves nothing")
   static let alreadyReported = Refusal.Code(
     "governance.already_reported",
-    "nothing to do: a lie of this validator in this epoch is in governance.evidence/current",
+    "nothing to do: governance.evidence/current has evidence against this validator in this epoch",
     isDoneAlready: true)
 }

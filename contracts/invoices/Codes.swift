@@ -31,11 +31,11 @@ extension InvoiceContract {
   static let flushed = Refusal.Code(
     "invoice.red_flushed", "the invoice is reversed and can no longer be used")
   static let posted = Refusal.Code(
-    "invoice.posted", "the unit named must revoke its posting first")
+    "invoice.posted", "the named unit must revoke its posting first")
   static let postedInFull = Refusal.Code(
     "invoice.posted_in_full", "the whole amount is reimbursed already: see the invoice's trail")
   static let exceedsRemaining = Refusal.Code(
-    "invoice.exceeds_remaining", "post at most what is left of the invoice's amount")
+    "invoice.exceeds_remaining", "post at most the invoice's remaining amount")
   static let duplicatePosting = Refusal.Code(
     "invoice.duplicate_posting",
     "this unit posted another amount under this id: compare your voucher with the invoice's trail")
@@ -45,7 +45,7 @@ extension InvoiceContract {
   static let postingNotFound = Refusal.Code(
     "invoice.posting_not_found", "only the unit that posted revokes a posting, by its posting id")
   static let locked = Refusal.Code(
-    "invoice.locked", "ask the organisation named to unlock it, or wait until the lock expires")
+    "invoice.locked", "ask the named organisation to unlock it, or wait until the lock expires")
   static let notLocked = Refusal.Code(
     "invoice.not_locked", "there is no lock to release: it was never set, released or has expired")
   static let lockExpiry = Refusal.Code(
@@ -54,16 +54,16 @@ extension InvoiceContract {
     "invoice.locked_long",
     "your organisation holds an invoice for 30 days in all: post it, or let others use it")
   static let alreadyExchanged = Refusal.Code(
-    "invoice.already_exchanged", "the invoice was exchanged for the paper invoice named")
+    "invoice.already_exchanged", "the invoice was exchanged for the named paper invoice")
   static let settlementEnded = Refusal.Code(
     "invoice.settlement_ended",
-    "the settlement named was revoked or refunded: reverse the invoice, and issue a new one")
+    "the named settlement was revoked or refunded: reverse the invoice, and issue a new one")
   static let underWay = Refusal.Code(
-    "invoice.under_way", "wait until the packet named is acknowledged or compensated")
+    "invoice.under_way", "wait until the named packet is acknowledged or compensated")
   static let notSettled = Refusal.Code(
-    "invoice.not_settled", "pay only after the place named has acknowledged the posting")
+    "invoice.not_settled", "pay only after the named external system has acknowledged the posting")
   static let notPlace = Refusal.Code(
-    "invoice.not_place", "send reports and comparisons over a channel to a place without a chain")
+    "invoice.not_place", "send reports and comparisons over a channel to an external system")
   static let otherOrigin = Refusal.Code(
     "invoice.other_origin",
     "only the chain that recorded the invoice changes this: send it a packet if you are on another")

@@ -50,7 +50,7 @@ public enum PublicationContract {
     "publication.fixed", "an approved rule or plan does not change: publish a new one")
 
   static let otherSort = Refusal.Code(
-    "publication.other_sort", "a publication keeps the sort named: publish a new one")
+    "publication.other_sort", "a publication cannot change its sort: publish a new one")
 
   /// P1. Title and days are well formed.
   @Sendable static func check(_ facts: PublicationFacts) throws(Refusal) {

@@ -62,23 +62,23 @@ public enum Records {
     "record.content", "seal the content and attach the ciphertext that the call names")
   static let notKeeper = Refusal.Code(
     "record.not_keeper",
-    "only a member with the chain's index key who may read the record says whom it concerns")
+    "only an index-key holder that may read the record can link it to a person or unit")
   static let sameMember = Refusal.Code(
-    "record.same_member", "another member than the one named must do this")
+    "record.same_member", "a member other than the named one must do this")
   static let wrongStatus = Refusal.Code(
-    "record.wrong_status", "the record has the status named, in which this cannot be done")
+    "record.wrong_status", "this cannot be done while the record has the named status")
   static let newerVersion = Refusal.Code(
     "record.newer_version", "the record was changed since: look at it again, then decide")
   static let period = Refusal.Code(
     "record.period", "a period ends on the day on which it begins or later")
   static let otherSubject = Refusal.Code(
-    "record.other_subject", "a new version concerns whom the record concerns: leave them out")
+    "record.other_subject", "an update cannot change the subjects: omit them")
   public static let notArrived = Refusal.Code(
     "record.not_arrived",
     "this packet did not bring the record's present contents: 'show' names the one that did")
   static let inUse = Refusal.Code(
-    "record.in_use", "the record named rests on this one: end that first, by its own steps")
+    "record.in_use", "the named record depends on this one: end it first, by its own steps")
   static let noSubject = Refusal.Code(
     "record.no_subject",
-    "a member with the chain's index key says first whom it concerns: 'yilian invoice attribute'")
+    "an index-key holder must first link it to a person: 'yilian invoice attribute'")
 }

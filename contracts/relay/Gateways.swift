@@ -132,11 +132,11 @@ extension RelayContract {
 
   static let leadsToPlace = Refusal.Code(
     "relay.leads_to_place",
-    "nothing is proven of a place without a chain: its gateway member deposits and settles")
+    "an external system gives no proofs: its gateway member deposits and settles packets")
   static let leadsToChain = Refusal.Code(
-    "relay.leads_to_chain", "bring the other chain's proof: a member's word is not enough")
+    "relay.leads_to_chain", "submit the other chain's proof: an unverified report is not enough")
   static let notGateway = Refusal.Code(
-    "relay.not_gateway", "only the member that the value names speaks for the place")
+    "relay.not_gateway", "only the named gateway member acts for the external system")
   static let otherDocument = Refusal.Code(
     "relay.other_document",
     "another document of this id became the packet that the value names: use an id of its own")

@@ -16,22 +16,22 @@ extension RelayContract {
   static let malformed = Refusal.Code(
     "relay.malformed", "correct the field as docs/spec/20-relay.md describes it")
   static let unknownChain = Refusal.Code(
-    "relay.unknown_chain", "a joint decision must trust the chain first")
+    "relay.unknown_chain", "a governance proposal must trust the chain first")
   static let otherRevision = Refusal.Code(
     "relay.other_revision", "the trust in that chain was renewed: name its record's revision")
   static let clientFrozen = Refusal.Code(
     "relay.client_frozen",
-    "the other chain finalised headers that exclude each other: "
-      + "a joint decision must trust it again")
+    "the other chain finalized conflicting headers: a governance proposal must trust it again")
   static let clientExpired = Refusal.Code(
     "relay.client_expired",
-    "no header came within the trusting period: renew the trust by a joint decision")
+    "no header arrived within the trusting period: renew the trust by a governance proposal")
   static let knownHeader = Refusal.Code(
     "relay.known_header", "nothing to do: the header is known")
   static let unknownHeader = Refusal.Code(
     "relay.unknown_header", "submit the header first")
   static let unknownEpoch = Refusal.Code(
-    "relay.unknown_epoch", "submit a header of the newest epoch known, or what leads on from it")
+    "relay.unknown_epoch",
+    "submit a header of the newest known epoch, or the epoch links that follow it")
   static let notProven = Refusal.Code(
     "relay.not_proven",
     "fetch header, certificate and proof from an honest node: the value says "
@@ -41,9 +41,10 @@ extension RelayContract {
     "wait until this chain's clock is near the header's; if the header is not after the time "
       + "that the decision names, renew the trust in that chain")
   static let unknownChannel = Refusal.Code(
-    "relay.unknown_channel", "a joint decision must open the channel first")
+    "relay.unknown_channel", "a governance proposal must open the channel first")
   static let channelClosed = Refusal.Code(
-    "relay.channel_closed", "a joint decision closed the channel: what is under way is settled")
+    "relay.channel_closed",
+    "a governance proposal closed the channel: packets in flight are still settled")
   static let otherChain = Refusal.Code(
     "relay.other_chain", "the channel does not lead from or to this chain: see its terms")
   static let otherChannel = Refusal.Code(
@@ -71,7 +72,7 @@ extension RelayContract {
   static let alreadyReceived = Refusal.Code(
     "relay.already_received", "nothing to do: the packet was received or skipped")
   static let outOfOrder = Refusal.Code(
-    "relay.out_of_order", "bring the packet with the sequence named first")
+    "relay.out_of_order", "submit the packet with the named sequence first")
   static let late = Refusal.Code(
     "relay.late",
     "the timeout has passed: skip the packet and time it out at its source, or let it lapse if it "
@@ -96,7 +97,7 @@ extension RelayContract {
     "this channel has reached its limit of recorded faults: open one with other routers")
   static let otherIdentity = Refusal.Code(
     "relay.other_identity",
-    "state who submits it here, and the keys with which both chains have registered the members")
+    "state the submitting member on this chain, and the members' registered keys on both chains")
   static let notSigned = Refusal.Code(
     "relay.not_signed",
     "sign the statement's bytes with both keys, each in the suite of its own chain")

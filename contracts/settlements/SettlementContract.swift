@@ -89,12 +89,12 @@ public enum SettlementContract {
     "the shares of fund, account, cash and others do not make the total: correct the amounts")
   static let otherInvoice = Refusal.Code(
     "settlement.other_invoice",
-    "neither names the other, or the settlement has the invoice named: link what belongs together")
+    "neither names the other, or the settlement has the named invoice: link a matching pair")
   static let posted = Refusal.Code(
     "settlement.posted",
-    "the unit named has reimbursed a part of its invoice: have it revoke the posting first")
+    "the named unit has reimbursed a part of its invoice: have it revoke the posting first")
   static let claimed = Refusal.Code(
-    "settlement.claimed", "the fund pays the claim named for it: annul or recover that claim first")
+    "settlement.claimed", "the fund pays the named claim for it: annul or recover that claim first")
   static let known = Refusal.Code(
     "settlement.known", "a settlement of this id was uploaded: upload the next one")
   static let unknown = Refusal.Code(

@@ -45,15 +45,16 @@ public enum StatementContract {
     registers: [(name, handler), (Standing.agency, handler)])
 
   static let sumsDiffer = Refusal.Code(
-    "statement.sums_differ", "the line named does not follow from the others: correct the figures")
+    "statement.sums_differ", "the named line does not follow from the others: correct the figures")
   static let unknownRecipient = Refusal.Code(
     "statement.unknown_recipient",
     "name an organisation, or an institution for which a register names one")
   static let due = Refusal.Code(
     "statement.due", "give the recipient at least three days to answer, and at most a year")
-  static let noReason = Refusal.Code("statement.no_reason", "say what is wrong with the statement")
+  static let noReason = Refusal.Code(
+    "statement.no_reason", "give the reason for disputing the statement")
   static let notDue = Refusal.Code(
-    "statement.not_due", "the recipient can answer until the time named: wait for that")
+    "statement.not_due", "the recipient can answer until the named time: wait for that")
 
   @Sendable private static func check(_ facts: StatementFacts) throws(Refusal) { try facts.check() }
 

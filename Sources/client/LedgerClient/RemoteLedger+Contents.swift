@@ -108,7 +108,7 @@ extension RemoteLedger {
 
   func recordHead(_ value: ProvenValue) throws(LedgerClientFault) -> RecordHead {
     guard let head = Records.head(of: value.value) else {
-      throw .notProven(.malformedPart("\(value.asset) is no record"))
+      throw .notProven(.malformedPart("\(value.asset) is not a record"))
     }
     return head
   }

@@ -20,8 +20,8 @@ extension RemoteLedger {
     guard let index = try await newestIndex(for: identity) else {
       throw .refused(
         code: "registry.no_index_key", field: "member", value: identity.member,
-        remedy: "act as a member who has the chain's index key, or have it given to this one: "
-          + "'yilian governance propose --give-index-key'")
+        remedy: "act as an index-key holder, or have the key given to this member: 'yilian "
+          + "governance propose --give-index-key'")
     }
     return index
   }
@@ -73,7 +73,7 @@ extension RemoteLedger {
       } catch {
         throw .refused(
           code: "registry.index_key_differs", field: "former", value: "\(generation)",
-          remedy: "the newest index key does not open this former one: ask who proposed it")
+          remedy: "the newest index key does not open this former one: ask the proposer")
       }
     }
     return formers

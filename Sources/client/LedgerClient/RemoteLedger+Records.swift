@@ -151,7 +151,7 @@ extension RemoteLedger {
     let answer = try await value(of: asset)
     guard let value = answer.fact else { return (nil, answer) }
     guard let record = BuiltinContracts.record(value.value, in: asset.namespace) else {
-      throw .notProven(.malformedPart("\(asset) is no record"))
+      throw .notProven(.malformedPart("\(asset) is not a record"))
     }
     return (record.isAnnulled ? nil : record, answer)
   }

@@ -24,7 +24,7 @@ extension SealingFault: CustomStringConvertible {
       "the key that \(grantor) wrapped for \(member) does not open the content: "
         + "ask \(grantor) to revoke and authorise again"
     case .otherContent(let digest): "the node sent something else than content \(digest)"
-    case .otherCommitment: "the content is not what was committed to on the ledger"
+    case .otherCommitment: "the content does not match its commitment on the ledger"
     case .cryptography(let fault): "\(fault)"
     }
   }

@@ -25,7 +25,7 @@ public enum RenderingFault: Error, Hashable, Sendable, CustomStringConvertible {
     case .badStyle(let path, let setting):
       "in the style \(path), '\(setting)' is missing, unknown or out of range"
     case .unusableFont(let path):
-      "\(path) is no TrueType font: install fonts-lxgw-wenkai, or correct the style"
+      "\(path) is not a TrueType font: install fonts-lxgw-wenkai, or correct the style"
     case .tooLarge: "the record is too large for a layout file: download the originals instead"
     case .packingFailed: "the OFD file could not be packed: check the free memory and retry"
     }

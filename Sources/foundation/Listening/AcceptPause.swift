@@ -20,7 +20,7 @@ public final class AcceptPause: ChannelInboundHandler {
     guard !isPaused else { return }
     isPaused = true
     logger.warning(
-      "no connection can be accepted, tried again in a second", metadata: ["reason": "\(error)"])
+      "cannot accept connections, retrying in a second", metadata: ["reason": "\(error)"])
     read(false, context)
     context.eventLoop.assumeIsolated().scheduleTask(in: Self.pause) {
       self.isPaused = false

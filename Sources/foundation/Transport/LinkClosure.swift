@@ -23,7 +23,7 @@ extension LinkClosure: CustomStringConvertible {
     switch self {
     case .refused(let refusal): "refused: \(refusal)"
     case .refusedByPeer(let code):
-      "the peer says it refused: \(LinkRefusal(rawValue: code).map { "\($0)" } ?? "code \(code)")"
+      "the peer refused: \(LinkRefusal(rawValue: code).map { "\($0)" } ?? "code \(code)")"
     case .closedByPeer: "closed by the peer"
     case .silent: "silent for too long"
     case .notReading: "the peer does not read"

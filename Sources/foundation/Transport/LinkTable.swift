@@ -203,7 +203,7 @@ final class LinkTable: Sendable {
     }
     guard let untold else { return }
     logger.info(
-      "connections from outside became no link",
+      "inbound connections failed to become links",
       metadata: ["count": "\(untold)", "last": "\(closure)", "address": "\(address)"])
   }
 
@@ -282,7 +282,7 @@ final class LinkTable: Sendable {
     record.warned(at: now)
     guard record.mayLog(.ownKeyIsShared, now: now) else { return }
     logger.error(
-      "another process uses this node's key, as a peer says: stop one of them",
+      "a peer reports another process using this node's key: stop one of them",
       metadata: ["peer": "\(peer)"])
   }
 

@@ -44,16 +44,16 @@ extension Refusal.Code {
     "this member used the key for another transaction: choose a new key for new content")
   public static let rolledBack = Self(
     "transaction.rolled_back",
-    "another call of this all-or-nothing transaction was refused: fix that one, submit all again")
+    "another call of this all-or-nothing transaction was refused: fix that call and resubmit")
   public static let unknownMember = Self(
     "registry.unknown_member", "use the id of a member that is registered on this chain")
   public static let memberNotValid = Self(
     "registry.member_not_valid", "the member's validity has ended or not begun: renew it")
   public static let memberSuspended = Self(
-    "registry.member_suspended", "a joint decision suspended the member: ask to be reinstated")
+    "registry.member_suspended", "a governance proposal suspended the member: ask to be reinstated")
   public static let organisationSuspended = Self(
     "registry.organisation_suspended",
-    "a joint decision suspended the member's organisation: ask to be reinstated")
+    "a governance proposal suspended the member's organisation: ask to be reinstated")
   public static let validTooLong = Self(
     "transaction.valid_too_long",
     "choose a last height at most \(Limits.validityBlocks) blocks after the newest")
@@ -63,15 +63,15 @@ extension Refusal.Code {
     "contract.not_permitted", "ask for one of the roles that this method needs")
   public static let restricted = Self(
     "contract.restricted",
-    "a joint decision lets only some call this method: see governance.permissions/current")
+    "a governance proposal restricts this method: see governance.permissions/current")
   public static let outsideRegion = Self(
     "contract.outside_region", "a member acts only for its own administrative region")
   public static let otherRegister = Self(
     "contract.other_register",
-    "only the organisation named speaks for these names: 'yilian register list' shows all")
+    "only the named organisation is responsible for these names: 'yilian register list' shows all")
   public static let notDecided = Self(
     "contract.not_decided",
-    "a joint decision must annul the record first: 'yilian governance propose --annul'")
+    "a governance proposal must annul the record first: 'yilian governance propose --annul'")
   public static let unknownContract = Self(
     "contract.unknown_contract", "see the node's API description for the contracts of this chain")
   public static let unknownMethod = Self(

@@ -38,8 +38,8 @@ extension LedgerFault: CustomStringConvertible {
       "the data directory belongs to chain \(found), the genesis document to \(expected): use that "
         + "chain's genesis document, or another data directory"
     case .otherFormat:
-      "another version wrote the data directory, in another format: go on with the programs that "
-        + "wrote it, and read 'Format changes' in CHANGELOG.md"
+      "another version wrote the data directory, in another format: continue with the programs "
+        + "that wrote it, and read 'Format changes' in CHANGELOG.md"
     case .inconsistent(let what, let place, let expected, let found):
       "the stored ledger contradicts itself: \(what) at \(place) should be \(expected), is \(found)"
     case .notNext(let what, let height, let expected, let found):

@@ -52,7 +52,7 @@ extension ProofFault: CustomStringConvertible {
       "the link from epoch \(epoch) to the next is broken: \(reason)"
     case .notLinked(let height): "header \(height) does not follow from the one before"
     case .contradiction(let field, let value): "its header contradicts itself: \(field) is \(value)"
-    case .notFinalised(let reason): "its header is not finalised: \(reason)"
+    case .notFinalised(let reason): "its header is not finalized: \(reason)"
     case .notInIndex(let asset): "\(asset) is not in the index as claimed"
     case .absenceNotShown(let asset): "it does not show that \(asset) is absent"
     case .wrongValue(let asset): "the value of \(asset) is not the one the ledger commits to"

@@ -69,7 +69,7 @@ public struct ProvenTrail: Sendable {
     if let after {
       guard previous == after.previous else {
         throw .brokenTrail(
-          asset, sequence: newest, reason: "it is not what event \(after.sequence) follows from")
+          asset, sequence: newest, reason: "it is not the predecessor of event \(after.sequence)")
       }
     } else {
       guard previous == current.leaf.head,

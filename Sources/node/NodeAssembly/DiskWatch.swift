@@ -23,7 +23,7 @@ struct DiskWatch: Sendable {
       if free < Self.warnedBytes, !isWarned {
         isWarned = true
         logger.warning(
-          "the device is nearly full: below 1 GiB the node writes nothing more",
+          "the device is nearly full: below 1 GiB the node stops writing",
           metadata: ["free": "\(free >> 20) MiB"])
       } else if free > Self.calmBytes {
         isWarned = false

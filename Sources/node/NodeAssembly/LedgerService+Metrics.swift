@@ -58,7 +58,7 @@ extension LedgerService {
       "yilian_heartbeat_seconds", "Time between two blocks of an idle chain.",
       Duration.milliseconds(admission.heartbeatMs))
     page.gauge("yilian_log_records", "Records in the operation log.", status.logSize)
-    page.gauge("yilian_epoch", "Period of office of the validators.", status.epoch)
+    page.gauge("yilian_epoch", "The current epoch of the validator set.", status.epoch)
     page.gauge("yilian_validators", "Validators of the epoch.", status.validators)
     page.gauge("yilian_rules_version", "Version of the rules in force.", status.rulesVersion)
     page.gauge("yilian_rules_known", "Newest rules that this program has.", status.rulesKnown)
@@ -164,14 +164,14 @@ extension LedgerService {
 
   private func addFaultsOfPeers(to page: inout Exposition) {
     let (counts, links) = (watch.counts, links.metrics)
-    page.counter("yilian_evidence_total", "Lies of validators that were proven.", counts.evidence)
+    page.counter("yilian_evidence_total", "Proven equivocations by validators.", counts.evidence)
     page.counter("yilian_invalid_blocks_total", "Invalid proposed blocks.", counts.invalidBlocks)
     page.counter("yilian_catch_up_requests_total", "Requests for peers' blocks.", counts.catchUps)
     page.gauge(
       "yilian_shared_keys", "Peers whose key several processes use.",
       links.peers.values.count(where: \.isKeyShared))
     page.gauge(
-      "yilian_own_key_shared", "Peers that say another process uses this node's key.",
+      "yilian_own_key_shared", "Peers that report another process using this node's key.",
       links.peers.values.count(where: \.saysOwnKeyIsShared))
     page.counter(
       "yilian_refused_messages_total", "Messages of peers that were refused.",

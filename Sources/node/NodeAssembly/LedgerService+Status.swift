@@ -136,7 +136,7 @@ extension LedgerService {
     let (complaining, shared) = (names(\.saysOwnKeyIsShared), names(\.isKeyShared))
     return [
       complaining.isEmpty
-        ? "" : "another process uses this node's key, says \(complaining): stop one of them",
+        ? "" : "another process uses this node's key, reports \(complaining): stop one of them",
       shared.isEmpty ? "" : "several processes use the key of \(shared)",
     ].filter { !$0.isEmpty }.joined(separator: "; ")
   }
@@ -178,7 +178,7 @@ extension LedgerService {
   private func standstill(_ overview: Overview, seconds: UInt64) -> String {
     let missing = overview.unlinked.joined(separator: ", ")
     if missing.isEmpty {
-      return "no new block for \(seconds) s, though all validators are linked: see what they say"
+      return "no new block for \(seconds) s, though all validators are linked: check their status"
     }
     // Nobody tells an observer that it was removed: its links end with that decision.
     return overview.validator == nil && overview.isCutOff
@@ -191,15 +191,17 @@ extension LedgerService {
   private var notRegistered: String {
     let epoch = ledger.epoch.number
     if allowed.registers(name) {
-      return "nobody links this node: epoch \(epoch) registers another key for \(name). Give it "
+      return
+        "no peer links to this node: epoch \(epoch) registers another key for \(name). Give it "
         + "that one with 'yilian node key'"
     }
     // Who has blocks was linked before.
     return ledger.tip == nil
-      ? "nobody links this node: epoch \(epoch) does not register it. Propose 'yilian governance "
-        + "propose ID --add-observer \(name) KEY', or check its 'peers' in node.json if that is "
-        + "decided already"
-      : "nobody links this node: epoch \(epoch) no longer registers it. Stop it if it was removed "
-        + "on purpose, or propose 'yilian governance propose ID --add-observer \(name) KEY'"
+      ? "no peer links to this node: epoch \(epoch) does not register it. Propose 'yilian "
+        + "governance propose ID --add-observer \(name) KEY', or check its 'peers' in node.json "
+        + "if that is decided already"
+      : "no peer links to this node: epoch \(epoch) no longer registers it. Stop it if it was "
+        + "removed on purpose, or propose 'yilian governance propose ID --add-observer \(name) "
+        + "KEY'"
   }
 }

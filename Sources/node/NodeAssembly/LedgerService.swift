@@ -252,7 +252,7 @@ struct LedgerService: NodeService {
     guard !overflow else {
       throw Problem(
         "request.invalid", status: 400, field: "from", value: "\(position)",
-        remedy: "no log has this position: go on after the last record")
+        remedy: "no log has this position: continue after the last record")
     }
     guard await logged.wait(for: size, milliseconds: waitMs) else { return [] }
     // A feed may last for days: who asks is judged as of now.
@@ -340,13 +340,13 @@ struct LedgerService: NodeService {
     guard isProven, ledger.tip != nil else {
       throw Problem(
         "node.not_proven_yet", status: 503, field: "at_least", value: "\(height)",
-        remedy: "no finalised header commits to this height yet: ask again", retryAfter: 1)
+        remedy: "no finalized header commits to this height yet: ask again", retryAfter: 1)
     }
   }
 
   private func anchor() throws(LedgerFault) -> Ledger.Anchor {
     guard let anchor = try ledger.anchor() else {
-      throw .notAvailable(what: "a finalised header")
+      throw .notAvailable(what: "a finalized header")
     }
     return anchor
   }

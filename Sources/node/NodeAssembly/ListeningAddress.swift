@@ -38,7 +38,7 @@ struct ListeningAddress: Sendable, CustomStringConvertible {
     case EADDRINUSE:
       "another process listens at \(self): stop it, or name another port in node.json"
     case EADDRNOTAVAIL:
-      "\(self) is no address of this machine: name one of its own in node.json"
+      "\(self) is not an address of this machine: name one of its own in node.json"
     case EACCES: "not allowed to listen at \(self): name a port from 1024 on in node.json"
     default: "\(self): \(error)"
     }

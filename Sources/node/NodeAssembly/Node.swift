@@ -72,14 +72,15 @@ public final class Node: Service {
     setLogLevel(parts.configuration.level)
     if !parts.isValidator {
       logger.notice(
-        "this key is no validator's: the node follows as an observer, if the chain registers it",
+        "this key is not a validator's: the node follows as an observer, if the chain registers it",
         metadata: ["key": "\(parts.id)", "epoch": "\(parts.ledger.epoch.number)"])
     }
     if parts.isValidator, (try? parts.ledger.mayHaveForgotten()) ?? false {
       logger.warning(
         """
         the data may be older than this node's last vote, as it was emptied, cut or copied: the \
-        node does not vote before enough others have told their view and a block above it is final
+        node does not vote before enough others have reported their view and a block above it is \
+        final
         """)
     }
     let stages = Stages()
@@ -170,7 +171,7 @@ public final class Node: Service {
             let isBehind = watch.overview?.catchingUpTo != nil
             if !isBehind, !allowed.contains(PeerKey(parts.id.key)) {
               logger.warning(
-                "no node of this epoch has this key: nobody links it",
+                "no node of this epoch has this key: no peer links to this node",
                 metadata: ["key": "\(parts.id)", "epoch": "\(epoch.number)"])
             }
             try admission.refresh()
@@ -319,7 +320,7 @@ public final class Node: Service {
         links.recheck()
         if error.isFullDevice {
           logger.critical(
-            "nothing more is written, reads go on: the node stops once there is room for a start",
+            "writing stopped, reads continue: the node stops once there is room for a start",
             metadata: ["reason": "\(error)"])
           await diskWatch.waitForRoom()
         }

@@ -31,12 +31,13 @@ extension NodeFault {
     case .journal(let number, let fault):
       "record \(number) of the consensus journal cannot be read: \(fault). \(replaceData)"
     case .state(.unavailable(let reason)):
-      "what is stored cannot be read: \(reason). If the next start says so too: \(replaceData)"
+      "stored data cannot be read: \(reason). If the next start reports the same: \(replaceData)"
     case .state(let fault): "\(fault)"
     case .signing(let fault): "cannot sign: \(fault)"
-    case .safetyBreach(let breach): "more validators lied than the chain bears: \(breach)"
+    case .safetyBreach(let breach):
+      "more validators are Byzantine than the chain tolerates: \(breach)"
     case .diverged(let height, let expected, let found):
-      "a quorum came to another state at height \(height) than this node: index root "
+      "a quorum reached another state at height \(height) than this node: index root "
         + "\(expected.indexRoot) and log root \(expected.logRoot), here \(found.indexRoot) and "
         + "\(found.logRoot). Compare this program's version with that of the others. If it is the "
         + "same, the data is wrong: \(replaceData)"
@@ -59,11 +60,12 @@ extension NodeFault {
     let signers = second.signers.filter { first?.signers.contains($0) ?? true }
     let validators = (try? ledger.epoch(second.subject.epoch))?.validators.validators ?? []
     let names = signers.map { validators.indices.contains($0) ? validators[$0].name : "\($0)" }
-    return "the chain has two histories: \(names.joined(separator: ", ")) signed both, at "
-      + "\(place), in view \(second.subject.view) of epoch \(second.subject.epoch). An old copy of "
-      + "their data was put back, or they lied. Keep the data directories of all validators. Let "
-      + "their operators agree on one history ('yilian network status' shows each node's height); "
-      + "nodes that have the other one start again without their data directory"
+    return
+      "the chain has two histories: \(names.joined(separator: ", ")) signed both, at \(place), "
+      + "in view \(second.subject.view) of epoch \(second.subject.epoch). An old copy of their "
+      + "data was put back, or they equivocated. Keep the data directories of all validators. "
+      + "Let their operators agree on one history ('yilian network status' shows each node's "
+      + "height); nodes that have the other one start again without their data directory"
   }
 
   /// A block of the newest, or a proposed one.

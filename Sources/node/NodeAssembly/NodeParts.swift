@@ -216,7 +216,8 @@ struct NodeParts {
         switch error {
         case .wrongPassphrase:
           "the passphrase in \(passphraseFile.path) does not open it: put the right one there"
-        case .malformedKeyFile(let reason): "\(reason): put back what 'yilian key create' made"
+        case .malformedKeyFile(let reason):
+          "\(reason): restore the file that 'yilian key create' made"
         default: "\(error)"
         }
       throw NodeFault.key(path: path.path, reason: reason)
@@ -242,7 +243,7 @@ struct NodeParts {
         else {
           throw .malformed(
             path: home.appending(path: NodeConfiguration.fileName).path,
-            reason: "the key of peer \(peer.name) is no public key of suite \(suite.id.name): "
+            reason: "the key of peer \(peer.name) is not a public key of suite \(suite.id.name): "
               + "'yilian governance nodes' shows it")
         }
         address.key = PeerKey(key.encoded)

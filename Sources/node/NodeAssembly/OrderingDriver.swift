@@ -298,7 +298,7 @@ final class OrderingDriver {
     case .epochBegan(let number):
       logger.notice("epoch began", metadata: ["epoch": "\(number)"])
     case .joining(let height):
-      logger.notice("takes over a state from the other nodes", metadata: ["height": "\(height)"])
+      logger.notice("fetching a state snapshot from other nodes", metadata: ["height": "\(height)"])
     case .joined(let height):
       logger.notice(
         "joined: this node holds the ledger from the next block on",
@@ -306,7 +306,7 @@ final class OrderingDriver {
     case .damaged(let height, let fault):
       guard let leftOut = worthTelling(nil, "damaged") else { return }
       logger.error(
-        "a stored block is damaged: it is repaired with what is left or with a peer's copy",
+        "a stored block is damaged: it is repaired from the remaining data or a peer's copy",
         metadata: ["height": "\(height)", "reason": "\(fault)", Self.leftOut: "\(leftOut)"])
     case .repaired(let height):
       guard let leftOut = worthTelling(nil, "repaired") else { return }
@@ -316,7 +316,7 @@ final class OrderingDriver {
     case .beyondRepair(let height, let fault):
       guard let leftOut = worthTelling(nil, "beyond repair") else { return }
       logger.critical(
-        "what is stored is damaged, and no peer can repair it: \(NodeFault.replaceData)",
+        "stored data is damaged, and no peer can repair it: \(NodeFault.replaceData)",
         metadata: ["height": "\(height)", "reason": "\(fault)", Self.leftOut: "\(leftOut)"])
     case .forgotten(let view):
       logger.critical(
@@ -331,7 +331,7 @@ final class OrderingDriver {
         metadata: ["above view": "\(view)"])
     case .inspected(let height):
       logger.info(
-        height == 1 ? "every stored block was looked at" : "looks through stored blocks",
+        height == 1 ? "scan of stored blocks finished" : "scanning stored blocks",
         metadata: ["down to": "\(height)"])
     }
   }
@@ -351,6 +351,6 @@ extension Problem {
 
   private static let registryChanged = Problem(
     "transaction.registry_changed", status: 409, field: "member", value: "",
-    remedy: "the member's key or standing has just changed: sign with the key that is registered "
-      + "now", retryAfter: nil)
+    remedy: "the member's key or status has just changed: sign with the key that is registered now",
+    retryAfter: nil)
 }

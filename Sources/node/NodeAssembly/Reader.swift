@@ -108,10 +108,10 @@ struct Reader: Sendable {
     guard let member else {
       return Problem(
         "query.not_signed", status: 401, field: "authorization", value: what,
-        remedy: "only members are told: say who asks ('--as MEMBER' or '--key FILE')")
+        remedy: "only members may query this: identify the caller ('--as MEMBER' or '--key FILE')")
     }
     return Problem(
       "query.not_permitted", status: 403, field: "member", value: "\(member.id) asks for \(what)",
-      remedy: "ask as a member whom it names, or as an auditor")
+      remedy: "query as a member that it names, or as an auditor")
   }
 }

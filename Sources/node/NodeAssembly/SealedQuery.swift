@@ -86,7 +86,7 @@ struct SealedQuery: Sendable {
     else {
       throw Problem(
         "query.unknown_use", status: 404, field: "use", value: use.key,
-        remedy: "call 'authorisation.use' first, and name the use in the question")
+        remedy: "call 'authorisation.use' first, and name the use in the query")
     }
     guard kind.opens(state.value, opening) else {
       throw Problem(

@@ -35,7 +35,7 @@ extension WireSignedQuery {
     guard distance <= Self.windowMs else {
       throw Problem(
         "query.out_of_time", status: 401, field: "time_ms", value: "\(timeMs)",
-        remedy: "the node's clock says \(nowMs): sign the question again, and set the clock")
+        remedy: "the node's clock says \(nowMs): sign the query again, and set the clock")
     }
     try admission.checkStanding(of: member)
     return member

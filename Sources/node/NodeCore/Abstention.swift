@@ -71,7 +71,7 @@ struct Abstention {
       } else if let view = highestView(in: epoch, without: me) {
         "a final block above view \(view) of epoch \(epoch.number)"
       } else if count < needed {
-        "\(needed - count) more validators to tell their view"
+        "\(needed - count) more validators to report their view"
       } else {
         "the epoch that the others are in"
       }
@@ -96,8 +96,8 @@ struct Abstention {
       + "quorum remembers its votes. Do that only if "
       + (isRemembered
         ? "all other validators have all their data"
-        : "no newer data of a validator is left anywhere: what only lost data had is gone then. "
-          + "After a restore, write the file with 'yilian node resume'")
+        : "no newer data of a validator is left anywhere: anything that only the lost data "
+          + "held is then gone. After a restore, write the file with 'yilian node resume'")
   }
 }
 

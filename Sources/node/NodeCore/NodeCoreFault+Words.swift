@@ -6,7 +6,8 @@ extension NodeCoreFault: CustomStringConvertible {
       "record \(number) of the consensus journal cannot be read: \(fault)"
     case .state(let fault): "\(fault)"
     case .signing(let fault): "the node cannot sign: \(fault)"
-    case .safetyBreach(let breach): "more validators lied than the chain can bear: \(breach)"
+    case .safetyBreach(let breach):
+      "more validators are Byzantine than the chain tolerates: \(breach)"
     case .diverged(let height, let expected, let found):
       "the others executed height \(height) to another state: \(expected), here \(found)"
     }

@@ -85,7 +85,7 @@ public struct RESTGateway: Gateway {
     settlement.id = WireGatewayDocumentId(id)
     settlement.outcome = WireGatewayOutcome(outcome)
     guard case .settled(settlement) = try await ask(.settle(settlement)) else {
-      throw .violation(reason: "\(id) was not settled as told")
+      throw .violation(reason: "\(id) was not settled as requested")
     }
   }
 

@@ -137,10 +137,10 @@ extension EnvelopeFault: CustomStringConvertible {
     case .malformed(let message, let reason): "the bytes are not a \(message) in JSON: \(reason)"
     case .tooLarge(let bytes, let limit): "\(bytes) bytes; at most \(limit) are allowed"
     case .wrong(let field, let value):
-      "\(field) is '\(value)', which is not what is configured here: compare names, keys and "
-        + "version of both ends"
+      "\(field) is '\(value)', which differs from the configuration here: compare names, keys "
+        + "and version of both ends"
     case .notSigned(let name):
-      "the signature is not \(name)'s over this, in answer to what was asked"
+      "the signature is not \(name)'s over this answer to the request"
     case .notOpened(let fault): "it does not open with the own sealing key: \(fault)"
     case .cryptography(let fault): "\(fault)"
     }

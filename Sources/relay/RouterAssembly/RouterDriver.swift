@@ -262,7 +262,7 @@ actor RouterDriver {
     switch note {
     case .blamed(let router, let channel, let reason):
       logger.warning(
-        "another router brought something wrong",
+        "another router sent invalid data",
         metadata: ["router": "\(router)", "channel": "\(channel)", "reason": "\(reason)"])
     case .silent(let router, let channel, let question):
       logger.info(

@@ -22,9 +22,9 @@ public enum RouterHomeFault: Error, Sendable, CustomStringConvertible {
     switch self {
     case .layout(let fault): "\(fault)"
     case .files(let fault): "\(fault)"
-    case .genesis(let path, let reason): "\(path) is no usable genesis document: \(reason)"
+    case .genesis(let path, let reason): "\(path) is not a usable genesis document: \(reason)"
     case .key(let path, let reason): "cannot open the key file \(path): \(reason)"
-    case .node(let url, let reason): "\(url) is no address of a node: \(reason)"
+    case .node(let url, let reason): "\(url) is not the address of a node: \(reason)"
     case .system(let channel, let reason): "the system of gateway \(channel): \(reason)"
     case .links(let reason): "links to other routers cannot be served: \(reason)"
     }

@@ -21,13 +21,13 @@ extension StatusServer {
   private func addChannels(to page: inout Exposition) {
     let (counts, channels, stalled) = (watch.counts, watch.overview, watch.stalled)
     page.counter(
-      "yilian_router_calls_total", "Calls carried out on the own chain.",
+      "yilian_router_calls_total", "Calls executed on the router's own chain.",
       counts.done.samples(by: "method"))
     page.counter(
       "yilian_router_refused_total", "Calls that the own chain refused.",
       counts.refused.samples(by: "code"))
     page.counter("yilian_router_blamed_total", "Wrong answers of other routers.", counts.blamed)
-    page.counter("yilian_router_silent_total", "Questions without an answer.", counts.silent)
+    page.counter("yilian_router_silent_total", "Queries without an answer.", counts.silent)
     page.gauge(
       "yilian_router_unsettled", "Packets of the own chain that wait to be settled.",
       channels.compactMap { each in each.unsettled.map { Sample(["channel": each.channel], $0) } })

@@ -130,9 +130,10 @@ final class SystemBridge: Sendable {
       }
       if before == nil, let now {
         logger.warning(
-          "a place is waited for", metadata: ["channel": "\(channel)", "reason": "\(now.reason)"])
+          "waiting for external system",
+          metadata: ["channel": "\(channel)", "reason": "\(now.reason)"])
       } else if before != nil, now == nil {
-        logger.info("a place answers", metadata: ["channel": "\(channel)"])
+        logger.info("external system reachable", metadata: ["channel": "\(channel)"])
       }
     }
   }

@@ -39,7 +39,7 @@ public struct ChannelView: Hashable, Sendable {
   /// Why nothing can be proven from the other chain; `nil` if it can.
   var obstacle: String? {
     if let client, !client.conflict.isEmpty {
-      return "frozen: \(chain.name) contradicted itself; decide whom to trust"
+      return "frozen: \(chain.name) contradicted itself; decide which headers to trust"
     }
     if timeMs > knownMs, timeMs - knownMs > chain.trustingMs {
       return "expired: \(chain.name) was silent for too long; trust it again"
@@ -51,7 +51,7 @@ public struct ChannelView: Hashable, Sendable {
   public func obstacleToSending(_ type: String) -> String? {
     if terms.closed { return "closed by decision" }
     guard terms.messageTypes.contains(type) else {
-      return "its terms have no \(type): a joint decision must add it"
+      return "its terms have no \(type): a governance proposal must add it"
     }
     return obstacle
   }

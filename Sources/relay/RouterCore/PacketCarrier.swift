@@ -69,7 +69,7 @@ public struct PacketCarrier: Sendable {
       return carried
     }
     guard content.isContent(of: sent.packet, suite: suite) else {
-      carried.withheld = "the content is not what its sender committed to"
+      carried.withheld = "the content does not match its sender's commitment"
       return carried
     }
     let sealed = try seal(

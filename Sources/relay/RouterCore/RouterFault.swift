@@ -67,7 +67,7 @@ extension RouterFault.ContentFault: CustomStringConvertible {
     case .withheld(let reason): "withheld: \(reason)"
     case .tooLarge(let bytes): "it has \(bytes) bytes here, which is too much"
     case .doesNotOpen: "it does not open"
-    case .otherCommitment: "it is not what the source committed to"
+    case .otherCommitment: "it does not match the source's commitment"
     case .unsignedRecord: "the record of re-encryption is not signed by its router"
     case .otherRecord(let field): "the record of re-encryption has another \(field)"
     }

@@ -76,7 +76,7 @@ final class ChainNodes: Sendable {
       moveOn()
       let fault = GatewayFault(error)
       guard case .busy = fault else { throw fault }
-      throw .unreachable(reason: "the node is too busy to tell what became of a call")
+      throw .unreachable(reason: "the node is too busy to report the outcome of a call")
     }
   }
 

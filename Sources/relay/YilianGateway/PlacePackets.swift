@@ -143,7 +143,7 @@ struct PlacePackets: Sendable {
             businessKey: packet.businessKey),
           body: packet.body.octets, told: packet.told.octets, content: content))
     } catch {
-      throw .violation(reason: "packet \(channel):\(packet.sequence) is no document: \(error)")
+      throw .violation(reason: "packet \(channel):\(packet.sequence) is not a document: \(error)")
     }
   }
 

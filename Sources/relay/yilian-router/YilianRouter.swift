@@ -10,7 +10,8 @@ internal import UnixSignals
 @main
 struct YilianRouter: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "yilian-router", abstract: "Carries packets between chains, beside one of them.",
+    commandName: "yilian-router",
+    abstract: "Relays packets between chains, on behalf of one of them.",
     version: Router.version, subcommands: [Run.self])
 
   static func main() async { await runProgram() }

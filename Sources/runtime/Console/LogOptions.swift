@@ -7,7 +7,7 @@ public struct LogOptions: ParsableArguments, Sendable {
   @Option(help: "Least severe messages to log: debug, info, notice, warning, error.")
   var log: Logger.Level = .info
 
-  @Option(help: "How the log is written: text, or json with one document a line.")
+  @Option(help: "The log format: text, or json with one document a line.")
   var logFormat = LogFormat.text
 
   public init() {}

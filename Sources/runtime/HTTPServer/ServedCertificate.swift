@@ -22,11 +22,12 @@ public struct ServedCertificate: Sendable {
     let chain: [NIOSSLCertificate]
     let key: NIOSSLPrivateKey
     do { chain = try NIOSSLCertificate.fromPEMFile(files.certificateChain) } catch {
-      throw .certificate(path: files.certificateChain, reason: "it is no readable PEM certificate")
+      throw .certificate(
+        path: files.certificateChain, reason: "it is not a readable PEM certificate")
     }
     do { key = try NIOSSLPrivateKey(file: files.privateKey, format: .pem) } catch {
       throw .certificate(
-        path: files.privateKey, reason: "it is no readable PEM key without a passphrase")
+        path: files.privateKey, reason: "it is not a readable PEM key without a passphrase")
     }
     var settings = TLSConfiguration.makeServerConfiguration(
       certificateChain: chain.map { .certificate($0) }, privateKey: .privateKey(key))

@@ -247,7 +247,7 @@ extension ChainsManifest {
       let channel = channels.first { $0.id == gateway.channel }
       guard channel?.place != nil, channel?.chains == [router.chain] else {
         return "router \(router.name) has a gateway on channel '\(gateway.channel)': name one of "
-          + "\(router.chain) that leads to a place"
+          + "\(router.chain) that leads to an external system"
       }
     }
     guard !channels(of: router).isEmpty || !(router.gateways ?? []).isEmpty else {
@@ -271,7 +271,7 @@ extension ChainsManifest {
       guard chain(name) != nil else { return unknown(name, "channel", channel.id) }
       guard !carriers(of: name).isEmpty else {
         return "channel \(channel.id): chain \(name) has no member with the role "
-          + "'\(Self.routerRole)', who would carry its packets"
+          + "'\(Self.routerRole)', which would carry its packets"
       }
       let hasRouters = routers.contains { $0.chain == name }
       guard !hasRouters || !routers(of: name, for: channel).isEmpty else {
@@ -284,11 +284,11 @@ extension ChainsManifest {
 
   private func obstacle(toPlace channel: Channel) -> String? {
     guard channel.place != nil, let gateway = channel.gateway, channel.mechanism == nil else {
-      return "channel \(channel.id): with place, name its gateway, and no mechanism"
+      return "channel \(channel.id): with 'place', name its gateway, and no mechanism"
     }
     guard channel.chains.count == 1, let name = channel.chains.first else {
-      return "channel \(channel.id) joins a place with \(channel.chains.joined(separator: ", ")): "
-        + "name one chain"
+      return "channel \(channel.id) joins an external system with "
+        + "\(channel.chains.joined(separator: ", ")): name one chain"
     }
     guard let chain = chain(name) else { return unknown(name, "channel", channel.id) }
     guard chain.participants?.members.contains(where: { $0.id == gateway }) ?? false else {

@@ -41,7 +41,7 @@ struct StrangerTests {
     #expect(attempts.load(ordering: .relaxed) >= 100)
 
     // The first is told at once, the others' number a minute later.
-    let told = lines.all.filter { $0.contains("connections from outside became no link") }
+    let told = lines.all.filter { $0.contains("inbound connections failed to become links") }
     #expect(told.count == 1, "\(told)")
     #expect(lines.all.count <= 3, "\(lines.all)")
     try await peer.stop()
@@ -64,7 +64,8 @@ struct StrangerTests {
     last.write([0])
     try await last.closes()
     try await eventually("all are told of") {
-      lines.all.filter { $0.contains("became no link") }.compactMap(Lines.count).reduce(0, +) == 6
+      lines.all.filter { $0.contains("failed to become links") }.compactMap(Lines.count).reduce(
+        0, +) == 6
     }
     #expect(lines.all.count <= 4, "\(lines.all)")
     #expect(node.metrics.refused == [.notALink: 6])

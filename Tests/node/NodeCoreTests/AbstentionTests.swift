@@ -58,7 +58,8 @@ struct AbstentionTests {
     #expect(node.ledger.tip == nil)
     #expect(node.core.overview.abstention.contains(
       "a file never-voted in the home of validator-1 and of no other"))
-    #expect(node.core.overview.abstention.contains("what only lost data had is gone"))
+    #expect(
+      node.core.overview.abstention.contains("anything that only the lost data held is then gone"))
     // Without the rule it does, though nobody else is there.
     var settings = NodeCore.Settings()
     settings.sabotage = .forgetVotes
@@ -86,7 +87,7 @@ struct AbstentionTests {
   func noQuorum() throws {
     var node = try RepairingNode()
     for peer in 2...3 as ClosedRange<UInt8> { try node.link(peer, epoch: 0, view: 3, height: 0) }
-    #expect(node.core.overview.abstention.contains("1 more validators to tell their view"))
+    #expect(node.core.overview.abstention.contains("1 more validators to report their view"))
     try node.link(4, epoch: 0, view: 0, height: 0)
     let words = node.core.overview.abstention
     #expect(words.contains("a file never-voted in the home of validator-1 and of no other"))

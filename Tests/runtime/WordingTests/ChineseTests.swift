@@ -68,6 +68,14 @@ import Testing
     #expect(chinese("use 1 to 9 bytes", "request.invalid") == "请使用 1 至 9 字节")
   }
 
+  @Test("A text with values is translated in the words of an older node too")
+  func earlierWording() {
+    for english in ["sign the query again", "sign the question again"] {
+      let text = "the node's clock says 9: \(english), and set the clock"
+      #expect(Chinese.translation(ofFinished: text) == "节点时钟为 9：请重新签署查询，并校准时钟")
+    }
+  }
+
   @Test("A catalogue may have continued lines, escapes, and entries that are unused or empty")
   func parsing() {
     let entries = Translation.all(

@@ -19,17 +19,20 @@ extension EndToEnd {
         let cases: [(words: String, change: Change)] = [
           ("it is of suite nist, the chain's is intl: make one with", { $0.key = key }),
           ("keys: it is a folder", { $0.key = "../keys" }),
-          ("put back what 'yilian key create' made", { $0.key = "../genesis.json" }),
+          ("restore the file that 'yilian key create' made", { $0.key = "../genesis.json" }),
           ("cannot read /nonexistent", { $0.passphrase = "/nonexistent" }),
           ("linkPort is 84000: use 1 to 65535", { $0.linkPort = 84_000 }),
           ("apiPort is 0: use 1 to 65535", { $0.apiPort = 0 }),
           ("port of p is 70000: use 1 to 65535", { $0.peers = [peer(70_000)] }),
-          ("the key of peer p is no public key of suite intl", { $0.peers = [peer(1, key: "zz")] }),
+          (
+            "the key of peer p is not a public key of suite intl",
+            { $0.peers = [peer(1, key: "zz")] }
+          ),
           ("networkDelayMs is -1: use 1 to 60000", { $0.networkDelayMs = -1 }),
           ("tlsCertificate and tlsKey go together", { $0.tlsKey = "key.pem" }),
           (taken, { $0.apiPort = good.linkPort }),
           (
-            "198.51.100.1:\(good.linkPort) is no address of this machine",
+            "198.51.100.1:\(good.linkPort) is not an address of this machine",
             {
               $0.linkHost = "198.51.100.1"
             }

@@ -106,8 +106,8 @@ struct ChainsManifestTests {
     "A place that no channel can lead to is refused with what to do",
     arguments: [
       (#""gateway": "carrier""#, #""gateway": "nobody""#, "name a member of a"),
-      (#""place": "p", "#, "", "with place, name its gateway"),
-      (#", "gateway": "carrier""#, "", "with place, name its gateway"),
+      (#""place": "p", "#, "", "with 'place', name its gateway"),
+      (#", "gateway": "carrier""#, "", "with 'place', name its gateway"),
       (#""maxTimeoutHours": 1"#, #""maxTimeoutHours": 1, "mechanism": "sm""#, "no mechanism"),
       (#""chains": ["a"]"#, #""chains": ["a", "b"]"#, "name one chain"),
       (#""chains": ["a"]"#, #""chains": ["z"]"#, "channel at names chain 'z'"),

@@ -46,7 +46,7 @@ extension EndToEnd {
         try FileManager.default.removeItem(at: network.log(0))
         try network.launch(0)
         try await network.eventually("the search after the start is over") {
-          network.logText(0).contains("every stored block was looked at")
+          network.logText(0).contains("scan of stored blocks finished")
         }
         try #require(try !damage(".blob", network, of: 0).isEmpty)
 

@@ -26,7 +26,7 @@ extension EndToEnd {
           try #require(started.status == 2, "one home cannot be read: \(started)")
           #expect(started.output.contains("node-0 is up at \(network.url)\n"), "\(started)")
           #expect(started.output.contains("follower is up at http://127.0.0.1:"), "\(started)")
-          #expect(started.output.contains(": nobody links this node: "), "\(started)")
+          #expect(started.output.contains(": no peer links to this node: "), "\(started)")
           #expect(started.error.contains("yilian: skipped: "), "\(started)")
           let status = try await network.yilian("network", "status", "--json")
           let rows = try status.json().all
@@ -34,7 +34,7 @@ extension EndToEnd {
           #expect(rows.map { $0["up"].bool } == [true, true])
           // No decision has registered its key.
           let why = try #require(rows[1]["why"].text)
-          #expect(why.hasPrefix("nobody links this node: "), "\(why)")
+          #expect(why.hasPrefix("no peer links to this node: "), "\(why)")
           #expect(why.contains("--add-observer follower KEY"), "\(why)")
           #expect(!why.contains("yilian node key"), "\(why)")
         } catch {

@@ -122,7 +122,7 @@ extension EndToEnd {
     private func isLeft(_ network: ValidatorNetwork, _ node: NewNode) async throws {
       try await network.eventually("the node says that nobody links it") {
         let why = try await node.connection.obstacle(within: .seconds(10))
-        return why.contains("nobody links this node")
+        return why.contains("no peer links to this node")
           && why.contains("Stop it if it was removed on purpose") && !why.contains("node key")
       }
       let blue = try Samples.invoice("0000")

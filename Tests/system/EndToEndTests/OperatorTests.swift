@@ -127,7 +127,8 @@ extension EndToEnd {
         try configuration.write(home: network.home)
         let started = try await network.yilian("network", "start")
         #expect(started.status == 3, "\(started)")
-        #expect(started.error.contains("put back what 'yilian key create' made"), "\(started)")
+        #expect(
+          started.error.contains("restore the file that 'yilian key create' made"), "\(started)")
       }
     }
 

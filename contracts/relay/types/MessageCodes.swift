@@ -23,8 +23,8 @@ extension RelayContract {
     "message.other_unit", "a member acts for its own organisation: name that as the unit")
   static let noGround = Refusal.Code(
     "message.no_ground",
-    "contents leave their chain by their owner's will, or on a ground in the channel's terms: "
-      + "have one decided there")
+    "contents leave their chain only if the owner sends them, or under a sharing rule in the "
+      + "channel's terms: propose one there")
   static let notShared = Refusal.Code(
     "message.not_shared", "ask the chain that recorded the invoice to share it first")
   static let notCallable = Refusal.Code(

@@ -69,7 +69,7 @@ extension RemoteLedger {
     else {
       throw .refused(
         code: "message.not_shared", field: "invoice", value: invoice.key,
-        remedy: "only who got the invoice from another chain refuses its file")
+        remedy: "only a member that received the invoice from another chain can refuse its file")
     }
     let key = identity.sealing(named: own.key.keyID.octets, suite: suite).publicKey
     guard Member.keyID(of: key.encoded, suite: suite) == own.key.keyID.octets else {

@@ -135,7 +135,7 @@ extension AccountingPosting: Tabular {
       code: "accounting.unbalanced", place: place, value: number ?? "",
       description: "The accounting document \(DocumentFault.clipped(number ?? "")) debits "
         + "\(debit.yuan) and credits \(credit.yuan).",
-      remedy: "Correct its entries: what is debited must be credited.")
+      remedy: "Correct its entries: debits must equal credits.")
   }
 }
 

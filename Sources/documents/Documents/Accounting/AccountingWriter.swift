@@ -107,6 +107,6 @@ extension AccountingPosting {
 extension DocumentFault {
   fileprivate static let noAccountingForm = DocumentFault(
     code: "accounting.other_kind", place: "file", value: "no EInvoiceID",
-    description: "The file is no accounting form of a fiscal e-invoice.",
+    description: "The file is not an accounting form of a fiscal e-invoice.",
     remedy: "Give the invoice's XBRL file, or the invoice itself.")
 }

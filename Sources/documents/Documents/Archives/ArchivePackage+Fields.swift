@@ -89,8 +89,7 @@ extension Retention: FieldValue {
   static func fault(place: String, value: String) -> DocumentFault {
     DocumentFault(
       code: "archive.retention_malformed", place: place, value: value,
-      description: "\(place) is no time for which files are kept: "
-        + "“\(DocumentFault.clipped(value))”.",
+      description: "\(place) is not a retention period: “\(DocumentFault.clipped(value))”.",
       remedy: "Write 永久, 30年 or 10年, or their codes Y, D30 and D10.")
   }
 
@@ -113,7 +112,7 @@ extension FileDigest: FieldValue {
   static func fault(place: String, value: String) -> DocumentFault {
     DocumentFault(
       code: "archive.digest_malformed", place: place, value: value,
-      description: "\(place) is no digest: “\(DocumentFault.clipped(value))”.",
+      description: "\(place) is not a digest: “\(DocumentFault.clipped(value))”.",
       remedy: "Write the algorithm and hexadecimal digits, such as SHA-256:934f….")
   }
 

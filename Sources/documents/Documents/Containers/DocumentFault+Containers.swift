@@ -22,7 +22,7 @@ extension DocumentFault {
     DocumentFault(
       code: "document.expands_too_far", place: container, value: what,
       description: "The \(container) has \(what); at most \(limit) is read.",
-      remedy: "Check where the file comes from: it may be made to fill memory or disk.")
+      remedy: "Check the file's source: it may be made to fill memory or disk.")
   }
 
   /// Containers are inside each other, more than any known program puts.
@@ -38,7 +38,7 @@ extension DocumentFault {
     DocumentFault(
       code: "document.path_outside", place: container, value: name,
       description: "The \(container) names a file outside of it: “\(clipped(name))”.",
-      remedy: "Do not trust where the file comes from.")
+      remedy: "Do not trust the file's source.")
   }
 
   /// A document has a script, which readers would run.
@@ -46,7 +46,7 @@ extension DocumentFault {
     DocumentFault(
       code: "document.script_refused", place: container, value: "JavaScript",
       description: "The \(container) has a script, which no invoice needs.",
-      remedy: "Do not trust where the file comes from; ask the issuer for it again.")
+      remedy: "Do not trust the file's source; ask the issuer for it again.")
   }
 
   /// A program of the host that reads this kind of file is missing.
@@ -70,7 +70,7 @@ extension DocumentFault {
   public static func unreadForm(_ form: String) -> DocumentFault {
     DocumentFault(
       code: "document.form_unread", place: "file", value: form,
-      description: "The file is no e-invoice, but \(form).",
+      description: "The file is not an e-invoice, but \(form).",
       remedy: "Leave it out, or convert it to XML, OFD, PDF or ZIP.")
   }
 }

@@ -62,6 +62,6 @@ extension DocumentFault {
     DocumentFault(
       code: "document.amounts_differ", place: place, value: "\(stated)",
       description: "\(place) is \(stated), but \(clipped(parts, to: 200)) make \(sum.yuan).",
-      remedy: "Ask who issued the file for a corrected one, or fetch it again.")
+      remedy: "Ask the file's issuer for a corrected one, or fetch it again.")
   }
 }

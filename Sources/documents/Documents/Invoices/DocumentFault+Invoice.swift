@@ -4,7 +4,7 @@ extension DocumentFault {
   public static func otherKind(_ what: String, remedy: String) -> DocumentFault {
     DocumentFault(
       code: "invoice.other_kind", place: "file", value: what,
-      description: "The file is no medical e-invoice, but \(what).", remedy: remedy)
+      description: "The file is not a medical e-invoice, but \(what).", remedy: remedy)
   }
 
   /// Nothing in the file is known; `places` lists the first elements.
@@ -42,7 +42,7 @@ extension DocumentFault {
       code: "invoice.several", place: places.last ?? "file",
       value: places.joined(separator: ", "),
       description: "The file has more than one invoice: at \(places.joined(separator: ", ")).",
-      remedy: "Save each invoice as a file of its own: who may read one must not see the others.")
+      remedy: "Save each invoice as a file of its own: a reader of one must not see the others.")
   }
 
   /// The type of the payer is none of the `known` texts.
@@ -51,7 +51,7 @@ extension DocumentFault {
   ) -> DocumentFault {
     DocumentFault(
       code: "invoice.payer_type_unknown", place: place, value: value,
-      description: "\(place) is no known type of payer: “\(clipped(value))”.",
+      description: "\(place) is not a known type of payer: “\(clipped(value))”.",
       remedy: "Write one of: \(known.joined(separator: ", ")).")
   }
 

@@ -59,7 +59,7 @@ extension FieldReader {
     }
     if let node = try node(.totalAmount) {
       values.note(
-        node, "the file says who paid \(DecimalNumber(millionths: sum).yuan) of it, not the rest")
+        node, "the file names the payer of only \(DecimalNumber(millionths: sum).yuan) of it")
     }
   }
 

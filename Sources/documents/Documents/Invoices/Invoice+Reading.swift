@@ -110,7 +110,7 @@ extension FieldReader {
       byte.isDigit || UInt8(ascii: "a")...UInt8(ascii: "z") ~= byte | 0x20
     }
     guard isNumber, !identifier.contains("*") else {
-      values.note(node, "read as nothing, since it is no whole number")
+      values.note(node, "read as nothing, since it is not a whole number")
       return nil
     }
     let isPlain = identifier.unicodeScalars.allSatisfy { scalar in
@@ -242,7 +242,7 @@ extension FieldReader {
   ) throws(DocumentFault) -> DecimalNumber? {
     guard let node = try node(field, of: row), let text = try values.text(node) else { return nil }
     guard let number = DecimalNumber(text) else {
-      values.note(node, "not read, since it is no number")
+      values.note(node, "not read, since it is not a number")
       return nil
     }
     return number

@@ -32,7 +32,7 @@ extension PaymentBatch {
         continue
       }
       payments[place] = try payments[place].joined(with: payment)
-      notes.add(place: "序号", value: number, meaning: "comes twice, counted once")
+      notes.add(place: "序号", value: number, meaning: "appears twice, counted once")
     }
     guard !payments.isEmpty else { return }
     if let count, count != payments.count {

@@ -128,7 +128,8 @@ extension Payment.Status: FieldValue {
   static func fault(place: String, value: String) -> DocumentFault {
     DocumentFault(
       code: "payment.status_unknown", place: place, value: value,
-      description: "\(place) is no known status of a payment: “\(DocumentFault.clipped(value))”.",
+      description:
+        "\(place) is not a known status of a payment: “\(DocumentFault.clipped(value))”.",
       remedy: "Ask the bank what the code means; nothing was taken as paid.")
   }
 

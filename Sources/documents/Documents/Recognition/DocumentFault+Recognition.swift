@@ -30,8 +30,8 @@ extension DocumentFault {
     }
     return DocumentFault(
       code: "invoice.other_kind", place: "file", value: kind,
-      description: "The file is no medical e-invoice, but of another kind: \(kind).",
-      remedy: "`yilian read` shows what it says.")
+      description: "The file is not a medical e-invoice, but of another kind: \(kind).",
+      remedy: "`yilian read` shows its content.")
   }
 
   /// Whether nobody here knows the kind of the file.
@@ -44,6 +44,6 @@ extension DocumentFault {
       code: "file.unknown_kind", place: "file", value: elements,
       description: "The file is of no known kind"
         + (places.isEmpty ? "." : "; its first elements are: \(clipped(elements, to: 400))."),
-      remedy: "See docs/guides/formats.md for what is read.")
+      remedy: "See docs/guides/formats.md for the supported formats.")
   }
 }

@@ -118,7 +118,7 @@ extension DocumentFault {
         code: "message.failed", place: "err_msg", value: envelope.error ?? "",
         description: "The file is a reply that reports a failure: "
           + "“\(clipped(envelope.error ?? "no reason"))”.",
-        remedy: "Correct what the platform names, and send the request again.")
+        remedy: "Correct the error that the platform reports, and send the request again.")
     }
     let name = envelope.call.flatMap { MessageCall.names[$0] }.map { " (\($0))" } ?? ""
     let what = envelope.call.map { "call \($0)\(name)" } ?? "a reply"

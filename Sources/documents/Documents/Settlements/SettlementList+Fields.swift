@@ -99,7 +99,7 @@ extension CareDuration: FieldValue {
   static func fault(place: String, value: String) -> DocumentFault {
     DocumentFault(
       code: "document.duration_malformed", place: place, value: value,
-      description: "\(place) is no time in care: “\(DocumentFault.clipped(value))”.",
+      description: "\(place) is not a length of stay: “\(DocumentFault.clipped(value))”.",
       remedy: "Write days, hours and minutes, such as 0/13/24.")
   }
 

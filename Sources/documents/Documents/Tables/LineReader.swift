@@ -73,7 +73,7 @@ struct LineReader: ~Copyable {
       rest = Array(bytes[offset...])
       if isAtEnd { throw .truncated(bytes: offset) }
     case .invalid(let offset):
-      throw .unknownEncoding(declared: nil, reason: "byte \(offset) is no \(encodingName)")
+      throw .unknownEncoding(declared: nil, reason: "byte \(offset) is not valid \(encodingName)")
     }
   }
 

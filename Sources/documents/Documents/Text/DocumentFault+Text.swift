@@ -6,7 +6,7 @@ extension DocumentFault {
     DocumentFault(
       code: "document.too_large", place: "file", value: "\(bytes) bytes",
       description: "The file has \(bytes) bytes; at most \(limit) are read.",
-      remedy: "Check that the file is what you mean; no such document is so large.")
+      remedy: "Check that the file is the right one; no such document is so large.")
   }
 
   /// The file ends before its text does.
@@ -24,8 +24,8 @@ extension DocumentFault {
     DocumentFault(
       code: "document.malformed", place: format,
       value: "line \(line), column \(column): \(reason)",
-      description: "The file is no well-formed \(format) at line \(line), column \(column): "
-        + "\(reason).",
+      description:
+        "The file is not well-formed \(format) at line \(line), column \(column): \(reason).",
       remedy: "Fetch the file again, or ask its issuer for a well-formed one.")
   }
 
@@ -45,7 +45,7 @@ extension DocumentFault {
     DocumentFault(
       code: "document.doctype_refused", place: "doctype", value: "<!DOCTYPE at byte \(offset)",
       description: "The file has a document type declaration at byte \(offset).",
-      remedy: "Remove the <!DOCTYPE …> declaration; do not trust where it came from.")
+      remedy: "Remove the <!DOCTYPE …> declaration; do not trust the file's source.")
   }
 
   /// The file uses an entity other than the five of XML.
@@ -69,7 +69,7 @@ extension DocumentFault {
     DocumentFault(
       code: "document.too_deep", place: element, value: "deeper than \(limit) elements",
       description: "The element \(clipped(element)) is nested deeper than \(limit) elements.",
-      remedy: "Check that the file is what you mean; no such document is nested so deeply.")
+      remedy: "Check that the file is the right one; no such document is nested so deeply.")
   }
 
   /// The file has more elements and attributes than `DocumentLimits.elements`.
@@ -85,7 +85,7 @@ extension DocumentFault {
     DocumentFault(
       code: "document.too_many_attributes", place: "attributes", value: "more than \(limit)",
       description: "An element of the file has more than \(limit) attributes.",
-      remedy: "Check that the file is what you mean; no such document has so many attributes.")
+      remedy: "Check that the file is the right one; no such document has so many attributes.")
   }
 
   /// The name of an element or attribute is longer than `DocumentLimits.nameBytes`.
@@ -95,7 +95,7 @@ extension DocumentFault {
       value: "\(name.utf8.count) bytes",
       description: "The name \(clipped(name, to: 32)) has \(name.utf8.count) bytes; at most "
         + "\(limit) are read.",
-      remedy: "Check that the file is what you mean; no such document has so long names.")
+      remedy: "Check that the file is the right one; no such document has such long names.")
   }
 
   // Values. `place` is the path of the element.
@@ -141,7 +141,7 @@ extension DocumentFault {
   public static func malformedAmount(place: String, value: String) -> DocumentFault {
     DocumentFault(
       code: "document.amount_malformed", place: place, value: value,
-      description: "\(place) is no clear amount in yuan: “\(clipped(value))”.",
+      description: "\(place) is not a clear amount in yuan: “\(clipped(value))”.",
       remedy: "Write yuan with at most two decimals, such as 1234.50.")
   }
 
@@ -149,7 +149,7 @@ extension DocumentFault {
   public static func malformedNumber(place: String, value: String) -> DocumentFault {
     DocumentFault(
       code: "document.number_malformed", place: place, value: value,
-      description: "\(place) is no decimal number: “\(clipped(value))”.",
+      description: "\(place) is not a decimal number: “\(clipped(value))”.",
       remedy: "Write digits, with a point before decimals, such as 2 or 0.5.")
   }
 
@@ -157,7 +157,7 @@ extension DocumentFault {
   public static func malformedDate(place: String, value: String) -> DocumentFault {
     DocumentFault(
       code: "document.date_malformed", place: place, value: value,
-      description: "\(place) is no clear day of the calendar: “\(clipped(value))”.",
+      description: "\(place) is not a clear calendar date: “\(clipped(value))”.",
       remedy: "Write the day as yyyyMMdd or yyyy-MM-dd.")
   }
 
@@ -165,7 +165,7 @@ extension DocumentFault {
   public static func malformedCode(place: String, value: String, allowed: String) -> DocumentFault {
     DocumentFault(
       code: "document.code_malformed", place: place, value: value,
-      description: "\(place) is no code: “\(clipped(value))”.",
+      description: "\(place) is not a code: “\(clipped(value))”.",
       remedy: "Write \(allowed).")
   }
 }

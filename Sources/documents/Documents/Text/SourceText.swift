@@ -79,7 +79,7 @@ struct SourceText {
         throw isCut
           ? .truncated(bytes: file.count)
           : .unknownEncoding(
-            declared: declared, reason: "byte \(error.byteOffsets.lowerBound) is no UTF-8")
+            declared: declared, reason: "byte \(error.byteOffsets.lowerBound) is not valid UTF-8")
       }
     }
     if family == .other {
@@ -98,7 +98,7 @@ struct SourceText {
     case .text(let text): return text
     case .incomplete: throw .truncated(bytes: body.count)
     case .invalid(let offset):
-      throw .unknownEncoding(declared: declared, reason: "byte \(offset) is no \(name)")
+      throw .unknownEncoding(declared: declared, reason: "byte \(offset) is not valid \(name)")
     }
   }
 

@@ -43,17 +43,17 @@ extension Channel {
     guard terms.carriers == [gateway] else {
       throw .invalid(
         field: "channel.carriers", value: terms.carriers.joined(separator: " "),
-        remedy: "name the gateway member, and nobody else")
+        remedy: "name only the gateway member")
     }
     guard terms.mechanism.isEmpty else {
       throw .invalid(
         field: "channel.mechanism", value: terms.mechanism,
-        remedy: "leave it out: no routers exchange content with a place")
+        remedy: "omit it: routers exchange no content with an external system")
     }
     guard terms.remoteRouters.isEmpty else {
       throw .invalid(
         field: "channel.remote_routers", value: "\(terms.remoteRouters.count)",
-        remedy: "name none: a place has no routers")
+        remedy: "name none: an external system has no routers")
     }
   }
 }

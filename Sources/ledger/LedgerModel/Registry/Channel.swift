@@ -73,7 +73,7 @@ public enum Channel {
       guard 1...purposeBytes ~= ground.purpose.utf8.count else {
         throw .invalid(
           field: "channel.grounds.purpose", value: "\(ground.purpose.utf8.count) bytes",
-          remedy: "say in 1 to \(purposeBytes) bytes what the contents are for")
+          remedy: "state the purpose of the contents in 1 to \(purposeBytes) bytes")
       }
     }
     guard terms.grounds.count <= groundsMax else {

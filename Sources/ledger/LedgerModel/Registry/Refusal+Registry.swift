@@ -22,7 +22,7 @@ extension Refusal.Code {
 
   public static let otherOrigin = Self(
     "governance.other_origin",
-    "where invoices are recorded stays for good: give a longer prefix to the other chain")
+    "the chain that records a range cannot change: give a longer prefix to the other chain")
 
   /// All of them, for those who explain refusals.
   public static let registryChanges: [Self] = [

@@ -19,10 +19,10 @@ struct LeniencyTests {
       meaning: "read as 460000"),
     UnusualInput(
       find: "<PayerPartyCode>460106196209198828", replace: "<PayerPartyCode>无",
-      place: "PayerPartyCode", meaning: "read as nothing, since it is no whole number"),
+      place: "PayerPartyCode", meaning: "read as nothing, since it is not a whole number"),
     UnusualInput(
       find: "<PayerPartyCode>460106196209198828", replace: "<PayerPartyCode>460106********8828",
-      place: "PayerPartyCode", meaning: "read as nothing, since it is no whole number"),
+      place: "PayerPartyCode", meaning: "read as nothing, since it is not a whole number"),
     UnusualInput(
       find: "<PayerPartyCode>460106196209198828", replace: "<PayerPartyCode>null",
       place: "PayerPartyCode", meaning: "read as nothing"),
@@ -41,10 +41,10 @@ struct LeniencyTests {
       place: "MainExt/RelatedInvoiceCode", meaning: "read as nothing"),
     UnusualInput(
       find: "<AuxItemStd>45.00", replace: "<AuxItemStd>每日", place: "AuxItem[2]/AuxItemStd",
-      meaning: "not read, since it is no number"),
+      meaning: "not read, since it is not a number"),
     UnusualInput(
       find: "<OwnPayAmount>17.14</OwnPayAmount>", replace: "", place: "TotalAmount",
-      meaning: "the file says who paid 136.46 of it, not the rest"),
+      meaning: "the file names the payer of only 136.46 of it"),
     UnusualInput(
       find: ">153.60<", replace: ">１５３．６０元<", place: "TotalAmount", meaning: "read as 153.60"),
   ]

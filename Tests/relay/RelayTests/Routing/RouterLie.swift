@@ -13,7 +13,7 @@ enum RouterLie: String, CaseIterable {
     switch self {
     case .ciphertext: "digest_out"
     case .record: "not signed"
-    case .plaintext: "not what the source committed to"
+    case .plaintext: "does not match the source's commitment"
     // The ciphertext is bound to the packet as it was sent (P4).
     case .payload, .route: "does not open"
     case .commitment: "another commitment"
