@@ -40,7 +40,7 @@ class Spoken:
             for function, parameters in SIGNATURE.findall(source):
                 if re.search(r"_ \w+: \[*Words", parameters):
                     self.functions.add(function)
-            self.functions.update(re.findall(r"\b(\w+): \(Words\) ->", source))
+            self.functions.update(re.findall(r"\b(\w+): (?:@\w+ )*\(Words\) ->", source))
 
     def includes(self, literal: Literal, source: str) -> bool:
         if source.startswith(" as Words", literal.end):
@@ -62,7 +62,7 @@ class Spoken:
     def declares(self, line: str) -> bool | None:
         """Whether a line declares or sets a text for people; None if it does neither."""
         if DECLARATION.match(line) and not CONDITION.match(line):
-            if re.search(r"\bWords\b", line):
+            if re.search(r"\b(?:Words|ArgumentHelp)\b", line):
                 return True
             name = re.search(r"\b(?:var|let|func) (\w+)", line)
             return name is not None and name[1] in SPEAKERS and "String" in line

@@ -81,6 +81,8 @@ def classify(literal: Literal, source: str, is_program: bool) -> tuple[str, str]
             return "help", ".".join([*types, call.label])
         if call.label == "help":
             return "help", ".".join([*types, member])
+    if types == ["ArgumentHelp"]:
+        return "help", f"ArgumentHelp.{member}"
     is_string = not is_program or any(call.function == "ValidationError" for call in calls)
     return "errors" if is_string else "messages", ".".join([*types, member])
 
