@@ -26,10 +26,10 @@ struct ConnectionOptions: ParsableArguments {
   @Option(help: "PEM file of the authorities that sign the nodes' certificates (with --node).")
   var caFile: String?
 
-  @Option(help: "Key file of the member who acts (with --node).")
+  @Option(help: "Key file of the acting member (with --node).")
   var key: String?
 
-  @Option(help: "A former key file of the member; it opens what was sealed to it.")
+  @Option(help: "A former key file of the member; it opens content sealed to it.")
   var formerKey: [String] = []
 
   @Option(help: "File with the passphrase of the key files.")
@@ -42,7 +42,7 @@ struct ConnectionOptions: ParsableArguments {
       """)
   var maxAge: UInt64?
 
-  @Option(name: .customLong("as"), help: "The member who acts (with --dir).")
+  @Option(name: .customLong("as"), help: "The acting member (with --dir).")
   var member: String?
 
   func validate() throws {
@@ -107,7 +107,7 @@ struct ConnectionOptions: ParsableArguments {
     guard let dir else { throw Failure.usage("name the key file of the member with --key FILE") }
     let folder = NetworkFolder(dir)
     guard let member = member ?? defaultMember else {
-      throw Failure.usage("name the member who acts with --as MEMBER")
+      throw Failure.usage("name the acting member with --as MEMBER")
     }
     try Self.check(member, in: folder)
     return try folder.identity(of: member, passphrase: try passphraseURL())

@@ -137,7 +137,8 @@ struct BackupSource: ParsableArguments {
   @Option(help: "File that holds the key file's passphrase.")
   var passphraseFile: String
 
-  @Option(help: "Of a damaged backup: use only its first so many files, and not backup.json.")
+  @Option(
+    help: "For a damaged backup: use only this many files from its start, and not backup.json.")
   var files: Int?
 
   @Flag(help: .json) var json = false

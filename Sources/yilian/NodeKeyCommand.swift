@@ -13,7 +13,7 @@ extension NodeCommand {
       discussion: """
         First make the key with 'yilian key create', and have it registered: 'yilian governance \
         propose ID --replace-validator-key NAME KEY'. When that decision is in force ('yilian \
-        governance nodes'), stop the node, give it the key and start it; the others go on \
+        governance nodes'), stop the node, give it the key and start it; the others continue \
         meanwhile.
         """)
 

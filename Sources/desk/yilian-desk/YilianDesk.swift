@@ -102,12 +102,12 @@ struct Run: AsyncParsableCommand {
 
 struct Operator: ParsableCommand {
   static let configuration = CommandConfiguration(
-    abstract: "Says which people and programs may use the desk, also while it runs.",
+    abstract: "Manages the people and programs that may use the desk, also while it runs.",
     subcommands: [Add.self, Remove.self, List.self])
 
   struct Add: ParsableCommand {
     static let configuration = CommandConfiguration(
-      abstract: "Adds or replaces an operator, and prints the new password or token.")
+      abstract: "Adds or replaces a desk user, and prints the new password or token.")
 
     @Argument(help: "A staff number or a post, not a person's name.")
     var name: String
@@ -130,7 +130,7 @@ struct Operator: ParsableCommand {
 
   struct Remove: ParsableCommand {
     static let configuration = CommandConfiguration(
-      abstract: "Removes an operator, and ends the operator's sessions.")
+      abstract: "Removes a desk user, and ends that user's sessions.")
 
     @Argument(help: "A staff number or a post, not a person's name.")
     var name: String

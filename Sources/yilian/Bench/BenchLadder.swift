@@ -111,7 +111,7 @@ struct BenchLadder {
     if let most = passed.last?.clients {
       sentences.append(
         passed.count == steps.count && stopReason == nil
-          ? "All steps passed: the limit lies above \(most) users. Name more with --clients."
+          ? "All steps passed: the limit is above \(most) users. Name more with --clients."
           : "The steps up to \(most) users passed, and the next one did not.")
     } else {
       sentences.append("The first step did not pass.")

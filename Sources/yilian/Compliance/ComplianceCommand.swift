@@ -5,7 +5,7 @@ internal import LedgerClient
 struct ComplianceCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "compliance",
-    abstract: "Reports what an assessor of commercial cryptography asks (密评).",
+    abstract: "Reports the facts for an assessment of commercial cryptography (密评).",
     subcommands: [ReportCompliance.self])
 }
 

@@ -105,7 +105,7 @@ struct Deviation: Encodable {
         "modules", "GB/T 39786 5", finding: "no module is a certified cryptographic product"),
       Deviation(
         "links", "GB/T 39786 8.2",
-        finding: "links between nodes use Noise, which is no national protocol"),
+        finding: "links between nodes use Noise, which is not a national protocol"),
       Deviation(
         "host_integrity", "GB/T 39786 8.3",
         finding: "the node does not protect its logs, configuration or program: the host must"),

@@ -5,7 +5,7 @@ extension Inventory {
   var report: Report {
     Report(
       heading: "Cryptographic inventory",
-      footnote: "An inventory of \(node) at \(time); it is no assessment.",
+      footnote: "An inventory of \(node) at \(time); it is not an assessment.",
       sections: [
         Report.Section(heading: "Node", rows: facts),
         Report.Section(

@@ -8,7 +8,7 @@ internal import Workflows
 struct KeeperCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "keeper",
-    abstract: "Works for a member who has the chain's index key.",
+    abstract: "Runs the tasks of an index-key holder.",
     subcommands: [ServeKeeper.self])
 }
 
@@ -16,12 +16,12 @@ struct KeeperCommand: ParsableCommand {
 struct ServeKeeper: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "serve",
-    abstract: "Says whom new records concern, if who recorded them could not.",
+    abstract: "Links new records to persons, for submitters without the index key.",
     discussion: """
-      Opens each record that is sealed to this member and concerns nobody yet. What it cannot read \
-      it names once and leaves to people. Several may run side by side; Ctrl-C ends it, and it \
-      goes on from there when it is started again.
-      Also tells members without the index key whether the check code of an invoice is right.
+      Opens each record that is sealed to this member and is not yet linked to a person. It \
+      reports an unreadable record once and leaves it for manual work. Several may run side by \
+      side; Ctrl-C ends it, and it continues from there when it is started again.
+      Also confirms an invoice's check code for members without the index key.
       """)
 
   /// Most contents of which it is remembered that they cannot be read.
@@ -50,7 +50,7 @@ struct ServeKeeper: LedgerCommand {
         let known = left.withLock { $0 }
         // What was begun is finished, whoever ends the program.
         let done = try await Task { try await keeper.attribute(records, except: known) }.value
-        if done.count > 0 { Terminal.print("said whom \(done.count) records concern") }
+        if done.count > 0 { Terminal.print("linked \(done.count) records to persons or units") }
         for record in done.left {
           Terminal.error("\(record.record) is left: \(Words(finished: record.reason))")
         }
@@ -60,7 +60,7 @@ struct ServeKeeper: LedgerCommand {
         }
         for question in news where question.namespace == Keeper.questions {
           guard try await openable.reply(to: question, by: identity) else { continue }
-          Terminal.print("replied to question \(question.key)")
+          Terminal.print("replied to query \(question.key)")
         }
         return next
       }

@@ -11,7 +11,7 @@ internal import Workflows
 struct FoundCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "found",
-    abstract: "Founds a chain together with others; private keys never leave their makers.",
+    abstract: "Creates a chain together with others; private keys never leave their owners.",
     discussion: """
       Each founder runs 'found part' and sends the file that it writes to the others. With all \
       files, each runs 'found merge', compares the chain's id with the others, for example by \
@@ -108,11 +108,13 @@ extension FoundCommand {
     static let configuration = CommandConfiguration(
       abstract: "Prepares a folder that 'found part' created for a chain that runs already.",
       discussion: """
-        The organisations of the chain decide on the newcomer's part with 'yilian governance \
-        propose ID --admit PART'. Its nodes then follow the chain as observers.
+        The organisations of the chain decide on the new participant's part with 'yilian \
+        governance propose ID --admit PART'. Its nodes then follow the chain as observers.
         """)
 
-    @Argument(help: "The newcomer's own part, and those of the others, which say where nodes are.")
+    @Argument(
+      help:
+        "The new participant's own part, and those of the others, which give the nodes' addresses.")
     var parts: [String]
 
     @Option(help: "The chain's genesis document.")
@@ -174,8 +176,8 @@ extension NetworkFolder {
   private func check(_ manifest: NetworkManifest, canGet document: [UInt8]) throws {
     for node in manifest.nodes where !NeverVoted(home: home(of: node.home)).isPresent {
       throw Failure.refused(
-        "\(node.name) has run already, and its chain stays as it is: found another one in a new "
-          + "folder. The addresses of other nodes are 'peers' in its node.json")
+        "\(node.name) has run already, and its chain stays as it is: create another one in a "
+          + "new folder. The addresses of other nodes are 'peers' in its node.json")
     }
     guard FileManager.default.fileExists(atPath: genesis.path), try Files.read(genesis) != document
     else { return }

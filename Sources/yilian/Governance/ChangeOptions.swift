@@ -59,13 +59,16 @@ struct ChangeOptions: ParsableArguments {
   @Option(
     parsing: .upToNextOption,
     help: """
-      PREFIX PLACE: postings of these invoices are settled only once this place without a chain \
-      has acknowledged them. PLACE 'none' ends that.
+      PREFIX PLACE: postings of these invoices are settled only once this external system has \
+      acknowledged them. PLACE 'none' ends that.
       """)
   var setPlace: [String] = []
   @Option(
     parsing: .upToNextOption,
-    help: "KIND PREFIX ORGANISATION: it speaks for the names of this kind that begin with PREFIX.")
+    help: """
+      KIND PREFIX ORGANISATION: it is responsible for the names of this kind that begin with \
+      PREFIX.
+      """)
   var give: [String] = []
   @Option(
     parsing: .upToNextOption,

@@ -10,8 +10,8 @@ internal import Workflows
 struct MemberOptions: ParsableArguments {
   @Option(
     help: """
-      PART of a newcomer, as 'yilian found part' wrote it: its organisations, members and ranges, \
-      and its nodes as observers.
+      PART of a new participant, as 'yilian found part' wrote it: its organisations, members and \
+      ranges, and its nodes as observers.
       """)
   var admit: [String] = []
   @Option(
@@ -22,7 +22,8 @@ struct MemberOptions: ParsableArguments {
   var addMember: [String] = []
   @Option(
     parsing: .upToNextOption,
-    help: "MEMBER FILE: the member's new key file, or what 'yilian key show --json' prints of it.")
+    help:
+      "MEMBER FILE: the member's new key file, or the output of 'yilian key show --json' for it.")
   var replaceMemberKey: [String] = []
   @Option(parsing: .upToNextOption, help: "MEMBER...: members who receive the chain's index key.")
   var giveIndexKey: [String] = []
@@ -34,7 +35,7 @@ struct MemberOptions: ParsableArguments {
   var replaceIndexKey = false
   @Option(help: "Key file of a member who has the chain's index key, if the proposer does not.")
   var indexKeyFrom: String?
-  @Flag(help: "Create the index key, for a chain on which nobody has one yet.")
+  @Flag(help: "Create the index key, for a chain on which no member has one yet.")
   var newIndexKey = false
 
   func read(_ ledger: RemoteLedger, _ connection: ConnectionOptions) async throws -> [WireChange] {
@@ -64,7 +65,8 @@ struct MemberOptions: ParsableArguments {
     }
     if let keeper = try await connection.keeper(on: ledger) { return keeper }
     throw Failure.usage(
-      "the proposer does not have the chain's index key: name the key file of a member who has it "
-        + "with --index-key-from, or create the key with --new-index-key if nobody has it yet")
+      "the proposer does not have the chain's index key: name the key file of a member who "
+        + "has it with --index-key-from, or create the key with --new-index-key if no member has "
+        + "it yet")
   }
 }

@@ -22,7 +22,7 @@ struct ProposeChanges: AsyncParsableCommand {
   @Option(help: "Hours for voting, at block time.")
   var deadline: UInt64 = 168
 
-  @Flag(help: "Propose it even if the chain then waits for a validator that nobody runs.")
+  @Flag(help: "Propose it even if the chain then waits for a validator that is not running.")
   var force = false
 
   @Flag(help: .json) var json = false

@@ -15,10 +15,11 @@ struct RegisterCommand: ParsableCommand {
 struct ListRegisters: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
-    abstract: "Lists which organisation records which invoices, and who acts for it, proven.",
+    abstract:
+      "Lists which organisation records which invoices, and the members that act for it, proven.",
     discussion: """
-      If a name begins with two prefixes, the longer one decides. Joint decisions give ranges to \
-      other organisations: 'yilian governance propose --give-invoices'.
+      If a name begins with two prefixes, the longer one decides. Governance proposals give ranges \
+      to other organisations: 'yilian governance propose --give-invoices'.
       """)
 
   @OptionGroup var connection: ConnectionOptions

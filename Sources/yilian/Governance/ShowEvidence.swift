@@ -49,7 +49,7 @@ struct ShowEvidence: LedgerCommand {
 
   private func show(_ view: View) {
     if view.lies.isEmpty {
-      Terminal.print("no validator is proven to have lied")
+      Terminal.print("no validator is proven to have equivocated")
     } else {
       var rows: [[Words]] = [["VALIDATOR", "EPOCH", "VIEW", "SIGNED", "REPORTED", "BY"]]
       for lie in view.lies {

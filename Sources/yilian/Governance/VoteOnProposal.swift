@@ -21,7 +21,7 @@ struct VoteOnProposal: SessionCommand {
   @Option(help: "The reason; everybody can read it.")
   var opinion: String?
 
-  @Flag(help: "Vote yes even if the chain then waits for a validator that nobody runs.")
+  @Flag(help: "Vote yes even if the chain then waits for a validator that is not running.")
   var force = false
 
   @Flag(help: .json) var json = false

@@ -114,8 +114,8 @@ extension KeyCommand {
     static let configuration = CommandConfiguration(
       abstract: "Encrypts key files with another passphrase.",
       discussion: """
-        All files are opened before the first is replaced. The keys stay the same: nodes go on, \
-        and need the new passphrase when they start again.
+        All files are opened before the first is replaced. The keys stay the same: nodes keep \
+        running, and need the new passphrase when they start again.
         """)
 
     @Argument(help: "The key files.")

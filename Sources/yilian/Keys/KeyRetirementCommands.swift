@@ -10,7 +10,7 @@ extension KeyCommand {
   struct Archive: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
       abstract: "Destroys the signing key of a former key file, and keeps its sealing key.",
-      discussion: "The file still opens what was sealed to it: name it with --former-key.")
+      discussion: "The file still opens content sealed to it: name it with --former-key.")
 
     @OptionGroup var former: FormerKey
 
@@ -21,14 +21,14 @@ extension KeyCommand {
       try former.overwrite { try KeyFile.replace($0.path, by: Array(text.utf8)) }
       try keys.signing.device?.destroy(keys.identity.signing)
       Terminal.print("destroyed the signing key \(keys.identity.signing.encoded.hex)")
-      Terminal.print("\(former.file) still opens what was sealed to it")
+      Terminal.print("\(former.file) still opens content sealed to it")
     }
   }
 
   struct Destroy: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
       abstract: "Destroys both keys of a former key file, and removes the file.",
-      discussion: "What was sealed only to this key can never be opened again.")
+      discussion: "Content sealed only to this key can never be opened again.")
 
     @OptionGroup var former: FormerKey
 

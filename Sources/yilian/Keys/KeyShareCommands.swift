@@ -9,7 +9,7 @@ extension KeyCommand {
     static let configuration = CommandConfiguration(
       abstract: "Splits the keys of a file into shares for custodians.",
       discussion: """
-        Enough shares give the keys back without the file and its passphrase. Fewer tell nothing \
+        Enough shares give the keys back without the file and its passphrase. Fewer reveal nothing \
         about them.
         """)
 

@@ -100,7 +100,7 @@ extension NetworkCommand {
       discussion: """
         A node that waits for others is named after half a minute, with the reason. If the folder \
         was created from a manifest, it starts all chains, links them, opens their channels and \
-        starts the routers. What is already done is skipped.
+        starts the routers. Completed steps are skipped.
         """)
 
     @Option(help: "The network's folder.")

@@ -86,7 +86,7 @@ struct RouterStatus: Codable {
     case .timedOut?: "router \(name) at \(url) did not answer in time: see its log"
     case .refused(let report)?: "\(LedgerClientFault.node(.refused(report)))"
     case .protocolViolation?, nil:
-      "what answers at \(url) is not router \(name) of this version: see its router.json"
+      "the server at \(url) is not router \(name) of this version: see its router.json"
     }
   }
 

@@ -8,11 +8,11 @@ internal import Workflows
 struct ReadCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "read",
-    abstract: "Shows what files of hospitals, platforms, banks and archives say, offline.",
+    abstract: "Shows the content of files from hospitals, platforms, banks and archives, offline.",
     discussion: """
       Reads e-invoices, settlements and their lists, reconciliations, vouchers, catalogues, \
-      accounting forms, archive packages and payments. What several files say of one settlement or \
-      invoice is compared. Exit code 1: a file was refused, or files differ.
+      accounting forms, archive packages and payments. Files about the same settlement or invoice \
+      are compared. Exit code 1: a file was refused, or files differ.
       """)
 
   @Argument(help: "Files, ZIP archives, or folders with everything in them.")

@@ -7,7 +7,7 @@ internal import Workflows
 
 struct ContractCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "contract", abstract: "Shows what the contracts declare.",
+    commandName: "contract", abstract: "Shows the contracts' declarations.",
     subcommands: [ShowContract.self])
 }
 

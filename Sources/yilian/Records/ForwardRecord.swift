@@ -11,8 +11,8 @@ struct ForwardRecord<Kind: RecordDomain>: RecordCommand {
     CommandConfiguration(
       commandName: "forward", abstract: "Sends a record to another chain, as it is now.",
       discussion: """
-        Routers forward by themselves what a channel's terms release. An owner uses this command \
-        to answer a query, or to replace contents that did not open there.
+        Routers automatically forward the records that a channel's sharing rules cover. An owner \
+        uses this command to answer a query, or to replace contents that did not open there.
         """)
   }
 
@@ -44,7 +44,7 @@ struct AdoptRecord<Kind: RecordDomain>: AsyncParsableCommand {
   var name: String
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var opening: OpeningOptions
-  @Option(help: "The member who owns it here. (default: the one who adopts)")
+  @Option(help: "The member who owns it here. (default: the adopting member)")
   var owner: String?
   @Option(help: "The person's identity number.")
   var person: String?

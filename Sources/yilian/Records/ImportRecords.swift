@@ -8,7 +8,7 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "import",
-      abstract: "Records what is in files: those of the field, or lines of JSON.",
+      abstract: "Imports records from files: standard business formats, or lines of JSON.",
       discussion: """
         A line of JSON is one record: {"name": "PLACE:NUMBER", "facts": {…}, "person": "…", \
         "unit": "…", "files": ["…"]}. 'show --json' prints facts in the same form. Bad records are \
@@ -21,11 +21,11 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
   var paths: [String]
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var flags: Kind.Options
-  @Option(help: "The member who owns the records (default: the one who imports).")
+  @Option(help: "The member who owns the records (default: the importing member).")
   var owner: String?
   @Option(
     name: .customLong("operator"),
-    help: "Who records them: a staff number or a desk, not a person's name.")
+    help: "The user who records them: a staff number or a desk, not a person's name.")
   var person: String?
   @Flag(help: "Record new versions of records that are on the ledger with other content.")
   var update = false
@@ -61,11 +61,11 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
       "\(outcome.recorded) recorded, \(outcome.known) already on the ledger, "
       + "\(outcome.refused.count) refused"
     json ? Terminal.error(summary) : Terminal.print(summary)
-    if options.rehearse { Terminal.error("this was a rehearsal: nothing was submitted") }
+    if options.rehearse { Terminal.error("this was a dry run: nothing was submitted") }
     if outcome.withoutSubjects > 0 {
       Terminal.error(
         .withoutSubjects(
-          outcome.withoutSubjects, until: "'yilian \(Kind.name) attribute' says so"))
+          outcome.withoutSubjects, until: "'yilian \(Kind.name) attribute' links them"))
     }
     guard outcome.recorded + outcome.known + outcome.refused.count > 0 else {
       throw Failure.refused("none of these files is about this kind of record")
@@ -80,7 +80,7 @@ extension Words {
   /// That records are in no person's list, as who recorded them lacks the chain's index key, and
   /// what ends that.
   static func withoutSubjects(_ count: Int, until remedy: Words) -> Words {
-    "\(count) were recorded without saying whom they concern, which takes the chain's index key: "
-      + "no person's list has them until \(remedy)"
+    "\(count) were recorded without a link to a person or unit, which needs the chain's index "
+      + "key: no person's list has them until \(remedy)"
   }
 }

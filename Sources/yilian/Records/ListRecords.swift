@@ -15,9 +15,8 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
       commandName: "list",
       abstract: "Lists the records of a person, unit or institution, proven to be complete.",
       discussion: """
-        Persons and units are listed by a member who has the chain's index key; other parties also \
-        by who speaks for them. Records of which nobody has said yet whom they concern are in no \
-        list of a person or unit.
+        Persons and units are listed by an index-key holder; other parties also by their \
+        representatives. Records not yet linked to a person or unit are in no such list.
         """)
   }
 
@@ -68,7 +67,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
       throw ValidationError("Name one of \(parties.map { "--\($0)" }.joined(separator: ", ")).")
     }
     for day in [from, to].compactMap(\.self) where CalendarDate(number: day) == nil {
-      throw ValidationError("\(day) is no day: write it as yyyymmdd.")
+      throw ValidationError("\(day) is not a date: write it as yyyymmdd.")
     }
     let period = partyLists?.period ?? .year
     let missing = [

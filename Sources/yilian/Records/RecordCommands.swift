@@ -45,7 +45,7 @@ struct RecordName<Kind: RecordDomain>: ParsableArguments {
 
   func validate() throws {
     guard record.contains(":") || Kind.isNamedByTag else {
-      throw ValidationError("'\(record)' lacks its place: write PLACE:NUMBER.")
+      throw ValidationError("'\(record)' lacks its region code: write PLACE:NUMBER.")
     }
   }
 }

@@ -18,7 +18,8 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
       commandName: "show",
       abstract: "Shows a record, proven; with --as MEMBER its sealed contents as well.",
       discussion: """
-        Who opens sealed contents is an event in the record's trail, with --purpose and --operator.
+        Each access to sealed contents is an event in the record's trail, with --purpose and \
+        --operator.
         """)
   }
 

@@ -6,11 +6,11 @@ internal import Workflows
 
 /// Why something is done, and by whom at the member.
 struct ReasonOptions: ParsableArguments {
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name nobody.")
+  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason: String?
   @Option(
     name: .customLong("operator"),
-    help: "Who decided: a staff number or a desk, not a person's name.")
+    help: "The user who decided: a staff number or a desk, not a person's name.")
   var person: String?
 
   var value: Decision { Decision(reason: reason, by: person) }
@@ -48,7 +48,7 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
   func validate() throws {
     guard Kind.steps.contains(where: { $0.name == step }) else {
       throw ValidationError(
-        "'\(step)' is no step: use \(Kind.steps.map(\.name).joined(separator: ", ")).")
+        "'\(step)' is not a step: use \(Kind.steps.map(\.name).joined(separator: ", ")).")
     }
   }
 
@@ -137,10 +137,10 @@ struct AttributeRecord<Kind: RecordDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "attribute",
-      abstract: "Says whom a record concerns, if who recorded it could not.",
+      abstract: "Links a record to a person or unit, for submitters without the index key.",
       discussion: """
-        The member who acts has the chain's index key and may read the record. A wrong person is \
-        corrected by another member than the one who named them.
+        The acting member has the chain's index key and may read the record. A wrong person is \
+        corrected by a member other than the one who named them.
         """)
   }
 
@@ -150,7 +150,7 @@ struct AttributeRecord<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    let done: Words = "named whom \(name.record) concerns"
+    let done: Words = "linked \(name.record) to its payer"
     try await options.run(connection, as: Kind.recorder, done: done) {
       try await $0.attribute(name.asset, to: owner.value)
     }

@@ -10,7 +10,7 @@ struct CallMethod: AsyncParsableCommand {
     abstract:
       "Calls a method on the channel's other chain, as the member that the caller is there.",
     discussion: """
-      The member who acts must be recognised there as the member in --to ('yilian identity'), with \
+      The acting member must be recognised there as the member in --to ('yilian identity'), with \
       the method in the statement's scope. If the method refuses, 'yilian packet show' shows its \
       code.
       """)

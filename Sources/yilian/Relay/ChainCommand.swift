@@ -18,7 +18,7 @@ struct ChainCommand: ParsableCommand {
 struct LinkChain: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "link",
-    abstract: "Makes this chain trust another by joint decision: proposes or votes.",
+    abstract: "Makes this chain trust another by governance proposal: proposes or votes.",
     discussion: """
       With --dir, all governors whose keys are in the folder vote; with --as or --key, only that \
       member votes. The governors of other organisations vote with the same command. It votes for \

@@ -80,7 +80,7 @@ struct OpenChannel: AsyncParsableCommand {
 struct CloseChannel: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "close",
-    abstract: "Closes a channel by joint decision; packets under way are settled.")
+    abstract: "Closes a channel by governance proposal; packets under way are settled.")
 
   @Argument(help: "The channel's id.")
   var id: String
@@ -114,7 +114,7 @@ struct TermsOptions: ParsableArguments {
   @Option(help: "The name of a system without a chain (for a new channel to it).")
   var place: String?
 
-  @Option(help: "With --place: the member of this chain who speaks for the system.")
+  @Option(help: "With --place: the member of this chain that acts for the external system.")
   var gateway: String?
 
   @Option(parsing: .upToNextOption, help: "Types of messages. (new channel: all known types)")
@@ -141,8 +141,8 @@ struct TermsOptions: ParsableArguments {
   @Option(
     parsing: .upToNextOption,
     help: """
-      MEMBER REGION PURPOSE: a member of the other chain who may request invoices of a region \
-      (0 for all) without asking their owners. It replaces the former grounds.
+      MEMBER REGION PURPOSE: a member of the other chain who may request invoices of a region (0 \
+      for all) without asking their owners. It replaces the former sharing rules.
       """)
   var release: [String] = []
 
@@ -150,7 +150,7 @@ struct TermsOptions: ParsableArguments {
     parsing: .upToNextOption,
     help: """
       KIND MEMBER REGION PURPOSE: routers forward these records of a region (0 for all) to a \
-      member of the other chain. It replaces what was forwarded before; 'none' ends forwarding.
+      member of the other chain. It replaces the former sharing rules; 'none' ends forwarding.
       """)
   var forward: [String] = []
 

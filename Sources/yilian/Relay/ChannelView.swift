@@ -113,7 +113,7 @@ struct ChannelView: Encodable {
     var reasons: [Words] = []
     if terms.closed {
       reasons.append(
-        "closed by joint decision: nothing new is sent, and packets under way are settled")
+        "closed by governance proposal: nothing new is sent, and packets under way are settled")
     }
     switch client?.state {
     case .frozen:
@@ -158,7 +158,7 @@ struct ChannelView: Encodable {
     }
     if reasons.isEmpty { reasons.append("nothing waits") }
     if let unreachable {
-      reasons.append("no node of \(unreachable) answers here: what waits there is not known")
+      reasons.append("no node of \(unreachable) answers here: its pending packets are unknown")
     }
     return reasons
   }

@@ -14,7 +14,8 @@ struct SendDocument: AsyncParsableCommand {
 
   @Argument(help: "The type of the message.")
   var type: String
-  @Argument(help: "What both chains call it. A newer document replaces an older one of this key.")
+  @Argument(
+    help: "The document's key on both chains. A newer document replaces an older one of this key.")
   var name: String
   @Option(help: "The file to send; at most 2 MiB.")
   var file: String?
@@ -35,7 +36,7 @@ struct SendDocument: AsyncParsableCommand {
 /// Saves the content of a packet that came here.
 struct OpenPacket: LedgerCommand {
   static let configuration = CommandConfiguration(
-    commandName: "open", abstract: "Saves a notice or document that came for this member.")
+    commandName: "open", abstract: "Saves a notice or document that arrived for this member.")
 
   @Argument(help: "CHANNEL:SEQUENCE")
   var packet: PacketName

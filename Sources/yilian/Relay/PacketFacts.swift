@@ -75,7 +75,7 @@ struct KeptFacts: PacketFacts {
         try verifier.follow(link)
         // A second copy would not be looked at as closely.
         guard verifier.epochs.newest > epoch else {
-          throw .malformedPart("a link that comes twice")
+          throw .malformedPart("a duplicate link")
         }
       }
       for fact in verified.facts {

@@ -75,8 +75,8 @@ extension RelayFault {
   fileprivate var words: Words {
     switch self {
     case .doesNotOpen: "its content did not open"
-    case .otherCommitment: "its content was not what the source committed to"
-    case .otherRecord: "its record did not match what it brought"
+    case .otherCommitment: "its content did not match the source's commitment"
+    case .otherRecord: "its record did not match the content that it delivered"
     case .none, .UNRECOGNIZED: "fault \(rawValue)"
     }
   }

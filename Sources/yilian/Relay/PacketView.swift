@@ -132,7 +132,7 @@ extension RelayFailure {
     case .unknownRecipient: "its recipient is not a member there"
     case .businessKey: "its business key was used by an earlier packet there"
     case .otherPacket: "a packet of another chain arrived there under its name"
-    case .content: "its content does not open, or is not what was committed to"
+    case .content: "its content does not open, or does not match its commitment"
     case .refused: "its recipient refused it"
     case .undecided: "its recipient did not decide before its timeout"
     case .effect: "its request was refused there"

@@ -11,9 +11,9 @@ struct RevokeIdentity: SessionCommand {
     commandName: "revoke",
     abstract: "Revokes the recognition of a member of another chain.",
     discussion: """
-      With MEMBER, this chain no longer recognises that member of the other chain as the member \
-      who acts, or as a member of its organisation if a governor acts. With --to, a packet makes \
-      the other chain no longer recognise the member who acts.
+      With MEMBER, this chain no longer recognises that member of the other chain as the acting \
+      member, or as a member of its organisation if a governor acts. With --to, a packet makes the \
+      other chain no longer recognise the acting member.
       """)
 
   @Argument(help: "The member of the other chain.")

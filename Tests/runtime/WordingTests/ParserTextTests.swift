@@ -12,7 +12,9 @@ import Wording
     @Option(help: "Minutes until the lock expires, at block time.") var minutes = 60
     @Option(help: "Port for links of other nodes.") var linkPort = 1
     @Option(
-      help: "Why the sealed content is opened, for the invoice's trail. (default: the command)")
+      help:
+        "The purpose of opening the sealed content, for the invoice's trail. (default: the command)"
+    )
     var purpose: String?
   }
 

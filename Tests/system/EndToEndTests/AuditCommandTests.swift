@@ -167,7 +167,7 @@ extension EndToEnd {
       let report = try String(contentsOfFile: path("l.md"), encoding: .utf8)
       let steps = report.matches(of: #/\n\| (\d+) \| 0 \|/#).map { Int($0.1) }
       #expect(steps == [5, 10, 15, 20, 30, 40, 50], "\(report)")
-      #expect(report.contains("the limit lies above 50 users"), "\(report)")
+      #expect(report.contains("the limit is above 50 users"), "\(report)")
       let log = try await done(
         "audit", "export", "--member", "insurance", "--from", "2025-01-01", "--purpose", "-",
         "--out", path("l.audit"), "--json")

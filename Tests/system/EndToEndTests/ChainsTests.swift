@@ -199,7 +199,7 @@ extension EndToEnd {
           let status = try await network.run(["channel", "status", "x", "--json"]).json()
           #expect(status["terms"]["closed"].bool == true)
           #expect(status["terms"]["window"].number == 5)
-          #expect(status["why"][0].text?.hasPrefix("closed by joint decision") == true)
+          #expect(status["why"][0].text?.hasPrefix("closed by governance proposal") == true)
         }
       }
     }

@@ -16,7 +16,7 @@ extension EndToEnd {
       try await ValidatorNetwork.with(isolated: false) { network in
         try await network.start()
         let none = try await network.yilian("governance", "evidence")
-        #expect(none.output.hasPrefix("no validator is proven to have lied\n"))
+        #expect(none.output.hasPrefix("no validator is proven to have equivocated\n"))
 
         let names = network.genesis.validators.validators.map(\.name)
         let id = Member.id(ofValidator: names[1])

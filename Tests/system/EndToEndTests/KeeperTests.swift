@@ -73,7 +73,7 @@ extension EndToEnd {
           try Files.write(Samples.blue(number: number).file, to: file)
           let imported = try await network.yilian("invoice", "import", file.path, "--as", member)
           #expect(imported.status == 0, "\(imported)")
-          let isTold = imported.error.contains("1 were recorded without saying whom they concern")
+          let isTold = imported.error.contains("1 were recorded without a link to a person or unit")
           #expect(isTold == (member == "desk"), "\(imported)")
           #expect(imported.error.contains("'yilian keeper serve'") == isTold, "\(imported)")
         }
@@ -91,7 +91,7 @@ extension EndToEnd {
         (["import", file.path, "--as", "desk"], "1 recorded"),
         (["add-reader", name, "--reader", "office", "--as", "desk"], "office may read"),
         (["list", "--year", "2025", "--as", "office"] + person, "0 in force"),
-        (["attribute", name, "--as", "office"] + person, "named whom"),
+        (["attribute", name, "--as", "office"] + person, "to its payer"),
         (["list", "--year", "2025", "--as", "office"] + person, "1 in force"),
       ] {
         let outcome = try await network.run(["settlement"] + arguments)
@@ -173,7 +173,7 @@ extension EndToEnd {
       let vote = try await network.yilian(
         "governance", "vote", "wrong", "yes", "--as", "insurer-governor")
       #expect(vote.status == 1)
-      #expect(vote.error.contains("finance would not find what was recorded before"), "\(vote)")
+      #expect(vote.error.contains("finance would not find earlier records"), "\(vote)")
     }
 
     private static func importFile(_ bytes: [UInt8], on network: TestNetwork) async throws {
@@ -204,7 +204,7 @@ extension EndToEnd {
   }
 }
 
-/// Records invoices without saying whom they concern, and seals them to a keeper.
+/// Records invoices without a link to a person or unit, and seals them to a keeper.
 private struct Issuer {
   let network: TestNetwork
   let identity: Identity

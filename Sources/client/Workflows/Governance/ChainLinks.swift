@@ -27,8 +27,8 @@ extension JointDecision {
     func record(after height: UInt64?) async throws -> WireChainRecord {
       guard other != nil || clock.nowMs() < genesis.timeMs + days * ChainTrust.dayMs else {
         throw Objection.usage(
-          "\(genesis.name) was founded more than \(days) days ago: name one of its nodes "
-            + "with --chain-node, to trust it from its newest header on")
+          "\(genesis.name) was created more than \(days) days ago: name one of its nodes with "
+            + "--chain-node, to trust it from its newest header on")
       }
       var record = try await other?.anchor(at: height) ?? WireChainRecord(first: genesis)
       record.revision = revision

@@ -101,15 +101,15 @@ package struct ChannelChange {
     if let place {
       guard let gateway else {
         throw Objection.usage(
-          "\(place) has no chain: name the member who speaks for it with --gateway MEMBER")
+          "\(place) has no chain: name the member that acts for it with --gateway MEMBER")
       }
       terms.lead(to: place, through: gateway, suite: genesis.suite)
       return terms
     }
     guard let chain else {
       throw Objection.usage(
-        "there is no channel \(id) yet: name the other chain with --chain GENESIS, or a system "
-          + "without one with --place NAME --gateway MEMBER")
+        "there is no channel \(id) yet: name the other chain with --chain GENESIS, or an "
+          + "external system with --place NAME --gateway MEMBER")
     }
     terms.remoteChain = chain.chainID.bytes.data
     terms.mechanism = ChainsManifest.mechanism

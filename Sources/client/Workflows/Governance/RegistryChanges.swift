@@ -73,7 +73,8 @@ extension Registers {
     return try given
       + places.map { prefix, name in
         guard var range = register(RecordKinds.invoice, for: prefix) else {
-          throw Objection.usage("nobody records invoices \(prefix)…: see 'yilian register list'")
+          throw Objection.usage(
+            "no organisation records invoices \(prefix)…: see 'yilian register list'")
         }
         (range.prefix, range.place) = (prefix, name)
         return .setRegister(range)

@@ -69,8 +69,8 @@ extension RemoteLedger {
         zip(brought, known).allSatisfy({ $0.isSame(as: $1) })
       else {
         throw Objection(
-          "with the index key that is proposed, \(keeper.member) would not find what was recorded "
-            + "before: vote no, and ask who proposed it")
+          "with the index key that is proposed, \(keeper.member) would not find earlier "
+            + "records: vote no, and ask the proposer")
       }
     }
   }

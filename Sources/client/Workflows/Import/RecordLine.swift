@@ -11,7 +11,7 @@ struct RecordLine<Kind: RecordDomain> {
 
   init(_ line: [UInt8]) throws(RecordFault) {
     guard let object = try? JSONSerialization.jsonObject(with: Data(line)) as? [String: Any] else {
-      throw RecordFault(reason: "the line is no JSON object")
+      throw RecordFault(reason: "the line is not a JSON object")
     }
     let known: Set = ["name", "facts", "person", "unit", "applicant", "payee", "files"]
     if let other = object.keys.sorted().first(where: { !known.contains($0) }) {
@@ -29,7 +29,7 @@ struct RecordLine<Kind: RecordDomain> {
     }
     guard let type = Kind.beginning?.arguments as? any Recording.Type,
       let json = try? JSONSerialization.data(withJSONObject: ["facts": facts])
-    else { throw RecordFault(reason: "'facts' is no JSON object") }
+    else { throw RecordFault(reason: "'facts' is not a JSON object") }
     var record: NewRecord
     do {
       record = NewRecord(call: try type.init(jsonUTF8Data: json))

@@ -85,7 +85,7 @@ extension Session {
     }
     guard verdict != .unknown else {
       throw Objection(
-        "\(keeper) cannot compare the check code yet: 'yilian invoice attribute' comes first")
+        "\(keeper) cannot compare the check code yet: run 'yilian invoice attribute' first")
     }
     return verdict == .agrees
   }

@@ -93,7 +93,7 @@ package struct AssessClaim: Sendable {
     case .amount(let fen): return fen
     case .asRequested:
       guard firstDay == nil else {
-        throw Objection.usage("say what is granted with --policy or --granted")
+        throw Objection.usage("give the granted amount with --policy or --granted")
       }
       return state.facts.askedFen
     case .policy(let policy):

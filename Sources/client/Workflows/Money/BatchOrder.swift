@@ -41,8 +41,8 @@ extension Session {
     for (value, payment) in batch.payments
     where payment.status == .waiting && payment.facts.amountFen < 0 {
       notify(
-        "\(value.asset.key) is money that comes in, and is not in the file: the bank "
-          + "reports it with 'fund report --payment'")
+        "\(value.asset.key) is incoming money, and is not in the file: the bank reports it "
+          + "with 'fund report --payment'")
     }
   }
 
@@ -79,8 +79,8 @@ extension Session {
     let tags = persons.compactMap { $0.value.subjects?.subjects.first?.tag.octets.hex }
     guard tags.count == persons.count else {
       throw Objection(
-        "only a member with the chain's index key can tell whether payees are suspended: use one, "
-          + "or --despite-suspensions")
+        "only an index-key holder can check whether payees are suspended: use one, or "
+          + "--despite-suspensions")
     }
     let led = try await ledger.messages(AccountTagged.self, of: tags.map(AccountContract.tagged))
     let accounts = Set(tags + led.compactMap { $0?.account }).subtracting([""]).sorted()

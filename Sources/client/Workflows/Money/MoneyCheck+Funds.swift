@@ -153,7 +153,7 @@ extension MoneyCheck {
       form.facts.sort == .paymentForm, form.facts.period == period,
       form.facts.insurance == insurance
     else {
-      return note(.differ, record, words: "it is no payment form of this month and insurance")
+      return note(.differ, record, words: "it is not a payment form of this month and insurance")
     }
     let headings: KeyValuePairs<String, (FundState) -> FundTally> = [
       "paid": { $0.paid + $0.bounced }, "failed": { $0.failed }, "bounced": { $0.bounced },

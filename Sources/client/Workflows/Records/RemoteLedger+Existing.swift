@@ -13,7 +13,7 @@ extension RemoteLedger {
     guard let record = BuiltinContracts.record(value, in: asset.namespace), !record.isAnnulled
     else {
       throw Objection(
-        "\(asset) was annulled by joint decision: proven at \(header.stateInWords)")
+        "\(asset) was annulled by governance proposal: proven at \(header.stateInWords)")
     }
     return (record, header)
   }
@@ -22,7 +22,7 @@ extension RemoteLedger {
   package func existing<State: Recorded>(_ type: State.Type, _ asset: AssetID) async throws -> State
   {
     guard let record = try await existingRecord(asset).record as? State else {
-      throw LedgerClientFault.notProven(.malformedPart("\(asset) is no record"))
+      throw LedgerClientFault.notProven(.malformedPart("\(asset) is not a record"))
     }
     return record
   }

@@ -29,7 +29,7 @@ extension Desk {
 
   static let codeRoute = Route(
     method: "POST", path: "/v1/codes", name: "issueCode",
-    summary: "A one-time code that a person shows to who wants to ask for their consent.",
+    summary: "A one-time code that a person shows to a unit that wants to request consent.",
     roles: [["registrar"]], body: .fields(["person": .string, "unit": .string]),
     answer: .shape(["code": .string, "expiresMs": .whole])
   ) { desk, call in

@@ -67,7 +67,7 @@ extension Importer {
     [
       .init(
         name: "place",
-        description: "The place of the authority that gave the number (档号): six digits."
+        description: "The region code of the authority that gave the number (档号): six digits."
       ) { $0.place = $1 },
       .init(
         name: "category",
@@ -76,7 +76,8 @@ extension Importer {
       .init(name: "channel", description: "By which channel the matter was handled (办理渠道).") {
         $0.channel = $1
       },
-      .init(name: "about", description: "Whom the files are about: an identity number.") {
+      .init(name: "about", description: "The person that the files are about: an identity number.")
+      {
         $0.about = $1
       },
       .init(

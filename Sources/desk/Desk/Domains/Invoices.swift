@@ -29,7 +29,7 @@ extension Importer {
 extension Desk {
   static let fileRoute = Route(
     method: "POST", path: "/v1/files", name: "recognise",
-    summary: "Says which invoice or settlement a file or a picture of a QR code is about.",
+    summary: "Identifies which invoice or settlement a file or a picture of a QR code is about.",
     body: .file,
     answer: .shape(["kind": .string, "key": .string, "facts": .shape([:]), "blinding": .digits])
   ) { desk, call in

@@ -131,7 +131,7 @@ extension DeskOperator {
     guard let missing = groups.first(where: { !has([$0]) }) else { return }
     throw Problem(
       "desk.not_permitted", status: 403, field: "operator", value: name,
-      remedy: "this takes an operator with the role \(missing.joined(separator: ", "))")
+      remedy: "this needs a desk user with the role \(missing.joined(separator: ", "))")
   }
 }
 

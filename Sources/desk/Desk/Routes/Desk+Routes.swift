@@ -34,7 +34,7 @@ extension Desk {
     ) { try await $0.describe(to: $1.user) },
     Route(
       method: "GET", path: "/v1/network", name: "network",
-      summary: "What the nodes say of themselves, now and each minute of the last day. Not proven.",
+      summary: "The status that the nodes report, now and each minute of the last day. Not proven.",
       answer: .shape([
         "nowMs": .whole, "nodes": .array(.shape([:])), "history": .array(.shape([:])),
         "projection": .shape(["position": .whole]),

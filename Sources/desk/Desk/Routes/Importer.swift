@@ -183,5 +183,5 @@ extension Importer {
 extension Problem {
   static let otherKind = Problem(
     "desk.other_kind", status: 422, field: "body", value: "",
-    remedy: "this file is about no record of this kind: 'yilian read' says what it is")
+    remedy: "this file holds no record of this kind: 'yilian read' shows its kind")
 }

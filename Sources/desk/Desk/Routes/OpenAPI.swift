@@ -71,7 +71,7 @@ enum OpenAPI {
   /// Of parameters that mean the same in every route.
   private static let meanings = [
     "key": "The record's key, as imports and searches give it.",
-    "limit": "Most hits of the page.", "cursor": "That of the page before.",
+    "limit": "The limit of hits on the page.", "cursor": "The cursor that the previous page gave.",
     "rehearse": "Only try the step: nothing is signed.",
     "name": "The file's name. Lines of JSON need one that ends with .jsonl.",
     "owner": "The member who owns the records, if it is not the desk's own.",

@@ -12,7 +12,7 @@ extension Desk {
   static let voteRoutes = [
     Route(
       method: "GET", path: "/v1/votes", name: "votes",
-      summary: "Joint decisions that are open, with their changes in the caller's language.",
+      summary: "Open governance proposals, with their changes in the caller's language.",
       answer: .shape([
         "proposals": .array(
           .shape([

@@ -87,7 +87,7 @@ extension Desk {
     ) { desk, _ in WebResponse(desk.rules.current.json) },
     Route(
       method: "POST", path: "/v1/rules", name: "changeRules",
-      summary: "Changes the rules that it names, at once and for good, and answers with all.",
+      summary: "Changes the named rules, immediately and permanently, and returns all rules.",
       roles: .only(.manager), body: .fields(Rules.schema), answer: .shape(Rules.schema)
     ) { try await $0.changeRules($1) },
   ]

@@ -152,13 +152,13 @@ extension Desk {
   static let todoRoutes = [
     Route(
       method: "GET", path: "/v1/todos", name: "todos",
-      summary: "What the rules leave to this operator, the oldest first. Not proven.",
+      summary: "The to-do entries of this desk user, the oldest first. Not proven.",
       answer: .shape(["todos": .array(TodoList.Todo.schema)])
     ) { desk, call in
       let shown = desk.todos.all.filter { $0.job.isShown(to: call.user) }
       return WebResponse(["todos": .list(shown.map(\.json))])
     },
-    decision("perform", "Does what a rule left to people, or tries it again.") { $0.perform },
+    decision("perform", "Performs a to-do entry, or retries it.") { $0.perform },
     decision("decline", "Drops it from the list. A use is denied.") { $0.decline ?? { _, _ in } },
   ]
 
@@ -193,5 +193,5 @@ extension Desk {
 extension Problem {
   static let todosFull = Problem(
     "desk.todos_full", status: 503, field: "todos", value: "\(TodoList.jobsMax)",
-    remedy: "decide on what waits in the workbench")
+    remedy: "decide on pending entries in the workbench")
 }

@@ -60,7 +60,7 @@ struct OpenAccount: AsyncParsableCommand {
     commandName: "open", abstract: "Opens the account of a person or unit (开户).")
 
   @OptionGroup var account: AccountOptions
-  @Option(help: "The place of enrolment (参保地); of a unit, its own.")
+  @Option(help: "The region code of enrolment (参保地); for a unit, its own.")
   var place: String
   @Option(help: "The kind of insurance (险种), such as 310.")
   var insurance = ""
@@ -75,7 +75,7 @@ struct CloseAccount: AsyncParsableCommand {
     commandName: "close", abstract: "Closes an account in which nothing is open (注销).")
 
   @OptionGroup var account: AccountOptions
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name nobody.")
+  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason = ""
 
   func run() async throws {
@@ -87,8 +87,8 @@ struct CloseAccount: AsyncParsableCommand {
 struct ShowAccount: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "show",
-    abstract: "Shows an account, proven: standings, lists, the latest identity check.",
-    discussion: "What it does not show is not so: that somebody is on no black list, for example.")
+    abstract: "Shows an account, proven: status entries, lists, the latest identity check.",
+    discussion: "The view is complete: it proves, for example, that a person is on no black list.")
 
   @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
@@ -127,11 +127,11 @@ struct CheckIdentity: AsyncParsableCommand {
     commandName: "check", abstract: "Records an identity check with its outcome (身份核验).")
 
   @OptionGroup var account: AccountOptions
-  @Option(help: "By what: face, carrier, sms, idCard or insuranceCode.")
+  @Option(help: "The method: face, carrier, sms, idCard or insuranceCode.")
   var means: String
-  @Option(help: "What came of it: failed, recognised or verified.")
+  @Option(help: "The result: failed, recognised or verified.")
   var outcome: String
-  @Option(help: "Who checked.")
+  @Option(help: "The organisation that checked.")
   var provider: String
   @Option(name: .customLong("for"), help: "The authorisation that it is for.")
   var purpose = ""

@@ -27,7 +27,7 @@ struct SetStanding: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "set",
     abstract:
-      "Says something of a person or unit: an enrolment, a filing, an entry of a list (登记).",
+      "Sets a status entry of a person or unit: an enrolment, a filing, a list entry (登记).",
     discussion: """
       Enrolments, benefits and entries of the black and the white list wait for another member: \
       'yilian account confirm'.
@@ -35,17 +35,17 @@ struct SetStanding: AsyncParsableCommand {
 
   @OptionGroup var standing: StandingName
   @OptionGroup var account: AccountOptions
-  @Option(help: "The place whose authority says so: six digits.")
+  @Option(help: "The region code of the registering authority: six digits.")
   var place: String
   @Option(help: "The first day, yyyymmdd.")
   var from: UInt32
   @Option(help: "The last day, yyyymmdd. (default: no end)")
   var to: UInt32 = 0
-  @Option(help: "What it is about: an insurance, a right, a list.")
+  @Option(help: "The entry's scope: an insurance, a right, a list.")
   var scope = ""
   @Option(help: "The institution that it is about.")
   var institution = ""
-  @Flag(help: "Of several, it is the one that counts.")
+  @Flag(help: "Mark it as the one that counts among several.")
   var chosen = false
 
   func run() async throws {
@@ -64,11 +64,11 @@ struct SetStanding: AsyncParsableCommand {
 struct ConfirmStanding: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "confirm",
-    abstract: "Confirms what another member proposed (复核).")
+    abstract: "Confirms an entry that another member proposed (复核).")
 
   @OptionGroup var standing: StandingName
   @OptionGroup var account: AccountOptions
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name nobody.")
+  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason = ""
 
   func run() async throws {
@@ -81,11 +81,11 @@ struct ConfirmStanding: AsyncParsableCommand {
 struct EndStanding: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "end",
-    abstract: "Ends a standing: a prescription is dispensed, an entry is lifted.")
+    abstract: "Ends a status entry: a prescription is dispensed, an entry is lifted.")
 
   @OptionGroup var standing: StandingName
   @OptionGroup var account: AccountOptions
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name nobody.")
+  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason = ""
 
   func run() async throws {
@@ -97,7 +97,7 @@ struct EndStanding: AsyncParsableCommand {
 struct MoveEnrolment: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "move",
-    abstract: "Ends an enrolment and begins the one that the new place proposed (转移).")
+    abstract: "Ends an enrolment and begins the one that the new region proposed (转移).")
 
   @OptionGroup var account: AccountOptions
   @Option(help: "The number of the proposed enrolment.")
@@ -112,8 +112,9 @@ struct MoveEnrolment: AsyncParsableCommand {
 struct ShareStanding: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "share",
-    abstract: "Reports a standing to another chain, such as a filing for treatment elsewhere.",
-    discussion: "Its recipient reads it with 'yilian packet open', and sets the standing there.")
+    abstract: "Reports a status entry to another chain, such as a filing for treatment elsewhere.",
+    discussion: "Its recipient reads it with 'yilian packet open', and sets the status entry there."
+  )
 
   @OptionGroup var standing: StandingName
   @OptionGroup var owner: OwnerOptions
@@ -134,11 +135,11 @@ struct ShareStanding: AsyncParsableCommand {
 struct ListStandings: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "listed",
-    abstract: "Counts who is on the black or the white list of a place, proven to be complete.")
+    abstract: "Counts the entries of a region's black or white list, proven to be complete.")
 
   @Argument(help: "The list: black or white.")
   var list: String
-  @Argument(help: "The place: six digits.")
+  @Argument(help: "The region code: six digits.")
   var place: String
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false

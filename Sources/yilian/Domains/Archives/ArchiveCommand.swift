@@ -18,11 +18,11 @@ struct CheckArchive: AsyncParsableCommand {
 
   @OptionGroup var name: RecordName<Archives>
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "When: filing, transfer or preservation.")
+  @Option(help: "The stage: filing, transfer or preservation.")
   var stage = "filing"
   @Option(help: "Codes of problems, such as 1-3.")
   var problem: [String] = []
-  @Option(help: "What it is not: authentic, complete, usable or secure.")
+  @Option(help: "The check that failed: authentic, complete, usable or secure.")
   var not: [String] = []
   @OptionGroup var options: CallOptions
 
@@ -59,13 +59,13 @@ struct TransferArchive: AsyncParsableCommand {
 
 extension Archives: ImportedDomain {
   struct Options: ImportOptions {
-    @Option(help: "The place of the authority that gave the number (档号): six digits.")
+    @Option(help: "The region code of the authority that gave the number (档号): six digits.")
     var place = ""
     @Option(help: "The category: insured, contribution, transfer, change or matter.")
     var category = "matter"
     @Option(help: "By which channel the matter was handled (办理渠道).")
     var channel = "窗口"
-    @Option(help: "Whom the files are about: an identity number.")
+    @Option(help: "The person that the files are about: an identity number.")
     var about: String?
     @Flag(help: "They passed the check for filing (四性检测): record that as well.")
     var checked = false

@@ -14,7 +14,7 @@ internal import Workflows
 struct AuditCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "audit",
-    abstract: "Exports who read, changed and exported what, signed and provable offline (审计).",
+    abstract: "Exports the log of reads, changes and exports, signed and provable offline (审计).",
     subcommands: [ExportAudit.self, ExportIncident.self, VerifyAudit.self])
 }
 
@@ -43,7 +43,7 @@ struct ExportAudit: AsyncParsableCommand {
   var fromYear: UInt32?
   @Option(help: "The last year of the person's records. (default: in two years)")
   var untilYear: UInt32?
-  @Option(help: "Why the export is made; it is signed with it.")
+  @Option(help: "The purpose of the export; it is signed with it.")
   var purpose: String
   @OptionGroup var export: ExportOptions
 
@@ -96,9 +96,9 @@ struct ExportIncident: AsyncParsableCommand {
       and shows refused calls. It needs the role auditor.
       """)
 
-  @Option(help: "What happened, as far as it is known.")
+  @Option(help: "A description of the incident, as far as it is known.")
   var summary: String
-  @Option(help: "When it was discovered, written as --from is. (default: now)")
+  @Option(help: "The time of discovery, written as --from is. (default: now)")
   var discovered: Moment?
   @Option(help: "The measures taken so far.")
   var measures = ""
@@ -155,7 +155,7 @@ struct ExportOptions: ParsableArguments {
   /// The role that may read the log, and the member who has it in a new network.
   static let auditor = "auditor"
 
-  @Option(name: .customLong("member"), help: "Only what this member did, and decisions about it.")
+  @Option(name: .customLong("member"), help: "Only this member's actions, and decisions about it.")
   var actor: String?
   @Option(help: "The start: a day in UTC+8 (2026-03-01), or a time (2026-03-01T08:00:00+08:00).")
   var from: Moment?

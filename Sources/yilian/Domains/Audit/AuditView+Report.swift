@@ -15,14 +15,14 @@ extension AuditView {
         Report.Section(
           heading: "Incident, as the signer declares it",
           rows: [
-            ["what happened", "\(incident.summary)"], ["discovered", "\(incident.discovered)"],
+            ["description", "\(incident.summary)"], ["discovered", "\(incident.discovered)"],
             ["measures taken", "\(incident.measures)"],
           ]),
         Report.Section(
           heading: "Affected by the time line",
           rows: [
             ["persons and units", "\(incident.persons)"],
-            ["records that concern nobody yet", "\(incident.unattributed)"],
+            ["records not yet linked to a person or unit", "\(incident.unattributed)"],
           ]),
       ]
     }
@@ -32,7 +32,7 @@ extension AuditView {
       table(
         heading: "Records by kind", of: kinds, firstHead: "KIND",
         [.read, .export, .access, .change]),
-      timeLine, Report.Section(heading: "What this does not prove", sentences: caveats),
+      timeLine, Report.Section(heading: "Limits of this proof", sentences: caveats),
     ]
     return Report(
       heading: incident == nil ? "Audit report" : "Incident report",

@@ -92,7 +92,7 @@ struct AuditView: Encodable {
     let (scope, height) = (findings.scope, findings.header.executed.height)
     var caveats: [Words] = [
       "The signer chose the state. Nothing after height \(height) is shown.",
-      "A read is a declared opening of sealed content. Queries of unsealed facts, copies made "
+      "A read is a declared access to sealed content. Queries of unsealed facts, copies made "
         + "afterwards and direct access to a node's disk leave no entry.",
       "Purposes, reasons and operators are what members declared.",
       "Reads and changes on other chains are recorded there.",
@@ -105,10 +105,10 @@ struct AuditView: Encodable {
     }
     if !scope.tags.isEmpty {
       caveats += [
-        "That the tags are this person's is the signer's word. A member with the index key can "
+        "Only the signer asserts that the tags are this person's. An index-key holder can "
           + "check it.",
         "Shown are the person's account and all records ever listed for these tags, kinds and "
-          + "years. Records that concern nobody yet are in no list.",
+          + "years. Records not yet linked to a person are in no list.",
       ]
       let left = AuditScope.listedKinds.filter { !scope.kinds.contains($0) }
       if !left.isEmpty {
@@ -122,7 +122,7 @@ struct AuditView: Encodable {
     }
     if findings.incident != nil {
       caveats.append(
-        "The operator adds what the ledger cannot know: grade, cause, damage, and "
+        "The operator adds the facts that the ledger cannot know: grade, cause, damage, and "
           + "evidence from hosts and networks.")
     }
     return caveats

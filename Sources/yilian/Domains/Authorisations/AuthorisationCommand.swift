@@ -59,7 +59,7 @@ struct ConsentDecision: ParsableArguments {
   @Argument(help: "The authorisation's number.")
   var number: String
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The reason, for the record's trail. It is kept for ever: name nobody.")
+  @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason = ""
   @OptionGroup var options: CallOptions
 
@@ -73,7 +73,7 @@ struct ConsentDecision: ParsableArguments {
 /// Shows what an authorisation allows, and how often it was used.
 struct ShowAuthorisation: LedgerCommand {
   static let configuration = CommandConfiguration(
-    commandName: "show", abstract: "Shows an authorisation, proven: who may read what, until when.")
+    commandName: "show", abstract: "Shows an authorisation, proven: its reader, scope and expiry.")
 
   @Argument(help: "The authorisation's number.")
   var number: String

@@ -16,13 +16,13 @@ struct ScopeOptions: ParsableArguments {
   var from: UInt32
   @Option(help: "The last day of the records, yyyymmdd. (default: no end)")
   var to: UInt32 = 0
-  @Option(help: "What they are for (用途).")
+  @Option(help: "The purpose of the access (用途).")
   var purpose: String
   @Option(help: "Days for which the right is asked, at most 366.")
   var days: UInt64 = 30
-  @Option(help: "How often it may be used. (default: any number of times)")
+  @Option(help: "The limit on the number of accesses. (default: unlimited)")
   var uses: UInt32 = 0
-  @Option(help: "Where the person consents (渠道): counter, widget, qrCode, app or terminal.")
+  @Option(help: "The channel of consent (渠道): counter, widget, qrCode, app or terminal.")
   var outlet: String?
 
   func facts(custodian: String = "", levels: UInt32 = 0) throws -> AuthorisationFacts {
@@ -56,8 +56,8 @@ struct RequestAuthorisation: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "request", abstract: "Asks a person for the right to read records (申请).",
     discussion: """
-      Prints a number, which the person gives the registrar of their account: by it they see who \
-      asks for what. Nothing can be read before they consent.
+      Prints a number, which the person gives the registrar of their account: it shows them the \
+      requester and the scope. Nothing can be read before they consent.
       """)
 
   @OptionGroup var connection: ConnectionOptions
@@ -88,8 +88,8 @@ struct AcceptAuthorisation: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "accept", abstract: "Registers a person's consent (同意).",
     discussion: """
-      Check who the person is first, for this authorisation: 'yilian account check --for NUMBER'. \
-      The consent names the person's records of the kinds and days that were asked for.
+      Check the person's identity first, for this authorisation: 'yilian account check --for \
+      NUMBER'. The consent names the person's records of the kinds and days that were asked for.
       A reviewer of a custodian names no person.
       """)
 
@@ -129,9 +129,9 @@ struct GrantAuthorisation: AsyncParsableCommand {
   var grantee: String
   @OptionGroup var scope: ScopeOptions
   @OptionGroup var naming: NamingOption
-  @Option(help: "By what: face, carrier, sms, idCard or insuranceCode.")
+  @Option(help: "The method: face, carrier, sms, idCard or insuranceCode.")
   var means: String
-  @Option(help: "Who checked.")
+  @Option(help: "The organisation that checked.")
   var provider: String
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false

@@ -14,8 +14,8 @@ struct ReadUnderAuthorisation: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "use", abstract: "Reads records under an authorisation (调阅).",
     discussion: """
-      The owners of the records release the keys for this one use: 'yilian authorisation serve' \
-      does so for them. Each record's trail says who read it, when and why.
+      The owners of the records release the keys for this one access: 'yilian authorisation serve' \
+      does so for them. Each record's trail shows the reader, time and purpose.
       """)
 
   /// How long owners are waited for.
@@ -70,10 +70,10 @@ struct ReadUnderAuthorisation: SessionCommand {
 struct ServeAuthorisations: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "serve",
-    abstract: "Releases the keys of this member's records to who may read them.",
+    abstract: "Releases the keys of this member's records to authorised readers.",
     discussion: """
-      Answers what is asked under authorisations in force, each for one use. Several may run side \
-      by side; Ctrl-C ends it, and it goes on from there when it is started again.
+      Answers requests under authorisations in force, each for one access. Several may run side by \
+      side; Ctrl-C ends it, and it continues from there when it is started again.
       """)
 
   /// Uses that are looked at together.
@@ -81,7 +81,7 @@ struct ServeAuthorisations: SessionCommand {
 
   @Option(
     parsing: .upToNextOption,
-    help: "Deny uses unless one of these organisations registered the consent. (default: any)")
+    help: "Deny access unless one of these organisations registered the consent. (default: any)")
   var registrars: [String] = []
   @OptionGroup var connection: ConnectionOptions
 
@@ -122,7 +122,7 @@ struct ServeAuthorisations: SessionCommand {
 struct ListReadings: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "readings",
-    abstract: "Lists who read a person's records, when and why, proven to be complete.")
+    abstract: "Lists the access log of a person's records, proven to be complete.")
 
   @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions

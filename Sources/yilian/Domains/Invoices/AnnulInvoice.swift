@@ -7,7 +7,7 @@ internal import Workflows
 struct AnnulInvoice: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "annul",
-    abstract: "Annuls a wrong invoice by joint decision: proposes, votes and carries out.",
+    abstract: "Annuls a wrong invoice by governance proposal: proposes, votes and executes.",
     discussion: """
       Its code and number are then free for the right invoice. With --dir all governors whose keys \
       are in the folder vote; with --as or --key that member alone, and the governors of other \

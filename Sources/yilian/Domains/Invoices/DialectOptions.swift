@@ -9,7 +9,10 @@ internal import Workflows
 struct DialectOptions: ParsableArguments {
   @Option(
     help:
-      "JSON file that says how a province writes e-invoices, as in docs/spec/13-e-invoice-files.md."
+      """
+      JSON file that describes how a province writes e-invoices, as in \
+      docs/spec/13-e-invoice-files.md.
+      """
   )
   var dialect: [String] = []
 

@@ -22,7 +22,7 @@ struct ImportInvoices: AsyncParsableCommand {
 
   @OptionGroup var connection: ConnectionOptions
 
-  @Option(help: "The member who owns the invoices (default: the one who imports).")
+  @Option(help: "The member who owns the invoices (default: the importing member).")
   var owner: String?
 
   @OptionGroup var dialects: DialectOptions
@@ -78,7 +78,7 @@ struct ImportInvoices: AsyncParsableCommand {
     if recorded > 0, !saysSubjects {
       Terminal.error(
         .withoutSubjects(
-          recorded, until: "'yilian keeper serve' or 'yilian invoice attribute' says so"))
+          recorded, until: "'yilian keeper serve' or 'yilian invoice attribute' links them"))
     }
     let refused = rows.count { $0.outcome == .refused }
     if refused > 0 {

@@ -162,9 +162,9 @@ struct RevokeInvoice: AsyncParsableCommand {
 struct AttributeInvoice: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "attribute",
-    abstract: "Says whom an invoice concerns, if who recorded it could not.",
+    abstract: "Links an invoice to its payer, for submitters without the index key.",
     discussion: """
-      The member who acts has the chain's index key and may read the invoice: its payer is taken \
+      The acting member has the chain's index key and may read the invoice: its payer is taken \
       from the file. An invoice is reimbursed only once this is known.
       """)
   @OptionGroup var invoice: InvoiceName
@@ -179,6 +179,6 @@ struct AttributeInvoice: SessionCommand {
     let plan = try await session.attribute(
       invoice: invoice.asset, parser: dialects.parser(), person: person,
       for: opening.purpose ?? "invoice attribute", by: opening.person.name)
-    try await perform(plan, in: session, done: "named whom \(invoice.text) concerns", json: json)
+    try await perform(plan, in: session, done: "linked \(invoice.text) to its payer", json: json)
   }
 }

@@ -12,9 +12,9 @@ struct ListInvoices: LedgerCommand {
     commandName: "list",
     abstract: "Lists the invoices of a person or unit, proven to be complete.",
     discussion: """
-      The member who acts has the chain's index key. Lists of former years are found as well if \
-      the key was replaced since. Invoices of which nobody has said yet whom they concern are in \
-      no list: 'yilian keeper serve' says so of what others record.
+      The acting member has the chain's index key. Lists of former years are found as well if the \
+      key was replaced since. Invoices not yet linked to a person are in no list: 'yilian keeper \
+      serve' links those that others record.
       """)
 
   @OptionGroup var connection: ConnectionOptions

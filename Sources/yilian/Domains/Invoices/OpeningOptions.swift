@@ -6,7 +6,8 @@ internal import LedgerClient
 struct OperatorOption: ParsableArguments {
   @Option(
     name: .customLong("operator"),
-    help: "Who opens it: a staff number or a desk, not a person's name. (default: the member)")
+    help:
+      "The user who opens it: a staff number or a desk, not a person's name. (default: the member)")
   var name: String?
 
   func reason(_ purpose: String, by identity: Identity) -> AuthorisationReason {
@@ -17,7 +18,8 @@ struct OperatorOption: ParsableArguments {
 /// Why sealed content is opened, and who does so.
 struct OpeningOptions: ParsableArguments {
   @Option(
-    help: "Why the sealed content is opened, for the invoice's trail. (default: the command)")
+    help:
+      "The purpose of opening the sealed content, for the invoice's trail. (default: the command)")
   var purpose: String?
   @OptionGroup var person: OperatorOption
 

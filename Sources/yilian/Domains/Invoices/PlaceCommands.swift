@@ -20,7 +20,7 @@ struct ReportPayment: AsyncParsableCommand {
   var posting: String
   @Option(help: "Amount in yuan, e.g. 120.50.")
   var amount: String
-  @Option(help: "When the money left, e.g. 2026-03-02T10:15:00+08:00.")
+  @Option(help: "The time of payment, e.g. 2026-03-02T10:15:00+08:00.")
   var time: String
   @Option(help: "The payment's transaction number (交易流水号).")
   var transaction: String
@@ -98,13 +98,16 @@ struct CompareInvoices: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "compare",
     abstract:
-      "Compares postings with a place that locks invoices too, and reports lost ones again.",
+      """
+      Compares postings with an external system that locks invoices too, and reports lost ones \
+      again.
+      """,
     discussion: """
-      Run it daily, as the member that the router sends reports as. It fails if the place disputes \
-      a posting or does not answer.
+      Run it daily, as the member that the router sends reports as. It fails if the external \
+      system disputes a posting or does not answer.
       """)
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The channel to the place.")
+  @Option(help: "The channel to the external system.")
   var channel: String
   @Option(help: "Compare the postings that were reported within so many days.")
   var days: UInt16 = 31
@@ -134,7 +137,8 @@ struct CompareInvoices: LedgerCommand {
       over: channel, on: ledger, as: connection.identity(),
       policy: RouterConfiguration.Shares.standardPolicy, nowMs: nowMs)
     guard forwarder.takesReports else {
-      throw Failure.usage("channel \(channel) leads to no place that takes invoice.post")
+      throw Failure.usage(
+        "channel \(channel) leads to no external system that takes invoice.post")
     }
     let found = try await forwarder.compare(
       sinceMs: nowMs() - min(nowMs(), UInt64(days) * 86_400_000), as: randomBytes(8).hex,
@@ -161,11 +165,14 @@ struct CompareInvoices: LedgerCommand {
     }
     guard view.unanswered == 0 else {
       throw Failure.refused(
-        "the place did not answer: see 'yilian router status --why', and compare again")
+        "the external system did not answer: see 'yilian router status --why', and compare again")
     }
     guard view.disputed.isEmpty else {
       throw Failure.refused(
-        "the place refuses postings that it had acknowledged: ask it who else reimbursed them")
+        """
+        the external system refuses postings that it had acknowledged: ask it who else \
+        reimbursed them
+        """)
     }
   }
 }

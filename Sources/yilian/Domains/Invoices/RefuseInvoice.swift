@@ -9,7 +9,7 @@ struct RefuseInvoice: SessionCommand {
     abstract: "Refuses the file of an invoice that another chain shared, if it is wrong.",
     discussion: """
       Opens the file first. If it does not open, or is not this invoice's, the chain that shared \
-      it is told: the invoice's trail there shows it, and its owner can share it again.
+      it is notified: the invoice's trail there shows it, and its owner can share it again.
       """)
 
   @OptionGroup var invoice: InvoiceName

@@ -10,8 +10,8 @@ struct RequestInvoices: AsyncParsableCommand {
     abstract: "Asks another chain for the invoices that it recorded.",
     discussion: """
       --channel and --to name the channel and the member there to ask. Without --from, it \
-      continues after the last invoice received over the channel. The member who asks owns the \
-      shared invoices on this chain. With --wait, it lists what arrives.
+      continues after the last invoice received over the channel. The requesting member owns the \
+      shared invoices on this chain. With --wait, it lists the invoices that arrive.
       """)
 
   @Option(help: "Position in the other chain's log to start from; 0 is the first.")

@@ -13,7 +13,7 @@ struct ShowInvoice: LedgerCommand {
     commandName: "show",
     abstract: "Shows an invoice, proven; with --as MEMBER its sealed content as well.",
     discussion: """
-      Who opens the sealed content is an event in the invoice's trail, with --purpose and \
+      Each access to the sealed content is an event in the invoice's trail, with --purpose and \
       --operator.
       """)
 
@@ -44,7 +44,10 @@ struct ShowInvoice: LedgerCommand {
     }
     guard state.status != .annulled else {
       throw Failure.refused(
-        "\(invoice.text) was annulled by joint decision: proven at \(answer.header.stateInWords)")
+        """
+        \(invoice.text) was annulled by governance proposal: proven at \
+        \(answer.header.stateInWords)
+        """)
     }
     var view = InvoiceView(state, at: answer.header)
     var refusal: (any Error)?

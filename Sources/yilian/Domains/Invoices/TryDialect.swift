@@ -14,7 +14,8 @@ struct DialectCommand: ParsableCommand {
 struct TryDialect: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "try",
-    abstract: "Shows from which element each field of an e-invoice is read, and what is not read.")
+    abstract:
+      "Shows the source element of each field of an e-invoice, and the elements that are not read.")
 
   @Argument(help: "A file of XML or JSON, or an OFD or PDF file that has one.")
   var file: String

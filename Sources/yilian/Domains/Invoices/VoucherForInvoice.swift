@@ -12,7 +12,7 @@ struct VoucherForInvoice: ParsableCommand {
     commandName: "voucher",
     abstract: "Writes the posting of an invoice into its accounting form (XBRL).",
     discussion: """
-      FILE is the invoice or its accounting form; it stays as it is. What is debited is credited:
+      FILE is the invoice or its accounting form; it stays as it is. Debits must equal credits:
         --debit 待遇支出/门诊=100.00 --credit 支出户存款=100.00
       """)
 

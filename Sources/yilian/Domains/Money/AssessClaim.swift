@@ -9,7 +9,8 @@ struct ClaimMonth: RecordCommand {
   static let configuration = CommandConfiguration(
     commandName: "month",
     abstract: "Submits an institution's monthly claim (月结), as its proven lists make it.",
-    discussion: "It asks for what the pooled fund paid, less what approved claims have asked for.")
+    discussion:
+      "It requests the pooled fund's share, less the amounts that approved claims requested.")
 
   @OptionGroup var name: RecordName<Claims>
   @OptionGroup var connection: ConnectionOptions
@@ -36,23 +37,23 @@ struct ClaimMonth: RecordCommand {
 struct AssessClaimCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "assess",
-    abstract: "Says what is granted (核定): from figures, or from fee details and a catalogue.",
+    abstract: "Sets the granted amount (核定): from figures, or from fee details and a catalogue.",
     discussion: """
       With --catalogue the claim's invoices are opened and divided as 'publication assess' does. \
-      With --policy the benefit is granted, less what the pooled fund paid, and at most what is \
-      left of the invoices. A claim without invoices is granted what it asks, unless --granted \
-      says otherwise.
+      With --policy the benefit is granted, less the pooled fund's share, and at most the \
+      invoices' remaining amount. A claim without invoices is granted the requested amount, unless \
+      --granted says otherwise.
       """)
 
   @OptionGroup var name: RecordName<Claims>
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The catalogue of the enrolment place, as PLACE:NUMBER.")
+  @Option(help: "The catalogue of the enrolment region, as PLACE:NUMBER.")
   var catalogue: String?
   @Option(help: "The publication with the meanings of the institution's own codes: PLACE:NUMBER.")
   var codes: String?
   @Option(help: "The policy: PLACE:NUMBER and the code of its benefit, separated by a slash.")
   var policy: String?
-  @Option(parsing: .unconditional, help: "What is granted (核定支付), in yuan.")
+  @Option(parsing: .unconditional, help: "The granted amount (核定支付), in yuan.")
   var granted: Yuan?
   @Option(help: "Yuan above price limits (超限价).")
   var overLimit: Yuan?
@@ -60,7 +61,7 @@ struct AssessClaimCommand: AsyncParsableCommand {
   var classB: Yuan?
   @Option(help: "Yuan outside the catalogue (全自费).")
   var uncovered: Yuan?
-  @Option(help: "A part of what is granted, by item of the budget: ITEM=YUAN.")
+  @Option(help: "A part of the granted amount, by item of the budget: ITEM=YUAN.")
   var item: [String] = []
   @OptionGroup var dialects: DialectOptions
   @OptionGroup var decision: StepOptions

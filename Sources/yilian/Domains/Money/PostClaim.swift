@@ -6,11 +6,11 @@ internal import Workflows
 
 struct PostClaim: RecordCommand {
   static let configuration = CommandConfiguration(
-    commandName: "post", abstract: "Posts what is granted on the claim's invoices (入账).",
+    commandName: "post", abstract: "Posts the granted amount on the claim's invoices (入账).",
     discussion: """
-      Each invoice gets a share by what is left of it. Invoices of another chain are posted there \
-      as well, over --channel; the claim can be approved once that chain has agreed. Repeating \
-      is safe.
+      Each invoice gets a share in proportion to its remaining amount. Invoices of another chain \
+      are posted there as well, over --channel; the claim can be approved once that chain has \
+      agreed. Repeating is safe.
       """)
 
   @OptionGroup var name: RecordName<Claims>
@@ -31,8 +31,8 @@ struct ApproveClaim: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "approve", abstract: "Approves a reviewed claim (终审), and posts its invoices.",
     discussion: """
-      A reviewer who may post does both for this chain's invoices, or neither. Otherwise 'yilian \
-      claim post' comes first.
+      A reviewer who may post does both for this chain's invoices, or neither. Otherwise run \
+      'yilian claim post' first.
       """)
 
   @OptionGroup var name: RecordName<Claims>
@@ -52,7 +52,7 @@ struct ApproveClaim: AsyncParsableCommand {
 struct FeedBackClaim: RecordCommand {
   static let configuration = CommandConfiguration(
     commandName: "feedback",
-    abstract: "Tells finance the postings and the payment of a claim (入账反馈).",
+    abstract: "Notifies finance of the postings and the payment of a claim (入账反馈).",
     discussion: """
       Sends 'posting.feedback' under the claim's name, with the invoices that the other chain \
       recorded, and this chain's own. Send it again if the payment bounces.

@@ -16,7 +16,7 @@ struct ReportResults: AsyncParsableCommand {
       """)
 
   @OptionGroup var name: RecordName<Funds>
-  @Argument(help: "The bank's file: of 工商银行 or 招商银行, or text.")
+  @Argument(help: "The bank's file: from 工商银行 or 招商银行, or text.")
   var file: String?
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The 'payment.result' that has the file, as CHANNEL:SEQUENCE.")
@@ -48,7 +48,7 @@ struct ReportResults: AsyncParsableCommand {
 struct ResultOptions: ParsableArguments {
   @Option(help: "One payment of the batch (with --result).")
   var payment: String?
-  @Option(help: "What became of it: paid, failed, or in a correction bounced.")
+  @Option(help: "The result: paid, failed, or in a correction bounced.")
   var result: String?
   @Option(help: "The number of the bank's entry (银行流水号).")
   var entry = ""
@@ -57,7 +57,7 @@ struct ResultOptions: ParsableArguments {
 
   func result(of statuses: [FundPaymentState.Status]) throws -> BankResult {
     guard let payment, let result else {
-      throw Failure.usage("name the payment with --payment, and what became of it with --result")
+      throw Failure.usage("name the payment with --payment, and its result with --result")
     }
     return (payment, try choice(result, "--result", of: statuses), entry, code)
   }
@@ -67,7 +67,7 @@ struct CorrectResult: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "correct",
     abstract: "Records that a paid payment bounced (退票), or that a failed one was paid.",
-    discussion: "The bank says so, or with --entry a treasurer who did not order the batch.")
+    discussion: "The bank records this, or with --entry a treasurer who did not order the batch.")
 
   @OptionGroup var name: RecordName<Funds>
   @OptionGroup var connection: ConnectionOptions
@@ -89,17 +89,17 @@ struct ReconcileBatch: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "reconcile",
     abstract: "Compares an answered batch with the figures of the bank's statement (对账).",
-    discussion: "Another treasurer does this than the one who ordered the batch.")
+    discussion: "This needs a treasurer other than the one who ordered the batch.")
 
   @OptionGroup var name: RecordName<Funds>
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "How many payments the bank made.")
+  @Option(help: "The number of payments that the bank made.")
   var paidCount: UInt64
-  @Option(parsing: .unconditional, help: "What they make, in yuan.")
+  @Option(parsing: .unconditional, help: "Their total, in yuan.")
   var paid: Yuan
-  @Option(help: "How many failed or bounced.")
+  @Option(help: "The number of payments that failed or bounced.")
   var unpaidCount: UInt64 = 0
-  @Option(parsing: .unconditional, help: "What they make, in yuan.")
+  @Option(parsing: .unconditional, help: "Their total, in yuan.")
   var unpaid: Yuan?
   @OptionGroup var decision: StepOptions
   @OptionGroup var options: CallOptions

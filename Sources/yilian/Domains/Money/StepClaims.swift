@@ -10,8 +10,8 @@ struct StepClaims: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "each", abstract: "Takes one step with each claim that a file names.",
     discussion: """
-      'assess' grants what a claim without invoices asks, and 'approve' posts nothing. Refused \
-      claims are listed with the reason. Repeating is safe.
+      'assess' grants the requested amount of a claim without invoices, and 'approve' posts \
+      nothing. Refused claims are listed with the reason. Repeating is safe.
       """)
 
   @Argument(help: "The step.")

@@ -8,7 +8,7 @@ internal import Workflows
 struct LookUpCode: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "lookup",
-    abstract: "Shows what a code means on a day: one answer, or proof that there is none.")
+    abstract: "Shows the meaning of a code on a day: one answer, or proof that there is none.")
 
   @OptionGroup var name: RecordName<Publications>
   @Argument(help: "The code, as files write it.")
@@ -47,8 +47,8 @@ struct DivideInvoice: LedgerCommand {
     commandName: "assess",
     abstract: "Divides the lines of an invoice's file by a catalogue on the ledger.",
     discussion: """
-      First the price limit, then the first share of class B; what the catalogue does not have the \
-      person pays. The catalogue can be another province's that was adopted here.
+      First the price limit, then the first share of class B; the person pays for items that the \
+      catalogue lacks. The catalogue can be another province's that was adopted here.
       """)
 
   @OptionGroup var name: RecordName<Publications>

@@ -27,7 +27,7 @@ struct Publish: AsyncParsableCommand {
 
   @OptionGroup var name: RecordName<Publications>
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "What it is: policy, catalogue, style, rule, codes or plan.")
+  @Option(help: "The sort of publication: policy, catalogue, style, rule, codes or plan.")
   var sort: String
   @Option(help: "The title (标题).")
   var title: String
@@ -58,8 +58,8 @@ struct SetPublicationItems: LedgerCommand {
     commandName: "items",
     abstract: "Sets the codes of a publication from catalogues (1301 to 1319).",
     discussion: """
-      Of a code that comes again the newest version counts. A code has one meaning on each day: a \
-      new one ends the one before it. Repeating is safe.
+      If a code repeats, its newest version counts. A code has one meaning on each day: a new one \
+      ends the one before it. Repeating is safe.
       Benefits, mappings and thresholds are lines of JSON in a file FILE.jsonl, such as \
       {"code": "310", "term": {"fromDate": 20260101, "benefit": {"tiers": [{"ratioBp": 8000}]}}}.
       """)
@@ -68,9 +68,10 @@ struct SetPublicationItems: LedgerCommand {
   @Argument(help: "Catalogues: files, ZIP archives or folders.")
   var paths: [String]
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "From when on entries hold that do not say, yyyymmdd. (default: the publication's)")
+  @Option(
+    help: "The effective date of entries that give none, yyyymmdd. (default: the publication's)")
   var from: UInt32?
-  @Option(help: "What the person pays first of class B, in percent, where entries do not say.")
+  @Option(help: "The person's first share of class B, in percent, for entries that give none.")
   var classB: UInt32 = 0
 
   func validate() throws {
@@ -89,7 +90,7 @@ struct SetPublicationItems: LedgerCommand {
     catalogue.progress = { Terminal.progress("\($0) codes") }
     let count = try await catalogue.run(FileList(paths))
     Terminal.progress("")
-    Terminal.print("\(name.record) has what \(count) entries say")
+    Terminal.print("\(name.record) holds the \(count) imported entries")
   }
 }
 

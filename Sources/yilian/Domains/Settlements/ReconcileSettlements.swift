@@ -9,7 +9,7 @@ struct ReconcileSettlements: LedgerCommand {
     commandName: "reconcile",
     abstract: "Compares the sums and settlements of an institution with the ledger's.",
     discussion: """
-      Takes the sums of a period (3201) and, to say which settlement differs, its settlements \
+      Takes the sums of a period (3201) and, to find which settlement differs, its settlements \
       (3202). Exit code 1: something differs.
       """)
 

@@ -17,7 +17,7 @@ struct LinkSettlement: RecordCommand {
   static let configuration = CommandConfiguration(
     commandName: "link",
     abstract: "Compares a settlement with its invoice, and joins them on the ledger.",
-    discussion: "What differs is kept with the invoice. 'import' links by itself.")
+    discussion: "Differences are kept with the invoice. 'import' links by itself.")
 
   @OptionGroup var name: RecordName<Settlements>
   @OptionGroup var invoice: InvoiceName
