@@ -112,6 +112,7 @@ let runtime = area(
         .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
         .product(name: "HTTPTypes", package: "swift-http-types"),
       ]),
+    .plugin(name: "StampCommit", capability: .buildTool(), exclude: ["stamp"]),
     .target(
       name: "Console",
       dependencies: [
@@ -123,7 +124,7 @@ let runtime = area(
         .product(name: "Logging", package: "swift-log"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
-      ]),
+      ], plugins: ["StampCommit"]),
   ])
 
 // Consensus, execution and the client API.
@@ -643,7 +644,7 @@ func area(_ folder: String, _ targets: [Target]) -> [Target] {
   ]
   for target in targets {
     target.path = target.path ?? "\(folder)/\(target.name)"
-    guard target.type != .system else { continue }
+    guard target.type != .system, target.type != .plugin else { continue }
     target.swiftSettings = [
       .enableUpcomingFeature("ExistentialAny"),
       .enableUpcomingFeature("InternalImportsByDefault"),

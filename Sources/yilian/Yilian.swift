@@ -17,7 +17,7 @@ struct Yilian: AsyncParsableCommand {
       --lang en or --lang zh, anywhere on the command line, chooses the language. Without it, \
       YILIAN_LANG or the system's locale does.
       """,
-    version: Release.version,
+    version: ProgramVersion.text,
     subcommands: [
       NetworkCommand.self, FoundCommand.self, InvoiceCommand.self,
       SettlementCommand.self, AccountCommand.self,

@@ -17,7 +17,7 @@ struct YilianDesk: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "yilian-desk",
     abstract: "Gives a member's systems plain JSON, and its people a workbench in the browser.",
-    version: Release.version, subcommands: [Create.self, Run.self, Operator.self])
+    version: ProgramVersion.text, subcommands: [Create.self, Run.self, Operator.self])
 
   static func main() async { await runProgram() }
 }

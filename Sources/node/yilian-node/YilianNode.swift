@@ -10,8 +10,8 @@ internal import UnixSignals
 @main
 struct YilianNode: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "yilian-node", abstract: "Runs one node of a ledger.", version: Node.version,
-    subcommands: [Run.self, Check.self])
+    commandName: "yilian-node", abstract: "Runs one node of a ledger.",
+    version: ProgramVersion.text, subcommands: [Run.self, Check.self])
 
   static func main() async { await runProgram() }
 }

@@ -17,7 +17,7 @@ class Peers(Case):
         prometheus.expect()
 
         # The same program, but for the digits of its version.
-        version = run(PROGRAMS / "yilian-node", "--version").strip().encode()
+        version = run(PROGRAMS / "yilian-node", "--version").split()[0].encode()
         other = self.folder / "yilian-node"
         other.write_bytes((PROGRAMS / "yilian-node").read_bytes().replace(version + b"\0", b"9" + version[1:] + b"\0"))
         other.chmod(0o755)

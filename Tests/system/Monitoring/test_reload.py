@@ -65,7 +65,7 @@ class Reload(Case):
         first.wait_until_ready()
         # A link makes the node ready; the peer tells its version over it a moment later.
         version = eventually(lambda: json.loads(get(first.port, "/v1/status")[1])["peers"][0].get("version"))
-        self.assertEqual(version, run(PROGRAMS / "yilian-node", "--version").strip())
+        self.assertEqual(version, run(PROGRAMS / "yilian-node", "--version").split()[0])
         self.assertEqual(first.metric("yilian_pool_limit_bytes"), 5_000)
         with HTTP.open(f"http://127.0.0.1:{self.base}/v1/events", timeout=30):
             self.assertIn("event streams", get(self.base, "/v1/events")[1])
