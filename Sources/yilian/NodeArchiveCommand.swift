@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Backup
 internal import Foundation
 internal import NetworkLayout
 internal import Wording
@@ -28,6 +29,7 @@ extension NodeCommand {
       do {
         let folder = URL(filePath: home, directoryHint: .isDirectory)
         var configuration = try NodeConfiguration(home: folder)
+        try NodeHome.checkFormat(of: URL(filePath: configuration.data, relativeTo: folder))
         let path = URL(filePath: to, directoryHint: .isDirectory).standardizedFileURL.path
         if let obstacle = obstacle(path, configuration) {
           throw Failure.usage("--to is \(path), \(obstacle)")

@@ -32,7 +32,7 @@ extension NodeCommand {
     func run() throws {
       let node = try NodeHome(URL(filePath: home, directoryHint: .isDirectory))
       let recipient = try KeyFile.readPublic(at: key).sealing
-      if new { try BackupFolder(to).create(for: node.genesis, key: recipient) }
+      if new { try node.begin(BackupFolder(to), key: recipient) }
       let (before, after) = try node.backUp(
         to: BackupFolder(to), key: recipient, progress: showProgress)
       Terminal.progress("")

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Backup
 internal import Cryptography
 internal import Foundation
 internal import LedgerModel
@@ -33,6 +34,7 @@ extension NodeCommand {
       do {
         let folder = URL(filePath: home, directoryHint: .isDirectory)
         var configuration = try NodeConfiguration(home: folder)
+        try NodeHome.checkFormat(of: URL(filePath: configuration.data, relativeTo: folder))
         let genesis = URL(filePath: configuration.genesis, relativeTo: folder)
         let keyFile = try Files.read(URL(filePath: key))
         let passphrase = try Files.read(URL(filePath: passphraseFile))

@@ -103,7 +103,7 @@ final class RocksDatabase: @unchecked Sendable {
   }
 
   /// Every table of an existing database must be opened, also those that we no longer use.
-  private static func existingTables(
+  static func existingTables(
     _ directory: StoreDirectory, _ settings: borrowing RocksSettings
   ) throws(StorageFault) -> [String] {
     guard try directory.holdsStore() else { return [] }

@@ -57,6 +57,14 @@ public final class RocksStore: KeyValueStore {
     return (try? directory.holdsStore()) ?? true
   }
 
+  /// The tables of the store at `path`; none if no store can be read there. Writes nothing.
+  public static func tableNames(at path: String) -> [String] {
+    guard let directory = StoreDirectory(existing: path) else { return [] }
+    let settings = RocksSettings(RocksOptions())
+    let names = (try? RocksDatabase.existingTables(directory, settings)) ?? []
+    return names.filter { $0 != "default" }
+  }
+
   public func get(_ table: Table, _ key: [UInt8]) throws(StorageFault) -> [UInt8]? {
     let family = try database.family(table)
     let found = try checked { message in

@@ -12,8 +12,6 @@ internal import Wire
 public final class Ledger: Sendable {
   /// Blocks for which a state stays after it was offered to a node that joins.
   public static let versionsKept: UInt64 = 1_024
-  /// Of the tables. A store of another format would look damaged, so it is refused.
-  private static let format: [UInt8] = [1]
 
   public let genesis: Genesis
   public let suite: any CryptoSuite
@@ -80,7 +78,7 @@ public final class Ledger: Sendable {
       guard chain == genesis.chainID.bytes else {
         throw .otherChain(expected: genesis.chainID, found: chain.hex)
       }
-      guard try get(Tables.meta, Meta.format) == Self.format else { throw .otherFormat }
+      try StoreFormat.check(stored: try get(Tables.meta, Meta.format))
       let beginning = try storedBeginning()
       let detached = try detachedPart()
       current.withLock { ($0.beginning, $0.detached) = (beginning, detached) }
@@ -169,7 +167,7 @@ public final class Ledger: Sendable {
         if block.header.endsEpoch { put(next.epoch, &batch) }
       } else {
         batch.put(Tables.meta, Meta.chain, genesis.chainID.bytes)
-        batch.put(Tables.meta, Meta.format, Self.format)
+        batch.put(Tables.meta, Meta.format, StoreFormat.current)
       }
       batch.put(Tables.meta, Meta.tip, result.height.bigEndianBytes)
       try write(batch, sync: sync)

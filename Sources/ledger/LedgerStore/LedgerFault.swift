@@ -10,6 +10,8 @@ public enum LedgerFault: Error, Hashable, Sendable {
   case otherChain(expected: Digest, found: String)
   /// Another version wrote the store, in a format that this one does not read.
   case otherFormat
+  /// The store names a format that this version does not know: a later release wrote it.
+  case unknownFormat(found: String)
   /// What is stored contradicts itself: `what` at `place`, expected and found.
   case inconsistent(what: String, place: String, expected: String, found: String)
   /// The next block does not follow from what is stored; nothing was written.
@@ -40,6 +42,9 @@ extension LedgerFault: CustomStringConvertible {
     case .otherFormat:
       "another version wrote the data directory, in another format: continue with the programs "
         + "that wrote it, and read 'Format changes' in CHANGELOG.md"
+    case .unknownFormat(let found):
+      "the data directory has format \(found), and this program reads format "
+        + "\(StoreFormat.text(StoreFormat.current)): use the later release that wrote it"
     case .inconsistent(let what, let place, let expected, let found):
       "the stored ledger contradicts itself: \(what) at \(place) should be \(expected), is \(found)"
     case .notNext(let what, let height, let expected, let found):

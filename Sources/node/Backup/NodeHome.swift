@@ -21,7 +21,7 @@ public struct NodeHome: Sendable {
   private let data: URL
   private let archive: URL?
 
-  /// Reads `node.json` and the genesis document.
+  /// Reads `node.json` and the genesis document, and refuses a data directory of another format.
   public init(_ url: URL) throws(BackupFault) {
     func file(_ path: String) -> URL {
       URL(filePath: path, relativeTo: url).absoluteURL.resolvingSymlinksInPath()
@@ -34,22 +34,45 @@ public struct NodeHome: Sendable {
         file(configuration.data), configuration.archive.map { file($0.folder) }
       )
     }
+    try Self.checkFormat(of: data)
+  }
+
+  /// Refuses a data directory of another format, and changes nothing in it.
+  public static func checkFormat(of data: URL) throws(BackupFault) {
+    try BackupFault.catching(in: data) {
+      try StoreFormat.check(tables: RocksStore.tableNames(at: data.path)) {
+        try RocksStore(reading: data.path, tables: $0)
+      }
+    }
   }
 
   // MARK: Backup
+
+  /// Begins an empty backup. A node whose ledger cannot be read leaves none behind.
+  public func begin(_ backup: BackupFolder, key: PublicKey) throws(BackupFault) {
+    try withLedger { _ throws(BackupFault) in try backup.create(for: genesis, key: key) }
+  }
 
   /// Adds the node's new blocks to a backup. The node may run: nothing of it is written or locked.
   /// - Returns: The backup's index before and after.
   public func backUp(
     to backup: BackupFolder, key: PublicKey, progress: (UInt64) -> Void = { _ in }
   ) throws(BackupFault) -> (before: BackupFolder.Index, after: BackupFolder.Index) {
+    try withLedger { ledger throws(BackupFault) in
+      try backup.add(from: ledger, to: key, progress: progress)
+    }
+  }
+
+  private func withLedger<Value>(
+    _ body: (Ledger) throws(BackupFault) -> Value
+  ) throws(BackupFault) -> Value {
     // A reader keeps every file of the store open.
     _ = try? OpenFiles.connections(wanted: 0, reserve: 0)
     var triesLeft = Self.tries
     while true {
       do throws(BackupFault) {
         let ledger = try BackupFault.catching(in: data) { try readOnlyLedger() }
-        return try backup.add(from: ledger, to: key, progress: progress)
+        return try body(ledger)
       } catch {
         // If the node replaced a file during the opening, the view has gaps or is too old.
         triesLeft -= 1

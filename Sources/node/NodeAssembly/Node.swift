@@ -216,10 +216,12 @@ public final class Node: Service {
     self.logger = logger
   }
 
-  /// Reads the files of a home as a start would, without touching its data or ports.
+  /// Reads the files of a home as a start would, without writing its data or taking its ports.
   /// - Throws: `NodeFault` that says what is wrong and where.
   public static func check(home: URL) throws(NodeFault) {
-    _ = try Reloadable(home: home, suite: try NodeParts.read(home).genesis.suite)
+    let (configuration, genesis, _, _) = try NodeParts.read(home)
+    _ = try Reloadable(home: home, suite: genesis.suite)
+    try NodeParts.checkFormat(configuration, home: home)
   }
 
   /// Applies what can be reloaded of `node.json` and the certificate, and logs the outcome.

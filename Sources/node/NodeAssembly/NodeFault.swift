@@ -64,7 +64,8 @@ extension LedgerFault {
     switch self {
     case .inconsistent, .missing, .malformed: true
     case .storage(let fault): if case .corrupt(reason: _) = fault { true } else { false }
-    case .otherChain, .otherFormat, .notNext, .notAvailable, .notHeld, .noArchive: false
+    case .otherChain, .otherFormat, .unknownFormat, .notNext, .notAvailable, .notHeld, .noArchive:
+      false
     }
   }
 }

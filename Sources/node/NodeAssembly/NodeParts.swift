@@ -36,6 +36,7 @@ struct NodeParts {
     if let (at, reason) = ListeningAddress.obstacle([api, links] + operators) {
       throw [NodeFault.api(reason), .links(reason), .operators(reason)][at]
     }
+    try Self.checkFormat(configuration, home: home)
     do {
       store = try RocksStore(
         path: Self.file(configuration.data, in: home).path, tables: Tables.all, options: .ledger)
@@ -76,6 +77,18 @@ struct NodeParts {
       throw fault
     } catch {
       throw .key(path: home.path, reason: "\(error)")
+    }
+  }
+
+  /// Refuses a data directory of another format, and changes nothing in it.
+  static func checkFormat(_ configuration: NodeConfiguration, home: URL) throws(NodeFault) {
+    let data = file(configuration.data, in: home).path
+    do throws(LedgerFault) {
+      try StoreFormat.check(tables: RocksStore.tableNames(at: data)) {
+        try RocksStore(reading: data, tables: $0)
+      }
+    } catch {
+      throw .ledger(error)
     }
   }
 

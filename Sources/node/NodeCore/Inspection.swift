@@ -144,7 +144,8 @@ extension LedgerFault {
     switch self {
     case .storage, .missing("epoch", _), .malformed("epoch", _, _): true
     case .missing(_, let place), .malformed(_, let place, _): place == "height \(height + 1)"
-    case .inconsistent, .otherChain, .otherFormat, .notNext, .notAvailable, .notHeld, .noArchive:
+    case .inconsistent, .otherChain, .otherFormat, .unknownFormat, .notNext, .notAvailable,
+      .notHeld, .noArchive:
       false
     }
   }

@@ -59,6 +59,14 @@ struct OrderingTests {
     #expect(throws: LedgerFault.otherFormat) { try sample.reopened() }
   }
 
+  @Test("A store of a later format is refused with the number of that format")
+  func laterFormat() throws {
+    var batch = WriteBatch()
+    batch.put(Table("meta"), Array("format".utf8), [2])
+    try sample.store.write(batch, sync: false)
+    #expect(throws: LedgerFault.unknownFormat(found: "2")) { try sample.reopened() }
+  }
+
   @Test("A committed block is no proposal any more")
   func committed() throws {
     var sample = sample

@@ -1,0 +1,42 @@
+public import Storage
+
+/// The format of a ledger's tables. A store of another format would look damaged, so it is refused.
+public enum StoreFormat {
+  static let current: [UInt8] = [1]
+
+  /// Refuses a store of another format before it is opened for writing, which would change it.
+  ///
+  /// A store that cannot be read passes: it may be damaged, or its node may be replacing a file.
+  /// `Ledger` reports the damage, and checks the format again.
+  /// - Parameters:
+  ///   - tables: The names of the tables that the store has; none if there is no store.
+  ///   - openReadOnly: Opens the given tables without writing anything.
+  public static func check(
+    tables: [String], openReadOnly: ([Table]) throws -> any KeyValueStore
+  ) throws(LedgerFault) {
+    if tables.contains(Tables.meta.name) {
+      let format: [UInt8]?
+      let chain: [UInt8]?
+      do {
+        let store = try openReadOnly([Tables.meta])
+        format = try store.get(Tables.meta, Meta.format)
+        chain = try store.get(Tables.meta, Meta.chain)
+      } catch {
+        return
+      }
+      if format != nil || chain != nil { return try check(stored: format) }
+    }
+    // A first start that was interrupted leaves no ledger, and only tables of this format.
+    guard Set(tables).isSubset(of: Tables.all.map(\.name)) else { throw .otherFormat }
+  }
+
+  /// - Parameter stored: What a store with a ledger says its format is.
+  static func check(stored: [UInt8]?) throws(LedgerFault) {
+    guard let stored else { throw .otherFormat }
+    guard stored == current else { throw .unknownFormat(found: text(stored)) }
+  }
+
+  static func text(_ format: [UInt8]) -> String {
+    format.map { "\($0)" }.joined(separator: ".")
+  }
+}
