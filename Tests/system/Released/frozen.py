@@ -1,0 +1,44 @@
+"""Checks that no fixture of a release is changed or removed.
+
+Each release lists its fixtures in Tests/Fixtures/releases/COMMIT/SHA256SUMS.
+"""
+
+from harness import RELEASES, ROOT, digest, expect
+
+# The SHA-256 of each list, so that a fixture cannot be rewritten together with its checksum.
+# A new release adds a line. No line ever changes.
+LISTS = {
+    "c3bef3d": "cf4ea0533f24b4f8e7efa3ecf3ef0925ae307de6149680cd88ba9c7730e94e46",
+}
+
+
+def checksums(root, release):
+    text = (root / RELEASES.relative_to(ROOT) / release / "SHA256SUMS").read_text()
+    return {name: sha for sha, name in (line.split("  ", 1) for line in text.splitlines())}
+
+
+def faults(root):
+    releases = RELEASES.relative_to(ROOT)
+    for folder in sorted((root / releases).iterdir()):
+        if folder.name not in LISTS:
+            yield f"{releases / folder.name} is not frozen: add it to LISTS in frozen.py"
+    for release, sha in LISTS.items():
+        fault = fault_of(root, releases / release / "SHA256SUMS", sha)
+        if fault:
+            yield fault
+            continue
+        files = checksums(root, release).items()
+        yield from filter(None, (fault_of(root, name, sha) for name, sha in files))
+
+
+def fault_of(root, name, sha):
+    if not (root / name).is_file():
+        return f"{name} was removed: it belongs to a release, so put it back"
+    if digest(root / name) != sha:
+        return f"{name} was changed: it belongs to a release, so put it back and add a new file"
+    return None
+
+
+def check():
+    found = list(faults(ROOT))
+    expect("the fixtures of every release are unchanged", not found, "\n".join(found))

@@ -1,0 +1,119 @@
+"""Checks programs against the release c3bef3d. The last line counts the checks.
+
+Each part runs in an empty folder and in a network namespace of its own, because the stored
+networks have fixed ports.
+"""
+
+import argparse
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import traceback
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import data_format
+import demo
+import frozen
+import harness
+import interface
+import self_test
+import stored_chains
+import stored_desks
+import version
+
+# The slowest come first, so that the others run beside them.
+PARTS = {
+    "demo": demo.check,
+    "province": stored_chains.province,
+    "chains": stored_chains.chains,
+    "desks": stored_desks.check,
+    "intl": stored_chains.intl,
+    "interface": interface.check,
+    "files": stored_chains.files,
+    "format": data_format.check,
+    "version": version.check,
+    "frozen": frozen.check,
+    "self-test": self_test.check,
+}
+PARTS_AT_ONCE = 3
+SECONDS_PER_PART = 900
+
+
+def run_here(name):
+    try:
+        PARTS[name]()
+    except RuntimeError as error:
+        harness.expect("the part runs to its end", False, error)
+    except Exception:
+        harness.expect("the part runs to its end", False, traceback.format_exc(-2))
+    return len(harness.passed), len(harness.failed)
+
+
+def run_isolated(name, programs, keep):
+    began = time.monotonic()
+    folder = tempfile.mkdtemp(prefix=f"yilian-released-{name}.")
+    command = [
+        *("timeout", "--foreground", "--signal=KILL", str(SECONDS_PER_PART)),
+        Path(__file__).with_name("isolated"),
+        *(sys.executable, "-B", __file__, programs, name, "--here"),
+    ]
+    done = subprocess.run(
+        command,
+        cwd=folder,
+        env=os.environ | {"TMPDIR": folder},
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        check=False,
+    )
+    lines = done.stdout.splitlines()
+    counts = re.fullmatch(r"(\d+) passed, (\d+) failed", lines[-1] if lines else "")
+    if counts:
+        lines.pop()
+        passed, failed = map(int, counts.groups())
+    else:
+        lines.append(f"✘ ended with exit code {done.returncode} and no result")
+        passed, failed = 0, 1
+    lines.append(f"{passed + failed} checks in {time.monotonic() - began:.0f} s")
+    if keep:
+        lines.append(f"kept {folder}")
+    else:
+        shutil.rmtree(folder)
+    print("\n".join(f"{name}: {line}" for line in lines), flush=True)
+    return passed, failed
+
+
+def main():
+    parser = argparse.ArgumentParser(prog="scripts/test-released", description=__doc__)
+    parser.add_argument("programs", type=Path, help="the folder with the four programs")
+    parser.add_argument("parts", nargs="*", help=f"of {', '.join(PARTS)} (default: all)")
+    parser.add_argument("--keep", action="store_true", help="keep each part's folder and logs")
+    parser.add_argument("--here", action="store_true", help=argparse.SUPPRESS)
+    options = parser.parse_intermixed_args()
+    programs = options.programs.resolve()
+    for name in options.parts:
+        if name not in PARTS:
+            parser.error(f"there is no part '{name}': use {', '.join(PARTS)}")
+    for name in harness.PROGRAMS:
+        if not (programs / name).is_file():
+            parser.error(f"{programs} has no {name}: run 'swift build', or name another folder")
+
+    if options.here:
+        harness.use_programs(programs)
+        results = [run_here(name) for name in options.parts]
+    else:
+        with ThreadPoolExecutor(PARTS_AT_ONCE) as pool:
+            parts = options.parts or PARTS
+            results = list(pool.map(lambda name: run_isolated(name, programs, options.keep), parts))
+    passed, failed = map(sum, zip(*results))
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
