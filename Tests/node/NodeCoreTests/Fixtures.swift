@@ -6,8 +6,18 @@ import TestSupport
 enum Fixtures {
   static let root = Checkout.fixtures
 
-  /// Set to write fixtures anew, on purpose: what they were is then no longer tested.
+  /// Set to write the fixtures that belong to no release.
   static let isWriting = ProcessInfo.processInfo.environment["YILIAN_WRITE_FIXTURES"] != nil
+
+  /// Whether a release lists the file in its `SHA256SUMS`. Such a file is never written.
+  static func isReleased(_ file: URL) throws -> Bool {
+    let releases = root.appending(path: "releases")
+    return try FileManager.default.contentsOfDirectory(atPath: releases.path).contains { release in
+      try String(contentsOf: releases.appending(path: "\(release)/SHA256SUMS"), encoding: .utf8)
+        .split(separator: "\n")
+        .contains { file.path.hasSuffix("/" + $0.trimmingPrefix(/[0-9a-f]{64}  /)) }
+    }
+  }
 
   static func folder(_ decoder: Decoder) -> URL {
     root.appending(path: "fuzz").appending(path: decoder.rawValue)

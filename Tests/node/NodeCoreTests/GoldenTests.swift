@@ -17,7 +17,7 @@ struct GoldenTests {
     let golden = try GoldenInput.all(chain)
     for input in golden {
       let file = Fixtures.folder(input.decoder).appending(path: "golden-\(input.name)")
-      if Fixtures.isWriting {
+      if Fixtures.isWriting, try !Fixtures.isReleased(file) {
         try FileManager.default.createDirectory(
           at: Fixtures.folder(input.decoder), withIntermediateDirectories: true)
         try Data(input.bytes).write(to: file)
@@ -30,6 +30,13 @@ struct GoldenTests {
       let expected = golden.filter { $0.decoder == decoder }.map { "golden-\($0.name)" }
       #expect(found == expected.sorted())
     }
+  }
+
+  @Test("Fixtures of a release are told from new ones, which alone may be written")
+  func released() throws {
+    let folder = Fixtures.folder(.arguments)
+    #expect(try Fixtures.isReleased(folder.appending(path: "golden-governance-vote")))
+    #expect(try !Fixtures.isReleased(folder.appending(path: "golden-governance-other")))
   }
 
   @Test("Every kind of message has a golden value, which is read as the same value")

@@ -44,7 +44,9 @@ struct KeptLedger {
   /// Writes a directory of this version, unless one of this name is kept already.
   static func write(_ name: String, _ suite: SuiteID) throws {
     let folder = root.appending(path: name)
-    guard !FileManager.default.fileExists(atPath: folder.path) else { return }
+    guard !FileManager.default.fileExists(atPath: folder.path),
+      try !Fixtures.isReleased(folder.appending(path: "genesis.json"))
+    else { return }
     try inTemporaryFolder { temporary in
       let data = temporary.appending(path: "data")
       let genesis = try FixtureChain.write(

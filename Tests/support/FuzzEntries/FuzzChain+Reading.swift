@@ -30,7 +30,7 @@ extension FuzzChain {
   }
 
   func arguments(_ input: [UInt8]) throws -> Decoder.Outcome {
-    let methods = BuiltinContracts.all.flatMap(\.methods)
+    let methods = NumberedMethods.all.map(\.method)
     guard let number = input.first, Int(number) < methods.count, let caller = genesis.members.first
     else { throw Unfit.input }
     let call = try methods[Int(number)].prepare(Array(input.dropFirst()))

@@ -145,13 +145,11 @@ extension GoldenInput {
   private static func addArguments(
     _ chain: FuzzChain, _ add: (Decoder, String, [UInt8]) -> Void
   ) throws {
-    let contracts = BuiltinContracts.all
-    let methods = contracts.flatMap { contract in contract.methods.map { (contract, $0) } }
-    for (number, (contract, method)) in methods.enumerated() {
+    for (number, (name, method)) in NumberedMethods.all.enumerated() {
       let arguments =
         method.name == Governance.reportEquivocation
         ? try report(chain).arguments : arguments(method.name)
-      add(.arguments, "\(contract.name)-\(method.name)", [UInt8(number)] + arguments)
+      add(.arguments, name, [UInt8(number)] + arguments)
     }
   }
 

@@ -4,7 +4,7 @@ import json
 import sys
 from pathlib import Path
 
-from vectors import FOLDER, SUITES
+from vectors import SUITES
 
 from . import headers, items, network, steps, syntax
 from .book import Book
@@ -15,6 +15,7 @@ def lines(elements):
 
 
 work, port = Path(sys.argv[1]), int(sys.argv[2])
+out = Path(sys.argv[3])
 all_steps = []
 for suite in SUITES:
     chain, bundles = network.record(work / suite, suite, port)
@@ -28,7 +29,7 @@ for suite in SUITES:
     for chapter in chapters:
         chapter(book, chain)
     genesis, cases = json.dumps(chain.genesis.decode()), lines(book.cases)
-    (FOLDER / f"{suite}.json").write_text(f'{{"genesis":{genesis},\n"cases":{cases}}}\n')
+    (out / f"{suite}.json").write_text(f'{{"genesis":{genesis},\n"cases":{cases}}}\n')
     all_steps.append(f'"{suite}":{lines(steps.steps(chain, bundles))}')
     print(f"{suite}: {len(book.cases)} cases")
-(FOLDER / "steps.json").write_text("{" + ",\n".join(all_steps) + "}\n")
+(out / "steps.json").write_text("{" + ",\n".join(all_steps) + "}\n")
