@@ -60,7 +60,7 @@ def renamed_flag():
     before = {fact for fact in interface.released() if fact.startswith("command yilian-node ")}
     renamed = Path("yilian-node").resolve()
     original = program("yilian-node")
-    renamed.write_bytes(original.read_bytes().replace(b"_home\0", b"_base\0"))
+    renamed.write_bytes(original.read_bytes().replace(b"home\0", b"base\0"))
     os.chmod(renamed, 0o755)
 
     found = interface.broken(before, set(program_facts.commands(original)))

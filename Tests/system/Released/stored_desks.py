@@ -7,7 +7,7 @@ from pathlib import Path
 from urllib.parse import quote
 
 import postgresql
-from answers import compare, differences, recorded
+from answers import ask, compare, differences, recorded
 from archive import unpack
 from desk_network import (
     DATABASES,
@@ -52,7 +52,10 @@ def observer_alone():
         observer = subprocess.Popen(command, stderr=log)
     status = eventually(lambda: status_of(OBSERVER))
     expect("the observer holds every block", status.get("held_from") == "1", status)
-    compare("observer")
+    [(query, old)] = recorded("observer").items()
+    # Its newest header is as old as the archive.
+    found = list(differences(old, ask(f"{query} --max-age {int(time.time())}")))
+    expect("the observer proves the stored trail", not found, found)
     observer.terminate()
     expect("the observer stops cleanly", observer.wait() == 0, observer.returncode)
 
