@@ -1,7 +1,7 @@
 import Foundation
 import PackagePlugin
 
-/// Generates the constant `builtCommit` for the target that uses this plugin.
+/// Generates the function `builtCommit()` for the target that uses this plugin.
 ///
 /// SwiftPM caches `Context.gitInformation` and the results of prebuild commands, so both go stale
 /// after a commit. A build command runs again whenever one of its inputs changes.
