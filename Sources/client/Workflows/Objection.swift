@@ -16,7 +16,9 @@ package struct Objection: Error, CustomStringConvertible {
   }
 
   package static func usage(_ reason: Words) -> Objection { Objection(reason, kind: .usage) }
-  package static func unreachable(_ reason: Words) -> Objection { Objection(reason, kind: .unreachable) }
+  package static func unreachable(_ reason: Words) -> Objection {
+    Objection(reason, kind: .unreachable)
+  }
 
   package var description: String { reason.description }
 }
