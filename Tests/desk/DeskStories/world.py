@@ -129,10 +129,10 @@ class Desk:
 
 
 class World:
-    def __init__(self):
+    def __init__(self, *options):
         self.temporary = tempfile.TemporaryDirectory()
         self.folder = pathlib.Path(self.temporary.name, "net")
-        self.yilian("network", "create", "--nodes", 1, "--base-port", base_port())
+        self.yilian("network", "create", "--nodes", 1, "--base-port", base_port(), *options)
         self.verifier = Verifier((self.folder / "genesis.json").read_bytes())
 
     def yilian(self, *arguments):

@@ -1,0 +1,59 @@
+"""A step of a batch at the desk does all that its command does to the ledger."""
+
+import json
+import unittest
+
+from world import ROOT, World
+
+
+class Batches(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.world = World("--participants", ROOT / "genesis/fund.json", "--desks", "treasurer")
+        cls.addClassCleanup(cls.world.end)
+        cls.world.start()
+        cls.desk = cls.world.desk("treasurer").program("cashier", "clerk,treasurer")
+        facts = {"business": "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310"}
+        facts |= {"date": 20251009, "askedFen": 10000}
+        claims = [
+            {
+                "name": f"460000:C{n}",
+                "person": f"X{n}",
+                "facts": facts | {"basis": f"filing/460000:F{n}"},
+            }
+            for n in (1, 2)
+        ]
+        lines = "\n".join(map(json.dumps, claims))
+        cls.world.yilian("claim", "import", cls.file("claims.jsonl", lines))
+        names = cls.file("names", "460000:C1 460000:C2")
+        steps = {"accept": "insurance", "assess": "insurance", "review": "review-1"}
+        for step, member in (steps | {"approve": "review-2"}).items():
+            cls.world.yilian("claim", "each", step, names, "--as", member)
+
+    @classmethod
+    def file(cls, name, text):
+        path = cls.world.folder.with_name(name)
+        path.write_text(text)
+        return path
+
+    def generate(self, batch, claim):
+        row = f"P-{batch},{claim},A,9900000000000101,100.00"
+        table = self.file("table", f"payment,claims,name,account,amount\n{row}\n")
+        options = ["--bank", "bank", "--date", 20251010]
+        return self.world.yilian("fund", "generate", f"460000:{batch}", table, *options)
+
+    def test_a_revoked_batch_frees_its_claims(self):
+        self.generate("B1", "C1")
+        self.assertFalse(self.desk.done("/v1/fund/460000:B1/revoke", {})["already"])
+        self.assertIn("1 for 100.00", self.generate("B2", "C1"))
+
+    def test_the_bank_can_answer_an_order(self):
+        self.generate("B3", "C2")
+        self.desk.done("/v1/fund/460000:B3/accept", {})
+        for number, step in enumerate(["review", "recheck", "approve"], 1):
+            self.world.yilian("fund", step, "460000:B3", "--as", f"review-{number}")
+        self.assertTrue(self.desk.done("/v1/fund/460000:B3/order?rehearse=true", {})["accepted"])
+        self.assertFalse(self.desk.done("/v1/fund/460000:B3/order", {})["already"])
+        head = "B3|20251010|9900000000000009|1|100.00"
+        answer = self.file("answer", f"{head}\n000001|9900000000000101|A|100.00||0000|\n")
+        self.assertIn("is answered", self.world.yilian("fund", "report", "460000:B3", answer))
