@@ -46,9 +46,24 @@ import Workflows
   func orderWithoutFile() async throws {
     try await approve()
     let treasurer = chain["treasurer"]
-    try await treasurer.submit(treasurer.order(batch: Self.name, state(), Decision()))
+    try await treasurer.submit(
+      treasurer.order(batch: Self.name, state(), Decision(), needsOwner: true))
     try await report(codes: ["0000", "0000"])
     #expect(try await state().paid == FundTally(count: 2, fen: 20_300))
+  }
+
+  @Test(
+    "Another treasurer than the owner orders only if the caller accepts a bank that cannot read")
+  func orderByAnother() async throws {
+    try await approve()
+    let other = chain["treasurer-2"]
+    func order(needsOwner: Bool) async throws {
+      try await other.submit(
+        other.order(batch: Self.name, state(), Decision(), needsOwner: needsOwner))
+    }
+    #expect(try await refusal { try await order(needsOwner: true) } == "record.not_owner")
+    try await order(needsOwner: false)
+    #expect(try await state().status == .ordered)
   }
 
   @Test("The bank's file is the same until the bank answers, and is refused afterwards")

@@ -21,11 +21,11 @@ class Batches(unittest.TestCase):
                 "person": f"X{n}",
                 "facts": facts | {"basis": f"filing/460000:F{n}"},
             }
-            for n in (1, 2)
+            for n in (1, 2, 3)
         ]
         lines = "\n".join(map(json.dumps, claims))
         cls.world.yilian("claim", "import", cls.file("claims.jsonl", lines))
-        names = cls.file("names", "460000:C1 460000:C2")
+        names = cls.file("names", "460000:C1 460000:C2 460000:C3")
         steps = {"accept": "insurance", "assess": "insurance", "review": "review-1"}
         for step, member in (steps | {"approve": "review-2"}).items():
             cls.world.yilian("claim", "each", step, names, "--as", member)
@@ -46,6 +46,12 @@ class Batches(unittest.TestCase):
         self.generate("B1", "C1")
         self.assertFalse(self.desk.done("/v1/fund/460000:B1/revoke", {})["already"])
         self.assertIn("1 for 100.00", self.generate("B2", "C1"))
+
+    def test_repeating_a_revocation_frees_what_it_left(self):
+        self.generate("B4", "C3")
+        self.world.yilian("fund", "step", "revoke", "460000:B4")
+        self.desk.ask("/v1/fund/460000:B4/revoke", {})
+        self.assertIn("1 for 100.00", self.generate("B5", "C3"))
 
     def test_the_bank_can_answer_an_order(self):
         self.generate("B3", "C2")

@@ -32,7 +32,7 @@ extension Session {
     }
     if batch.state.status == .approved {
       if checksPayees { try await checkPayees(of: batch) }
-      try await submit(self.order(batch: name, batch.state, decision))
+      try await submit(self.order(batch: name, batch.state, decision, needsOwner: true))
     }
     if !order.payees.isEmpty {
       try write(file, order)
@@ -48,11 +48,15 @@ extension Session {
 
   /// The order, and the right of the bank's members to read the payee table. Without that right
   /// the bank could never answer.
-  package func order(batch name: String, _ batch: FundState, _ decision: Decision) async throws
-    -> Plan
-  {
+  /// - Parameter needsOwner: Only the batch's owner can give that right. If `false`, another member
+  ///   orders without it, and the owner adds the readers later.
+  package func order(
+    batch name: String, _ batch: FundState, _ decision: Decision, needsOwner: Bool
+  ) async throws -> Plan {
     var plan = FundMethods.order { decision.fill(&$0, name, batch.head) }
-    guard batch.status == .approved else { return plan }
+    guard batch.status == .approved, needsOwner || batch.head.owner == identity.member else {
+      return plan
+    }
     let registers = try await ledger.registers().registers
     for member in try await ledger.members()
     where member.roles.contains(FundContract.bank) && batch.head.reader(member.id) == nil

@@ -74,8 +74,12 @@ extension Session {
     try await releasePayments(of: name, decision)
   }
 
-  /// Frees the claims of a batch that was returned or revoked.
+  /// Frees the claims of a batch if it was returned or revoked.
   package func releasePayments(of batch: String, _ decision: Decision) async throws {
+    let state = try await ledger.record(Funds.asset(batch)).record as? FundState
+    guard let state, [.returned, .revoked].contains(state.status), state.waiting.count > 0 else {
+      return
+    }
     let waiting = try await WholeBatch(batch, on: ledger).payments.filter {
       $0.state.status == .waiting
     }

@@ -13,11 +13,12 @@ extension Step {
         guard let batch = try await desk.ledger.record(asset).record as? FundState else {
           return nil
         }
-        return try await desk.session.order(batch: asset.key, batch, call.decision())
+        return try await desk.session.order(
+          batch: asset.key, batch, call.decision(), needsOwner: false)
       }
     case "return", "revoke":
       step.finish = { desk, call in
-        try await desk.session.releasePayments(of: call.key, call.decision())
+        try await desk.session(for: call).releasePayments(of: call.key, call.decision())
       }
     default: break
     }

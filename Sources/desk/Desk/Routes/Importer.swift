@@ -102,7 +102,7 @@ extension Desk {
     try? await blocking { try FileManager.default.removeItem(at: folder) }
     let value = try outcome.get()
     var receipts: [JSON] = []
-    for id in submitted.withLock({ $0 }) { receipts.append(try await receipt(of: id)) }
+    for id in submitted.withLock({ $0 }) { receipts.append(try await receipt(of: id, on: ledger)) }
     return (value, receipts)
   }
 

@@ -21,7 +21,7 @@ struct Step: Sendable {
   var roles: [[String]]
   /// The step's workflow. Without a plan from it, the method is called as the request says.
   var workflow: @Sendable (Desk, Call, AssetID) async throws -> Plan? = { _, _, _ in nil }
-  /// The rest of the workflow, once the step has taken effect.
+  /// The rest of the workflow. It also runs after a refusal, so that repeating a step resumes it.
   var finish: @Sendable (Desk, Call) async throws -> Void = { _, _ in }
 
   /// - Returns: `nil` if its arguments name no record, or are no plain values.
@@ -66,7 +66,7 @@ struct Step: Sendable {
   private func take(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
     let transaction = try await transaction(call, kind, desk)
     let response = try await desk.answer(call, submitting: transaction)
-    if response.status == 200 { try await finish(desk, call) }
+    try await finish(desk, call)
     return response
   }
 
@@ -126,10 +126,13 @@ extension Desk {
   static let receiptFields: JSON = ["transaction": .string, "height": .whole, "proof": .file]
 
   /// Submits a transaction, and answers with its proven receipt.
-  func answer(_ call: Call, submitting transaction: Transaction) async throws -> WebResponse {
+  func answer(_ call: Call, submitting transaction: Transaction, as asker: Identity? = nil)
+    async throws -> WebResponse
+  {
+    let ledger = asker.map { asker in ledger.asked(by: Asker(nowMs: nowMs) { asker }) } ?? ledger
     log(transaction, by: call)
     let refused = try await ledger.submit(transaction).refusal
-    let receipt = try await receipt(of: transaction.id)
+    let receipt = try await receipt(of: transaction.id, on: ledger)
     guard let refused else { return WebResponse(receipt + ["already": false]) }
     return refused.isDoneAlready && !transaction.isAllOrNothing
       ? WebResponse(receipt + ["already": true])
@@ -137,12 +140,22 @@ extension Desk {
   }
 
   /// Proof of what became of a transaction.
-  func receipt(of id: Digest) async throws -> JSON {
+  func receipt(of id: Digest, on ledger: RemoteLedger) async throws -> JSON {
     let (receipts, bundle) = try await ledger.provenReceipts(of: id)
     return [
       "transaction": .text(id.hex), "height": .number(receipts.first?.height ?? 0),
       "proof": .base64(bundle.encoded),
     ]
+  }
+
+  /// The member's session, which logs each transaction with the operator of a request.
+  func session(for call: Call) -> Session {
+    var session = session
+    session.ledger.submitting = { [self] (transaction, submit) async throws(LedgerClientFault) in
+      log(transaction, by: call)
+      return try await submit()
+    }
+    return session
   }
 
   /// The chain knows the member; who acted for it is in this log.

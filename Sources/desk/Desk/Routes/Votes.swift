@@ -70,7 +70,7 @@ extension Desk {
       on: call.key, proposal, approves: approves, opinion: opinion, onStandstill: .refuse
     ) { identity }
     let voter = Session(ledger, as: try await governor(), clock: clock)
-    return try await answer(call, submitting: voter.sign(plan))
+    return try await answer(call, submitting: voter.sign(plan), as: voter.identity)
   }
 
   /// Opened for each vote: the key may be on a medium that is there only then.
