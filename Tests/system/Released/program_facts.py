@@ -58,7 +58,8 @@ def contracts():
             for key, inner in value.items():
                 if key in ("roles", "refusals", "namespaces", "packets"):
                     yield from (f"{path} {key} {one}" for one in inner if isinstance(one, str))
-                    yield from facts(f"{path} {key}", inner)
+                    nested = [one for one in inner if not isinstance(one, str)]
+                    yield from facts(f"{path} {key}", nested)
                 elif isinstance(inner, (dict, list)):
                     yield from facts(f"{path} {key}", inner)
         elif isinstance(value, list):
