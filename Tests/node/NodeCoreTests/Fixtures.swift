@@ -15,7 +15,7 @@ enum Fixtures {
     return try FileManager.default.contentsOfDirectory(atPath: releases.path).contains { release in
       try String(contentsOf: releases.appending(path: "\(release)/SHA256SUMS"), encoding: .utf8)
         .split(separator: "\n")
-        .contains { file.path.hasSuffix("/" + $0.trimmingPrefix(/[0-9a-f]{64}  /)) }
+        .contains { file.path.hasSuffix("/" + $0.trimmingPrefix(#/[0-9a-f]{64}  /#)) }
     }
   }
 
