@@ -39,7 +39,8 @@ package struct TestLedger {
 
   /// The same after a restart, on this store or a copy of it.
   package func reopened(on store: (any KeyValueStore)? = nil) throws -> TestLedger {
-    var again = try TestLedger(world, store: store ?? self.store, bounds: bounds, contracts: contracts)
+    var again = try TestLedger(
+      world, store: store ?? self.store, bounds: bounds, contracts: contracts)
     again.results = results
     again.office = office
     return again

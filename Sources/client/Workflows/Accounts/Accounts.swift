@@ -13,7 +13,7 @@ package enum Accounts: RecordDomain {
   package static let isNamedByTag = true
 }
 
-/// The owner of an account. Only a member with the chain's index key can tell which account that is.
+/// The owner of an account. Only a member with the chain's index key can find the account.
 package enum AccountOwner: Sendable {
   /// By an identity number, or by a phone number or code that the account has.
   case person(String)

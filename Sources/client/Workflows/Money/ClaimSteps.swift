@@ -38,7 +38,7 @@ extension Session {
     return (plan, month.unclaimedFen)
   }
 
-  /// Takes one step with each claim. `assess` grants what a claim asks, and `approve` posts nothing.
+  /// Takes one step with each claim. `assess` grants what a claim asks; `approve` posts nothing.
   /// - Returns: The number of refused claims.
   package func step(
     _ step: String, withClaims names: [String], _ decision: Decision,
