@@ -580,7 +580,7 @@ let systemTests = area(
     .testTarget(
       name: "EndToEndTests",
       dependencies: [
-        "HTTPServer", "TestSupport",
+        "Clocks", "HTTPServer", "TestSupport",
         "yilian", "yilian-node", "yilian-router", "yilian-desk", "Workflows", "LedgerClient",
         "LightVerifier", "LedgerModel",
         "NetworkLayout", "NodeAPI", "NodeCore", "Transport", "BuiltinContracts", "Documents",

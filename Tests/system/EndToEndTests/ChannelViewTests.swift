@@ -5,6 +5,7 @@ import LedgerModel
 import Testing
 import Wire
 
+@testable import Workflows
 @testable import yilian
 
 /// Why a channel waits, in words.
@@ -41,7 +42,7 @@ struct ChannelViewTests {
         "no router has brought a header of there for 2 min",
         "packets sent from here and not settled: 8; the oldest is c:1 to somebody, which times "
           + "out at "
-          + TimeText.iso(Self.now - 180_000),
+          + isoTime(Self.now - 180_000),
       ])
   }
 
@@ -53,7 +54,7 @@ struct ChannelViewTests {
       view.said == [
         "packets sent from here and not settled: 1; the oldest is c:1 to somebody, which times "
           + "out at "
-          + TimeText.iso(Self.now + 1)
+          + isoTime(Self.now + 1)
       ])
     view.waitingHere = 2
     #expect(

@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Clocks
 import Testing
 import Wire
 import Workflows
@@ -42,9 +43,9 @@ struct IdentityViewTests {
 
   @Test("A timeout that no number holds is the last time, not a trap")
   func timeouts() {
-    #expect(timeMs(inSeconds: .max) == .max)
-    #expect(timeMs(inSeconds: UInt64.max / 1_000) == .max)
+    #expect(ProgramClock.system.timeMs(inSeconds: .max) == .max)
+    #expect(ProgramClock.system.timeMs(inSeconds: UInt64.max / 1_000) == .max)
     let now = nowMs()
-    #expect(timeMs(inSeconds: 60) >= now + 60_000)
+    #expect(ProgramClock.system.timeMs(inSeconds: 60) >= now + 60_000)
   }
 }

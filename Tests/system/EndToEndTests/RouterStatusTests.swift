@@ -1,6 +1,7 @@
 import Foundation
 import LedgerClient
 import Testing
+import Workflows
 
 @testable import yilian
 
@@ -50,7 +51,7 @@ struct RouterStatusTests {
     #expect(
       gateway.reasons.map { "\($0)" } == [
         "to bureau: bureau has not decided 2 documents yet",
-        "from bureau: stalled since \(TimeText.iso(0)): bureau: busy",
+        "from bureau: stalled since \(isoTime(0)): bureau: busy",
       ])
   }
 

@@ -129,7 +129,8 @@ extension Desk {
   func answer(_ call: Call, submitting transaction: Transaction, as asker: Identity? = nil)
     async throws -> WebResponse
   {
-    let ledger = asker.map { asker in ledger.asked(by: Asker(nowMs: nowMs) { asker }) } ?? ledger
+    let ledger =
+      asker.map { who in self.ledger.asked(by: Asker(nowMs: nowMs) { who }) } ?? self.ledger
     log(transaction, by: call)
     let refused = try await ledger.submit(transaction).refusal
     let receipt = try await receipt(of: transaction.id, on: ledger)
