@@ -75,9 +75,9 @@ import Workflows
       throw Objection("the file is no order")
     }
     #expect(read.payments.map(\.account) == ["9900000000000101", "9900000000000102"])
-    try await report(codes: ["0000", "E001"])
+    try await report(codes: ["0000", "0099"])
     #expect(try await state().failed == FundTally(count: 1, fen: 10_200))
-    #expect(try await refusal { try await report(codes: ["E001", "E001"]) } == "fund.contradicts")
+    #expect(try await refusal { try await report(codes: ["0099", "0099"]) } == "fund.contradicts")
     #expect(try await refusal { _ = try await order() } == "record.wrong_status")
   }
 

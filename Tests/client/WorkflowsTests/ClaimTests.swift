@@ -1,6 +1,8 @@
 import BuiltinContracts
+import Foundation
 import LedgerClient
 import LedgerModel
+import TestSupport
 import Testing
 import Workflows
 
@@ -11,10 +13,15 @@ import Workflows
   init() async throws {
     chain = try MemoryChain()
     try await chain.recordInvoice()
+    let settlements = Checkout.fixtures.appending(path: "settlements")
+    try await chain.record(
+      Settlements.self, in: settlements.appending(path: "0009-4600202509065721519345.json"),
+      count: 1)
     let claim = """
       {"name": "\(Self.name)", "person": "\(MemoryChain.patient)", "facts": {"business": "REMOTE", \
       "agency": "insurance-bureau", "insurance": "310", "date": 20251009, "totalFen": 29290, \
-      "askedFen": 13181, "invoices": ["46060225:7766385917"]}}
+      "askedFen": 13181, "invoices": ["46060225:7766385917"], \
+      "settlements": ["460000:4600202509065721519345"]}}
       """
     try await chain.record(Claims.self, [claim])
     try await chain.step("accept", Claims.asset(Self.name), as: "insurance")

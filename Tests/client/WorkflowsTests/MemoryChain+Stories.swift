@@ -37,11 +37,15 @@ extension MemoryChain {
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).jsonl")
     defer { try? FileManager.default.removeItem(at: file) }
     try Data(lines.joined(separator: "\n").utf8).write(to: file)
+    try await record(kind, in: file, count: lines.count)
+  }
+
+  func record<Kind: RecordDomain>(_ kind: Kind.Type, in file: URL, count: Int) async throws {
     var records = RecordImport(
       try await RecordSubmitter<Kind>(
         ledger, as: self[Kind.recorder].identity, owner: nil, person: "", updates: false))
     let outcome = try await records.run(FileList([file.path]), reading: Kind.Reading())
-    try #require(outcome.recorded == lines.count, "\(outcome.refused)")
+    try #require(outcome.recorded == count, "\(outcome.refused)")
   }
 
   /// Takes a declared step as a member.

@@ -3,10 +3,11 @@ import Glibc
 /// A TCP port of the loopback interface that nobody listens on, as are those at these offsets.
 ///
 /// Far below those that Linux gives outgoing connections (32,768 and up): one of these could take
-/// a port before the program does that it is meant for.
+/// a port before the program does that it is meant for. The suites in Python, which run
+/// beside these tests, draw ports below 22,000.
 func freePort(offsets: [Int] = [0]) throws -> Int {
   for _ in 0..<1_000 {
-    let first = Int.random(in: 10_000..<30_000)
+    let first = Int.random(in: 22_000..<29_000)
     if offsets.allSatisfy({ isFree(first + $0) }) { return first }
   }
   throw NoPort()
