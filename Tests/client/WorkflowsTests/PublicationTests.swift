@@ -20,4 +20,15 @@ import Workflows
       PublicationState.self, Publications.asset("460000:DY"))
     #expect(state.facts.title == "门诊待遇（修订）")
   }
+
+  @Test("Steps with a public record reach its contract, whose name is not the record's namespace")
+  func steps() async throws {
+    let chain = try MemoryChain()
+    let (publisher, asset) = (chain["insurance"], Publications.asset("460000:DY"))
+    let facts = PublicationFacts(.policy, title: "门诊待遇", document: "", from: 20_250_101, until: 0)
+    try await publisher.submit(publisher.publish(asset.key, facts, documents: []))
+    try await chain.step("withdraw", asset, as: "insurance")
+    #expect(try await chain.ledger.existing(PublicationState.self, asset).status == .withdrawn)
+    #expect(publisher.annul(asset).calls.map(\.contract) == [Publications.name])
+  }
 }

@@ -40,7 +40,7 @@ def is_free(port):
 def free_base():
     # Desks listen 500 above the nodes, and links 1,000 above.
     offsets = [group + index for group in (0, 500, 1000) for index in range(4)]
-    bases = random.sample(range(25000, 25490, 10), 49)
+    bases = random.sample(range(15000, 15490, 10), 49)
     return next(base for base in bases if all(is_free(base + offset) for offset in offsets))
 
 

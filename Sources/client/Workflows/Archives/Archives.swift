@@ -46,7 +46,7 @@ package enum Archives: RecordDomain {
     package var category = "matter"
     /// By which channel the matter was handled (办理渠道).
     package var channel = "窗口"
-    /// Whom the files are about: an identity number.
+    /// The identity number of the person whom the files are about.
     package var about: String?
     /// They passed the check for filing (四性检测): record that as well.
     package var checked = false

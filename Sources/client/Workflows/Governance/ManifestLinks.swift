@@ -80,7 +80,7 @@ package struct ManifestLinks {
     return links + shared + openings
   }
 
-  /// What terms say whatever the other end is.
+  /// The terms that do not depend on the other end.
   private func terms(
     _ channel: ChainsManifest.Channel, from chain: String, _ ledger: RemoteLedger
   ) throws -> WireChannelRecord {

@@ -28,7 +28,7 @@ package struct MemberChanges {
   ) async throws -> [WireChange] {
     let suite = ledger.suite
     var keys: [WireMemberKeys] = []
-    /// Who of them gets the index key.
+    // Those of these members who get the index key.
     var keepers: Set<String> = []
     for (id, file) in newKeys {
       let member = try await ledger.member(id)

@@ -6,7 +6,7 @@ internal import LedgerModel
 internal import Wire
 internal import Wording
 
-// What is granted is posted on the invoices under the claim's name, before the claim is approved.
+// The grant is posted on the invoices under the claim's name, before the claim is approved.
 
 /// The part of a claim that one invoice is still to get.
 package struct ClaimShare: Sendable {
@@ -110,6 +110,6 @@ extension RemoteLedger {
 extension InvoiceState {
   var asset: AssetID { InvoiceContract.asset(code: facts.code, number: facts.number) }
 
-  /// What can still be posted, as far as this chain knows of postings elsewhere.
+  /// The amount that can still be posted, as far as this chain knows of postings elsewhere.
   var postableFen: Int64 { max(0, remainingFen - max(0, use.postedFen - postedFen)) }
 }

@@ -90,7 +90,7 @@ extension RemoteLedger {
     return benefit
   }
 
-  /// What codes mean, of a publication that must be there: a misspelt one would have no codes.
+  /// The terms of codes. The publication must be there: a misspelt one would have no codes.
   package func publishedTerms(
     of codes: [String], in publication: String, on day: CalendarDate
   ) async throws -> (terms: [PublicationTerm?], header: BlockHeader?) {

@@ -52,6 +52,14 @@ protocol StepArguments: Explained {
 
 extension RecordStep: StepArguments {}
 
+extension AssetID {
+  /// The contract that keeps it. A public record's namespace is not its contract's name.
+  fileprivate var contract: String {
+    BuiltinContracts.all.first { $0.assets.contains { $0.namespace == namespace } }?.name
+      ?? namespace
+  }
+}
+
 extension Method {
   /// The fields of its arguments that name their record; several are the parts of its key.
   package var naming: [String]? {
@@ -88,7 +96,7 @@ extension Session {
     isTaken: Bool = false
   ) -> Plan {
     let call = RecordStep.with { decision.fill(&$0, record.key, head, isTaken: isTaken) }
-    return Plan(record.namespace, method, call)
+    return Plan(record.contract, method, call)
   }
 
   /// Whether the member's own step gave the record the status that this method gives.
@@ -106,12 +114,12 @@ extension Session {
     var call = RecordRemoveReader()
     call.record = record.key
     call.member = member
-    return Plan(record.namespace, "removeReader", call)
+    return Plan(record.contract, "removeReader", call)
   }
 
   /// Carries out the joint decision that a record is wrong.
   package func annul(_ record: AssetID) -> Plan {
-    Plan(record.namespace, Annulment.method, RecordAnnul.with { $0.record = record.key })
+    Plan(record.contract, Annulment.method, RecordAnnul.with { $0.record = record.key })
   }
 
   /// Links a record to its person or unit (归户).
@@ -124,7 +132,7 @@ extension Session {
     var call = RecordAttribute()
     call.record = record.key
     call.subjects = subjects
-    return Plan(record.namespace, "attribute", call)
+    return Plan(record.contract, "attribute", call)
   }
 
   /// The main file of a record that was opened.

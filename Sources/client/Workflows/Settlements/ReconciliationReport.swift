@@ -5,10 +5,10 @@ internal import LedgerModel
 internal import LightVerifier
 internal import Wording
 
-/// What differs between an institution's figures and the ledger.
+/// The differences between an institution's figures and the ledger.
 package struct ReconciliationReport: Encodable {
   package struct Difference: Encodable {
-    /// What forms call the figure, or the number of a settlement.
+    /// The figure's name on forms, or the number of a settlement.
     package var name: String
     package var stated: String
     package var ledger: String
