@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { Desk, Refused, Unanswered } from '../../../clients/javascript/desk.js';
-import { NotProven, Verifier } from '../../../clients/javascript/index.js';
-import { suites } from '../../../clients/javascript/node.js';
+import { Desk, Refused, Unanswered } from '../../../../clients/javascript/desk.js';
+import { NotProven, Verifier } from '../../../../clients/javascript/index.js';
+import { suites } from '../../../../clients/javascript/node.js';
 
 const verifier = await Verifier.trust(readFileSync(process.argv[2]), suites);
 let desk;
