@@ -7,7 +7,7 @@ internal import Wording
 internal import Workflows
 
 extension ConnectionOptions {
-  /// Who proposes and votes: the member that was named, or with --dir alone all governors whose
+  /// The governors who vote: the member that was named, or with --dir alone all governors whose
   /// keys are in the folder.
   func governors(on ledger: RemoteLedger) async throws -> [Governor] {
     if let dir, !namesMember { return try await NetworkFolder(dir).governors(on: ledger) }
