@@ -3,7 +3,7 @@ internal import Wire
 
 /// The contracts that every chain runs: each is one line here, and one folder beside this file.
 public enum BuiltinContracts {
-  /// Version 1, in the order of the documentation.
+  /// In their newest form, in the order of the documentation.
   public static let all: [Contract] = [
     GovernanceContract.contract, RelayContract.contract, AccountContract.contract,
     AuthorisationContract.contract, InvoiceContract.contract, SettlementContract.contract,
@@ -14,8 +14,7 @@ public enum BuiltinContracts {
   /// The role whose members speak for names of each kind of register.
   public static let recorders = all.flatMap(\.registers)
 
-  /// Every version. The next one is a line here, which names the methods that differ:
-  /// `.then(Contract("invoice", methods: [InvoiceContract.printOnce]))`.
+  /// Every version, as the methods declare their forms.
   public static let rules = RuleBook(all)
 
   /// The refusal code of this name, with its remedy, for whoever shows receipts to people.

@@ -53,6 +53,8 @@ public struct AssetKind: Sendable {
   public let value: (any Message.Type)?
   /// Of lists: which facts of their records they add up, by their names in JSON.
   public let sums: [String]
+  /// The first version of the rules that has these assets. Earlier ones do not know the namespace.
+  var since: UInt64 = 1
   private let permits: @Sendable (Question) -> Bool
   private let contents: (@Sendable (_ value: [UInt8], _ member: String) -> [Digest]?)?
   private let opens: @Sendable (_ value: [UInt8], Opening) -> Bool

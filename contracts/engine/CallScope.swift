@@ -16,6 +16,8 @@ public struct CallScope: Sendable {
   public let suite: any CryptoSuite
   /// What joint decisions say in this epoch.
   public let standing: Standing
+  /// The version of the rules that the call runs under.
+  var rules: UInt64 = 1
   private let contracts: [String: Contract]
   private let touches: [AssetID]
   /// The same, where they are too many to search one by one.
@@ -43,6 +45,11 @@ public struct CallScope: Sendable {
     self.touches = touches
     many = touches.count > 32 ? Set(touches) : nil
     self.read = read
+  }
+
+  /// Whether the chain has turned a safeguard on.
+  func has(_ safeguard: Safeguard) -> Bool {
+    rules > 1 && standing.settings.safeguards.contains(safeguard)
   }
 
   /// A method as the rules of this block have it; `nil` if they have none of this name.
@@ -171,6 +178,23 @@ public struct CallScope: Sendable {
       PendingEvent(
         asset: asset, operation: operation, value: bytes, closed: closed,
         details: details.encoded, actor: caller.id))
+  }
+
+  /// Changes the value that this call's newest event gave an asset, if there is such an event.
+  mutating func revise<Value: WireMessage>(
+    _ asset: AssetID, _ change: (inout Value) -> Void
+  ) throws(Refusal) {
+    guard let index = pending.lastIndex(where: { $0.asset == asset }) else { return }
+    let event = pending[index]
+    var value: Value = decoded(event.value, of: asset)
+    change(&value)
+    let bytes = value.encoded
+    guard bytes.count <= Limits.valueBytes else {
+      throw Refusal(.tooLarge, field: "\(asset)", value: "\(bytes.count) bytes")
+    }
+    pending[index] = PendingEvent(
+      asset: asset, operation: event.operation, value: bytes, closed: event.closed,
+      details: event.details, actor: event.actor)
   }
 
   /// Appends an event that leaves the asset's value as it is; nothing if there is no such asset.

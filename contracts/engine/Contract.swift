@@ -46,6 +46,13 @@ public struct Contract: Sendable {
   /// The types of its packets.
   public var messageNames: [String] { messages.map { $0.name } }
 
+  /// The contract as a version of the rules has it.
+  func form(in version: UInt64) -> Contract {
+    Contract(
+      name, methods: methods.compactMap { $0.form(in: version) }, codes: codes, assets: assets,
+      registers: registers, messages: messages)
+  }
+
   /// The method of this name.
   public func method(_ name: String) -> Method? {
     methods.first { $0.name == name }
@@ -66,7 +73,11 @@ public struct Method: Sendable {
   public let arguments: any Message.Type
   /// What it does to a record's status; `nil` if that is not what it is for.
   public let transition: Transition?
-  private let decode: @Sendable ([UInt8]) throws(Refusal) -> DecodedCall
+  var decode: @Sendable ([UInt8]) throws(Refusal) -> DecodedCall
+  /// The version of the rules that it runs under. As declared, the first one that has this form.
+  var rules: UInt64 = 1
+  /// Its forms in earlier versions, the oldest first.
+  var earlier: [Method] = []
 
   /// Declares a method.
   /// - Parameters:
@@ -122,7 +133,9 @@ public struct Method: Sendable {
 
   /// Decodes the arguments; from then on the call is ready to run.
   public func prepare(_ arguments: [UInt8]) throws(Refusal) -> DecodedCall {
-    try decode(arguments)
+    var call = try decode(arguments)
+    call.rules = rules
+    return call
   }
 }
 
@@ -145,6 +158,8 @@ public struct DecodedCall: Sendable {
   /// How many checks of signatures the call may cost at most.
   public let signatureChecks: Int
   let perform: @Sendable (inout CallScope) throws(Refusal) -> Void
+  /// The version of the rules that it runs under.
+  var rules: UInt64 = 1
 
   /// Whether it may have assets beside `touches`.
   public var derivesAssets: Bool { derives != nil }
@@ -157,6 +172,7 @@ public struct DecodedCall: Sendable {
   /// - Returns: What it appended, in order. Nothing of it has taken effect yet.
   public func run(_ scope: consuming CallScope) throws(Refusal) -> [PendingEvent] {
     var scope = scope
+    scope.rules = rules
     try perform(&scope)
     return scope.pending
   }

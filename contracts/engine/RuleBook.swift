@@ -8,9 +8,12 @@ public struct RuleBook: Sendable {
   /// Contracts by name; version 1 first.
   private var versions: [[String: Contract]]
 
-  /// Version 1.
+  /// Every version that the methods of these contracts declare.
   public init(_ contracts: [Contract]) {
-    versions = [Dictionary(uniqueKeysWithValues: contracts.map { ($0.name, $0) })]
+    let newest = contracts.flatMap(\.methods).map(\.rules).max() ?? 1
+    versions = (1...newest).map { version in
+      Dictionary(uniqueKeysWithValues: contracts.map { ($0.name, $0.form(in: version)) })
+    }
   }
 
   /// The newest version.

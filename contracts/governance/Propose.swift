@@ -35,7 +35,10 @@ extension GovernanceContract {
       proposal.deadlineMs = call.deadlineMs
       try scope.append(to: asset, "propose", value: proposal, details: call)
       try scope.open(call.proposal, proposal)
-    })
+    }
+  ).widened(in: 2) { (call: WirePropose) in
+    call.changes.contains(where: \.setSettings.namesSafeguards)
+  }
 
   /// V6. The proposing organisation takes back a proposal that is not decided.
   static let withdraw = Method(

@@ -14,6 +14,8 @@ public protocol Recorded: WireMessage, Sendable {
   var head: RecordHead { get set }
   var facts: Facts { get set }
   var status: Status { get set }
+  /// Whether it has a field that version 1 of the rules does not know. No packet tells these.
+  var hasLaterFields: Bool { get }
 }
 
 /// Where a record is in its life.
@@ -23,6 +25,9 @@ public protocol RecordStatus: SwiftProtobuf.Enum, CaseIterable {
 }
 
 extension Recorded {
+  /// Most kinds have none.
+  public var hasLaterFields: Bool { false }
+
   /// The status in the words of the schema, such as `confirmed`.
   public var statusName: String { "\(status)" }
 

@@ -25,7 +25,7 @@ public struct Rehearsal: Sendable {
 
   /// - Parameter timeMs: The time that a block would have.
   public init(on ledger: RemoteLedger, as member: String, timeMs: UInt64) async throws {
-    let answer = try await ledger.values(of: [ChainSettings.asset] + Standing.assets)
+    let answer = try await ledger.values(of: Standing.assets)
     let read = { (asset: AssetID) in answer.values.first { $0?.asset == asset }??.value }
     let version = try ChainSettings(decoding: read(ChainSettings.asset) ?? []).rulesVersion
     guard 1...BuiltinContracts.rules.newest ~= version else {

@@ -7,6 +7,16 @@ public import Wire
 // Joint decisions: what is proposed and decided, proven, and a governor's part in it.
 
 extension RemoteLedger {
+  /// What joint decisions say now: the settings, the organisations and their registers.
+  public func standing() async throws(LedgerClientFault) -> Standing {
+    let values = try await values(of: Standing.assets).values
+    do {
+      return try Standing { asset in values.first { $0?.asset == asset }??.value }
+    } catch {
+      throw .notProven(.malformed(error))
+    }
+  }
+
   /// The proposal as the ledger has it now, or `nil` if it is proven not to be there.
   public func proposal(
     _ id: String

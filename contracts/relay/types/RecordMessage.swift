@@ -151,7 +151,8 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
   private static func record(in packet: RelayPacket) throws(Refusal) -> State {
     guard let told = try? State(strict: packet.told.octets, limit: RelayContract.Limit.toldBytes),
       1...Records.Limit.version ~= told.head.version, State.Status.allCases.contains(told.status),
-      Kind.carries(told), told.head.origin.contents.count <= Limits.attachmentsPerCall,
+      !told.hasLaterFields, Kind.carries(told),
+      told.head.origin.contents.count <= Limits.attachmentsPerCall,
       told.head.origin.contents.allSatisfy({ $0.count == Digest.byteCount })
     else {
       throw Refusal(Records.malformed, field: "packet.told", value: "\(packet.told.count) bytes")

@@ -125,6 +125,9 @@ extension WireSettings: WireMessage {
     if let value = reader.uint64(4) { self.poolTransactionsPerMember = value }
     if let value = reader.uint64(5) { self.poolBytesPerMember = value }
     if let value = reader.uint64(6) { self.rulesVersion = value }
+    while let value = reader.string(7, evenEmpty: true) { self.safeguards.append(value) }
+    while let value = reader.string(8, evenEmpty: true) { self.lifted.append(value) }
+    while let value = reader.message(9, WireCustodian.self) { self.custodians.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -134,6 +137,23 @@ extension WireSettings: WireMessage {
     writer.uint64(4, self.poolTransactionsPerMember)
     writer.uint64(5, self.poolBytesPerMember)
     writer.uint64(6, self.rulesVersion)
+    for value in self.safeguards { writer.string(7, value, evenEmpty: true) }
+    for value in self.lifted { writer.string(8, value, evenEmpty: true) }
+    for value in self.custodians { writer.message(9, value) }
+  }
+}
+
+extension WireCustodian: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.organisation = value }
+    if let value = reader.uint32(2) { self.levels = value }
+    while let value = reader.string(3, evenEmpty: true) { self.registrars.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.organisation)
+    writer.uint32(2, self.levels)
+    for value in self.registrars { writer.string(3, value, evenEmpty: true) }
   }
 }
 

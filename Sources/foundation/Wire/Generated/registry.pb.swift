@@ -28,47 +28,74 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
 }
 
 /// The first state of a chain. Its chain id is the hash of the file's bytes.
-public nonisolated struct WireGenesis: Sendable {
+public nonisolated struct WireGenesis: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// 1
-  public var format: UInt32 = 0
+  public var format: UInt32 {
+    get {_storage._format}
+    set {_uniqueStorage()._format = newValue}
+  }
 
-  public var name: String = String()
+  public var name: String {
+    get {_storage._name}
+    set {_uniqueStorage()._name = newValue}
+  }
 
   /// sm, intl or nist
-  public var suite: String = String()
+  public var suite: String {
+    get {_storage._suite}
+    set {_uniqueStorage()._suite = newValue}
+  }
 
-  public var timeMs: UInt64 = 0
+  public var timeMs: UInt64 {
+    get {_storage._timeMs}
+    set {_uniqueStorage()._timeMs = newValue}
+  }
 
-  public var validators: [WireValidatorRecord] = []
+  public var validators: [WireValidatorRecord] {
+    get {_storage._validators}
+    set {_uniqueStorage()._validators = newValue}
+  }
 
-  public var organisations: [WireOrganisationRecord] = []
+  public var organisations: [WireOrganisationRecord] {
+    get {_storage._organisations}
+    set {_uniqueStorage()._organisations = newValue}
+  }
 
-  public var members: [WireMemberRecord] = []
+  public var members: [WireMemberRecord] {
+    get {_storage._members}
+    set {_uniqueStorage()._members = newValue}
+  }
 
   /// absent: the standard ones
   public var settings: WireSettings {
-    get {_settings ?? WireSettings()}
-    set {_settings = newValue}
+    get {_storage._settings ?? WireSettings()}
+    set {_uniqueStorage()._settings = newValue}
   }
   /// Returns true if `settings` has been explicitly set.
-  public var hasSettings: Bool {self._settings != nil}
+  public var hasSettings: Bool {_storage._settings != nil}
   /// Clears the value of `settings`. Subsequent reads from it will return its default value.
-  public mutating func clearSettings() {self._settings = nil}
+  public mutating func clearSettings() {_uniqueStorage()._settings = nil}
 
-  public var observers: [WireValidatorRecord] = []
+  public var observers: [WireValidatorRecord] {
+    get {_storage._observers}
+    set {_uniqueStorage()._observers = newValue}
+  }
 
   /// none of another chain
-  public var registers: [WireRegister] = []
+  public var registers: [WireRegister] {
+    get {_storage._registers}
+    set {_uniqueStorage()._registers = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
-  fileprivate var _settings: WireSettings? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 public nonisolated struct WireValidatorRecord: Sendable {
@@ -199,6 +226,34 @@ public nonisolated struct WireSettings: Sendable {
 
   /// what calls do: every node must know this version
   public var rulesVersion: UInt64 = 0
+
+  /// From version 2 of the rules on.
+  public var safeguards: [String] = []
+
+  /// only in a change: it turns these off
+  public var lifted: [String] = []
+
+  /// a change replaces the entries of these organisations
+  public var custodians: [WireCustodian] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// What an organisation requires before its members' records are released.
+public nonisolated struct WireCustodian: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var organisation: String = String()
+
+  /// fewest approvals before its own consent, 1 to 4; 0 is 1
+  public var levels: UInt32 = 0
+
+  /// other organisations whose registered consents it accepts
+  public var registrars: [String] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -487,76 +542,130 @@ nonisolated extension WireGenesis: SwiftProtobuf.Message, SwiftProtobuf._Message
   public static let protoMessageName: String = _protobuf_package + ".Genesis"
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}format\0\u{1}name\0\u{1}suite\0\u{3}time_ms\0\u{1}validators\0\u{1}organisations\0\u{1}members\0\u{1}settings\0\u{1}observers\0\u{1}registers\0")
 
+  fileprivate class _StorageClass {
+    var _format: UInt32 = 0
+    var _name: String = String()
+    var _suite: String = String()
+    var _timeMs: UInt64 = 0
+    var _validators: [WireValidatorRecord] = []
+    var _organisations: [WireOrganisationRecord] = []
+    var _members: [WireMemberRecord] = []
+    var _settings: WireSettings? = nil
+    var _observers: [WireValidatorRecord] = []
+    var _registers: [WireRegister] = []
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _format = source._format
+      _name = source._name
+      _suite = source._suite
+      _timeMs = source._timeMs
+      _validators = source._validators
+      _organisations = source._organisations
+      _members = source._members
+      _settings = source._settings
+      _observers = source._observers
+      _registers = source._registers
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.format) }()
-      case 2: try { try decoder.decodeSingularStringField(value: &self.name) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.suite) }()
-      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.timeMs) }()
-      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.validators) }()
-      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.organisations) }()
-      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.members) }()
-      case 8: try { try decoder.decodeSingularMessageField(value: &self._settings) }()
-      case 9: try { try decoder.decodeRepeatedMessageField(value: &self.observers) }()
-      case 10: try { try decoder.decodeRepeatedMessageField(value: &self.registers) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularUInt32Field(value: &_storage._format) }()
+        case 2: try { try decoder.decodeSingularStringField(value: &_storage._name) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._suite) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._timeMs) }()
+        case 5: try { try decoder.decodeRepeatedMessageField(value: &_storage._validators) }()
+        case 6: try { try decoder.decodeRepeatedMessageField(value: &_storage._organisations) }()
+        case 7: try { try decoder.decodeRepeatedMessageField(value: &_storage._members) }()
+        case 8: try { try decoder.decodeSingularMessageField(value: &_storage._settings) }()
+        case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._observers) }()
+        case 10: try { try decoder.decodeRepeatedMessageField(value: &_storage._registers) }()
+        default: break
+        }
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if self.format != 0 {
-      try visitor.visitSingularUInt32Field(value: self.format, fieldNumber: 1)
-    }
-    if !self.name.isEmpty {
-      try visitor.visitSingularStringField(value: self.name, fieldNumber: 2)
-    }
-    if !self.suite.isEmpty {
-      try visitor.visitSingularStringField(value: self.suite, fieldNumber: 3)
-    }
-    if self.timeMs != 0 {
-      try visitor.visitSingularUInt64Field(value: self.timeMs, fieldNumber: 4)
-    }
-    if !self.validators.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.validators, fieldNumber: 5)
-    }
-    if !self.organisations.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.organisations, fieldNumber: 6)
-    }
-    if !self.members.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.members, fieldNumber: 7)
-    }
-    try { if let v = self._settings {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
-    } }()
-    if !self.observers.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.observers, fieldNumber: 9)
-    }
-    if !self.registers.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.registers, fieldNumber: 10)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._format != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._format, fieldNumber: 1)
+      }
+      if !_storage._name.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._name, fieldNumber: 2)
+      }
+      if !_storage._suite.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._suite, fieldNumber: 3)
+      }
+      if _storage._timeMs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._timeMs, fieldNumber: 4)
+      }
+      if !_storage._validators.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._validators, fieldNumber: 5)
+      }
+      if !_storage._organisations.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._organisations, fieldNumber: 6)
+      }
+      if !_storage._members.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._members, fieldNumber: 7)
+      }
+      try { if let v = _storage._settings {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
+      } }()
+      if !_storage._observers.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._observers, fieldNumber: 9)
+      }
+      if !_storage._registers.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._registers, fieldNumber: 10)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: WireGenesis, rhs: WireGenesis) -> Bool {
-    if lhs.format != rhs.format {return false}
-    if lhs.name != rhs.name {return false}
-    if lhs.suite != rhs.suite {return false}
-    if lhs.timeMs != rhs.timeMs {return false}
-    if lhs.validators != rhs.validators {return false}
-    if lhs.organisations != rhs.organisations {return false}
-    if lhs.members != rhs.members {return false}
-    if lhs._settings != rhs._settings {return false}
-    if lhs.observers != rhs.observers {return false}
-    if lhs.registers != rhs.registers {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._format != rhs_storage._format {return false}
+        if _storage._name != rhs_storage._name {return false}
+        if _storage._suite != rhs_storage._suite {return false}
+        if _storage._timeMs != rhs_storage._timeMs {return false}
+        if _storage._validators != rhs_storage._validators {return false}
+        if _storage._organisations != rhs_storage._organisations {return false}
+        if _storage._members != rhs_storage._members {return false}
+        if _storage._settings != rhs_storage._settings {return false}
+        if _storage._observers != rhs_storage._observers {return false}
+        if _storage._registers != rhs_storage._registers {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -804,7 +913,7 @@ nonisolated extension WireRoster: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Settings"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}heartbeat_ms\0\u{3}block_calls\0\u{3}block_bytes\0\u{3}pool_transactions_per_member\0\u{3}pool_bytes_per_member\0\u{3}rules_version\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}heartbeat_ms\0\u{3}block_calls\0\u{3}block_bytes\0\u{3}pool_transactions_per_member\0\u{3}pool_bytes_per_member\0\u{3}rules_version\0\u{1}safeguards\0\u{1}lifted\0\u{1}custodians\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -818,6 +927,9 @@ nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.poolTransactionsPerMember) }()
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.poolBytesPerMember) }()
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.rulesVersion) }()
+      case 7: try { try decoder.decodeRepeatedStringField(value: &self.safeguards) }()
+      case 8: try { try decoder.decodeRepeatedStringField(value: &self.lifted) }()
+      case 9: try { try decoder.decodeRepeatedMessageField(value: &self.custodians) }()
       default: break
       }
     }
@@ -842,6 +954,15 @@ nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.rulesVersion != 0 {
       try visitor.visitSingularUInt64Field(value: self.rulesVersion, fieldNumber: 6)
     }
+    if !self.safeguards.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.safeguards, fieldNumber: 7)
+    }
+    if !self.lifted.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.lifted, fieldNumber: 8)
+    }
+    if !self.custodians.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.custodians, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -852,6 +973,49 @@ nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.poolTransactionsPerMember != rhs.poolTransactionsPerMember {return false}
     if lhs.poolBytesPerMember != rhs.poolBytesPerMember {return false}
     if lhs.rulesVersion != rhs.rulesVersion {return false}
+    if lhs.safeguards != rhs.safeguards {return false}
+    if lhs.lifted != rhs.lifted {return false}
+    if lhs.custodians != rhs.custodians {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireCustodian: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Custodian"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}organisation\0\u{1}levels\0\u{1}registrars\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.organisation) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.levels) }()
+      case 3: try { try decoder.decodeRepeatedStringField(value: &self.registrars) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.organisation.isEmpty {
+      try visitor.visitSingularStringField(value: self.organisation, fieldNumber: 1)
+    }
+    if self.levels != 0 {
+      try visitor.visitSingularUInt32Field(value: self.levels, fieldNumber: 2)
+    }
+    if !self.registrars.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.registrars, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: WireCustodian, rhs: WireCustodian) -> Bool {
+    if lhs.organisation != rhs.organisation {return false}
+    if lhs.levels != rhs.levels {return false}
+    if lhs.registrars != rhs.registrars {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

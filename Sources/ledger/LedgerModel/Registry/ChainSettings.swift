@@ -20,6 +20,8 @@ public struct ChainSettings: Hashable, Sendable {
   public var poolBytesPerMember: UInt64
   /// Which rules calls are executed under. It rises by one at a time and never falls.
   public var rulesVersion: UInt64
+  /// The stricter rules that the chain has chosen. Version 1 has none.
+  public var safeguards = Safeguards()
 
   /// What a chain has whose genesis document says nothing.
   public static let standard = ChainSettings(
@@ -58,6 +60,7 @@ public struct ChainSettings: Hashable, Sendable {
     wire.poolTransactionsPerMember = poolTransactionsPerMember
     wire.poolBytesPerMember = poolBytesPerMember
     wire.rulesVersion = rulesVersion
+    safeguards.write(to: &wire)
     return wire
   }
 
@@ -72,6 +75,7 @@ public struct ChainSettings: Hashable, Sendable {
     for field in fields where change[keyPath: field] != 0 {
       next[keyPath: field] = change[keyPath: field]
     }
+    try safeguards.changed(by: change).write(to: &next)
     return try ChainSettings(next)
   }
 
@@ -96,6 +100,7 @@ public struct ChainSettings: Hashable, Sendable {
         field: "settings.\(name)", value: "\(value)",
         remedy: "use \(bounds.lowerBound) to \(bounds.upperBound)")
     }
+    safeguards = try Safeguards(wire)
   }
 
   public init(decoding bytes: [UInt8]) throws(ModelFault) {

@@ -37,7 +37,7 @@ public struct Registry: Sendable {
   /// The assets that judging these changes reads and applying them writes, each once.
   public static func assets(of changes: [WireChange]) -> [AssetID] {
     var seen: Set<AssetID> = []
-    let parts = [validators, ChainSettings.asset] + Standing.assets
+    let parts = [validators] + Standing.assets
     return (parts + changes.flatMap(\.subjects)).filter { seen.insert($0).inserted }
   }
 
