@@ -26,7 +26,8 @@ final class MemoryChain: Sendable {
   private let state: Mutex<State>
   private let identities: [String: Identity]
 
-  init() throws {
+  /// - Parameter rules: The version of the rules with which the chain begins.
+  init(rules: UInt64 = 1, safeguards: [Safeguard] = []) throws {
     let suite = SuiteID.intl.suite
     let participants = try Participants(file: Checkout.root.appending(path: "genesis/fund.json"))
     let indexKey = SecretBytes(randomByteCount: 32)
@@ -34,6 +35,9 @@ final class MemoryChain: Sendable {
     let world = try TestWorld { genesis in
       // 10 October 2025.
       genesis.timeMs = 1_760_061_600_000
+      genesis.settings = ChainSettings.standard.wire
+      genesis.settings.rulesVersion = rules
+      genesis.settings.safeguards = safeguards.map(\.rawValue)
       genesis.organisations = participants.organisations.map(\.wire)
       genesis.registers = participants.startingRegisters.map(\.wire)
       genesis.members = try participants.members.map { member in
