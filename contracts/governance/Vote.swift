@@ -42,7 +42,10 @@ extension GovernanceContract {
       try scope.append(to: asset, "vote", value: proposal, details: call)
       if proposal.status != .open { try scope.close(call.proposal, "vote") }
       if proposal.status == .approved { try scope.decide(call) }
-    })
+    }
+  ).widened(in: 2) { (call: WireCastVote) in
+    call.changes.contains(where: \.setSettings.namesSafeguards)
+  }
 }
 
 extension WireProposal {

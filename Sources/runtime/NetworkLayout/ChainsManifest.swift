@@ -15,6 +15,8 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
     public var participantsFile: String?
     /// Members who get a desk.
     public var desks: [String]?
+    /// The version of the rules that it begins with; the newest without this.
+    public var rulesVersion: UInt64?
   }
 
   public struct Router: Codable, Hashable, Sendable {

@@ -37,11 +37,23 @@ public struct Participants: Codable, Hashable, Sendable {
     public var place: String?
   }
 
+  /// What an organisation requires before its records are released.
+  public struct Custodian: Codable, Hashable, Sendable {
+    public var organisation: String
+    /// The fewest approvals before its own consent; 1 without this.
+    public var levels: UInt32?
+    /// Other organisations whose registered consents it accepts.
+    public var registrars: [String]?
+  }
+
   public var organisations: [Organisation]
   public var members: [Member]
   /// Who records what. Of a kind that is not named here, one organisation records all; an empty
   /// list is of a chain on which nobody records anything.
   public var registers: [Register]?
+  /// The safeguards that are on from the start.
+  public var safeguards: [String]?
+  public var custodians: [Custodian]?
 
   public init(organisations: [Organisation], members: [Member]) {
     self.organisations = organisations

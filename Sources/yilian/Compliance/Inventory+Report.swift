@@ -25,7 +25,7 @@ extension Inventory {
     var rows: [[Words]] = [
       ["node", "\(node), \(url), \(version)"], ["chain", "\(chain)"], ["suite", "\(suite)"],
       ["validators", "\(validators), of which \(faultsTolerated) may be faulty"],
-      ["proven", state.words],
+      ["rules", rules], ["safeguards", safeguards], ["proven", state.words],
     ]
     if let home { rows.append(["API listens on", "\(home.apiHost)"]) }
     if let it = home?.certificate {
@@ -34,6 +34,16 @@ extension Inventory {
       ])
     }
     return rows
+  }
+
+  private var rules: Words {
+    rulesVersion > 1
+      ? "version \(rulesVersion)"
+      : "version 1, which has no safeguards: move to version 2 by a decision"
+  }
+
+  private var safeguards: Words {
+    safeguardsOff.isEmpty ? "all are on" : "off: \(safeguardsOff.joined(separator: ", "))"
   }
 
   private var modules: [[Words]] {

@@ -34,6 +34,8 @@ struct Inventory: Encodable {
   /// Contradictory votes that the ledger has proof of.
   let lies: Int
   let hasAuditor: Bool
+  let rulesVersion: UInt64
+  let safeguardsOff: [String]
   let home: HomeInventory?
   let mechanisms: [Mechanism]
   /// Versions of the libraries on the machine that made the report.
@@ -57,6 +59,9 @@ struct Inventory: Encodable {
     (validators, faultsTolerated) = (record.validators.committee.count, record.validators.maxFaulty)
     mechanisms = Mechanism.all(of: ledger.suite.id, usesSM2Tables: home?.usesSM2Tables ?? true)
     lies = try await ledger.evidence().0.count
+    let settings = try await ledger.settings()
+    rulesVersion = settings.rulesVersion
+    safeguardsOff = Safeguard.allCases.filter { !settings.safeguards.contains($0) }.map(\.rawValue)
 
     let (members, roster) = (try await ledger.members(), try await ledger.roster())
     let isActive = { (member: Member) in

@@ -45,6 +45,9 @@ extension FoundCommand {
     @Option(help: "Cryptography: sm, intl or nist; all founders choose the same.")
     var suite = "sm"
 
+    @Option(help: "The version of the rules that the chain begins with. (default: the newest)")
+    var rulesVersion: UInt64?
+
     func run() async throws {
       do {
         let participants = try Participants(file: URL(filePath: participants))
@@ -57,11 +60,14 @@ extension FoundCommand {
         }
         let creation = NetworkCreation(
           folder: NetworkFolder(dir), name: organisation.id, suite: suite, nodes: nodes,
-          observers: 0, basePort: basePort, participants: participants)
+          observers: 0, basePort: basePort, participants: participants,
+          rules: try StartingRules(version: rulesVersion, participants: [participants]))
         try NetworkCreation.whole(creation.folder.url) {
           let part = try creation.createPart(named: organisation.id, host: host)
           try Files.encode(part, to: URL(filePath: out))
         }
+        // Under later versions, another founder's part may name the safeguards.
+        if creation.rules.version == 1 { creation.showNote() }
         Terminal.print("created \(dir) and \(out)")
         Terminal.print("send \(out) to the other founders; it holds nothing secret")
       } catch {
@@ -83,10 +89,18 @@ extension FoundCommand {
     @Option(help: "This founder's folder, as 'found part' created it.")
     var dir: String
 
+    @Option(
+      help: """
+        The version of the rules; all founders choose the same. (default: the lowest that a part \
+        names)
+        """)
+    var rulesVersion: UInt64?
+
     func run() async throws {
       do {
         let parts = try parts.map { try ChainPart(file: $0) }
-        let document = try ChainPart.genesis(parts, name: name)
+        let rules = try ChainPart.rules(parts, version: rulesVersion)
+        let document = try ChainPart.genesis(parts, name: name, rules: rules)
         try NetworkFolder(dir).adopt(document, named: name, nodes: parts.flatMap(\.nodes))
         let genesis = try Genesis(document: document)
         for part in parts {
@@ -95,6 +109,7 @@ extension FoundCommand {
               + "\(part.participants.members.count) members, nodes "
               + "\(part.nodes.map { "\($0.name)=\($0.host):\($0.port)" }.joined(separator: ", "))")
         }
+        if let note = rules.note(chain: name) { Terminal.error(note) }
         Terminal.print("chain id \(genesis.chainID.hex)")
         Terminal.print(
           "compare it with the other founders, then: \(StartHint.command(dir: dir))")

@@ -39,8 +39,19 @@ struct ChangeOptions: ParsableArguments {
   var reinstateMember: [String] = []
   @Option(parsing: .upToNextOption, help: "MEMBER ROLE...: the member's new roles.")
   var setRoles: [String] = []
-  @Option(help: "NAME=VALUE of a setting, e.g. heartbeat_ms=5000.")
+  @Option(
+    help: """
+      NAME=VALUE of a setting, e.g. heartbeat_ms=5000. The safeguards payees, custodians, \
+      registrars, grounds and listing are on or off, e.g. payees=on.
+      """)
   var set: [String] = []
+  @Option(
+    parsing: .upToNextOption,
+    help: """
+      ORGANISATION LEVELS [REGISTRAR...]: the fewest approvals before its consent, and all other \
+      organisations whose registered consents it accepts.
+      """)
+  var setCustodian: [String] = []
   @Option(help: "VERSION of the chain's rules: the next after the one in force.")
   var rulesVersion: UInt64?
   @Option(
@@ -101,8 +112,9 @@ struct ChangeOptions: ParsableArguments {
     if let member = setRoles.first {
       kinds.append(.setRoles(of: member, Array(setRoles.dropFirst())))
     }
-    if !set.isEmpty || rulesVersion != nil {
-      kinds.append(.setSettings(try .changing(set, rulesVersion: rulesVersion)))
+    if !set.isEmpty || rulesVersion != nil || !setCustodian.isEmpty {
+      kinds.append(
+        .setSettings(try .changing(set, rulesVersion: rulesVersion, custodian: setCustodian)))
     }
     kinds += distrustCertificate.map { .distrustCertificate($0) }
     kinds += try certificates()

@@ -7,6 +7,6 @@ struct GovernanceCommand: ParsableCommand {
     subcommands: [
       ProposeChanges.self, VoteOnProposal.self, WithdrawProposal.self, ListProposals.self,
       ShowProposal.self, ShowPending.self, ShowNodes.self, ListMembers.self,
-      ShowEvidence.self,
+      ShowEvidence.self, ShowSettings.self,
     ])
 }

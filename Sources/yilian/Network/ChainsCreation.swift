@@ -9,9 +9,11 @@ struct ChainsCreation {
   let folder: ChainsFolder
   let manifest: ChainsManifest
   let basePort: Int
+  /// Of the chains for which the manifest names none.
+  let rulesVersion: UInt64?
 
   func create() throws {
-    let networks = networks
+    let networks = try networks()
     let mechanisms = try manifest.routers.map { router in
       guard let suiteID = SuiteID(name: router.mechanismOrDefault) else {
         throw Failure.usage(
@@ -32,17 +34,20 @@ struct ChainsCreation {
       // Last: with it the folder is whole.
       try folder.write(manifestInFolder)
     }
+    for network in networks { network.showNote() }
   }
 
   /// One after the other, each on the ports after those of the chain before.
-  private var networks: [NetworkCreation] {
+  private func networks() throws -> [NetworkCreation] {
     var (port, deskPort) = (basePort, basePort + DeskProcess.portOffset)
-    return manifest.chains.map { chain in
+    return try manifest.chains.map { chain in
       defer { (port, deskPort) = (port + chain.nodeCount, deskPort + (chain.desks?.count ?? 0)) }
+      let participants = chain.participants ?? Participants(organisations: [], members: [])
       return NetworkCreation(
         folder: folder.chain(chain.name), name: chain.name, suite: chain.suite, nodes: chain.nodes,
-        observers: chain.observers ?? 0, basePort: port,
-        participants: chain.participants ?? Participants(organisations: [], members: []),
+        observers: chain.observers ?? 0, basePort: port, participants: participants,
+        rules: try StartingRules(
+          version: chain.rulesVersion ?? rulesVersion, participants: [participants]),
         desks: chain.desks ?? [], deskPort: deskPort,
         called: { $0 == "base-port" ? "--\($0)" : "\($0) of chain \(chain.name)" })
     }

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Foundation
 internal import NetworkLayout
 internal import Wording
+internal import Workflows
 
 struct NetworkCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -50,15 +51,23 @@ extension NetworkCommand {
     )
     var desks: String?
 
-    @Option(help: "Several chains and their routers, as in network/three-chains.json.")
+    @Option(help: "Several chains and their routers, as in genesis/three-chains.json.")
     var manifest: String?
+
+    @Option(
+      help: """
+        The version of the rules; with --manifest, of each chain that names none. (default: the \
+        newest)
+        """)
+    var rulesVersion: UInt64?
 
     func validate() throws {
       let isOfOneChain =
         nodes != nil || observers != nil || suite != nil || name != nil || participants != nil
         || desks != nil
       guard manifest == nil || !isOfOneChain else {
-        throw ValidationError("--manifest describes the chains: give only --base-port with it.")
+        throw ValidationError(
+          "--manifest describes the chains: give only --base-port and --rules-version with it.")
       }
     }
 
@@ -75,16 +84,19 @@ extension NetworkCommand {
         if let manifest {
           try ChainsCreation(
             folder: ChainsFolder(dir), manifest: ChainsManifest(file: URL(filePath: manifest)),
-            basePort: basePort
+            basePort: basePort, rulesVersion: rulesVersion
           ).create()
         } else {
           let participants =
             try participants.map { try Participants(file: URL(filePath: $0)) } ?? .province
-          try NetworkCreation(
+          let creation = NetworkCreation(
             folder: NetworkFolder(dir), name: name ?? "province", suite: suite ?? "sm",
             nodes: nodes ?? 4, observers: observers ?? 0, basePort: basePort,
-            participants: participants, desks: withDesks(of: participants)
-          ).create()
+            participants: participants,
+            rules: try StartingRules(version: rulesVersion, participants: [participants]),
+            desks: withDesks(of: participants))
+          try creation.create()
+          creation.showNote()
         }
         Terminal.print("created \(dir)")
         Terminal.print("start it with: \(StartHint.command(dir: dir))")

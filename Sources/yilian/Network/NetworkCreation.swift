@@ -16,6 +16,7 @@ struct NetworkCreation {
   let observers: Int
   let basePort: Int
   let participants: Participants
+  let rules: StartingRules
   /// Members who get a desk.
   var desks: [String] = []
   /// The port of the first desk, if it does not follow from `basePort`.
@@ -71,6 +72,11 @@ struct NetworkCreation {
     try Self.whole(folder.url) { try createFiles() }
   }
 
+  /// On standard error: programs read the standard output.
+  func showNote() {
+    if let note = rules.note(chain: name) { Terminal.error(note) }
+  }
+
   private func createFiles() throws {
     let keys = try keyMaker(passphraseIn: folder.passphrase)
 
@@ -81,6 +87,7 @@ struct NetworkCreation {
     genesis.timeMs = nowMs()
     genesis.organisations = participants.organisations.map(\.wire)
     genesis.registers = participants.startingRegisters.map(\.wire)
+    try rules.write(to: &genesis)
     var manifest = NetworkManifest(
       name: name, suite: suite, nodes: [], participants: participants)
     for index in 0..<nodes + observers {
@@ -158,7 +165,7 @@ struct NetworkCreation {
     guard let signer else { throw Failure.usage("--nodes is 0: each founder runs at least one") }
     return try ChainPart(
       suite: suite, timeMs: nowMs(), participants: participants, keys: memberKeys, nodes: nodes,
-      signedWith: signer)
+      rulesVersion: rules.version, signedWith: signer)
   }
 
   /// Makes keys under a new passphrase, which is kept in a file.

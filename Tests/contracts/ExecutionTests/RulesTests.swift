@@ -7,8 +7,11 @@ import Wire
 /// One chain, whose rules change where an epoch begins, and programs that know them or not.
 @Suite("Versions of the rules")
 struct RulesTests {
+  /// The rules of a program that knows only version 1.
+  private static let first = RuleBook(Array(BuiltinContracts.rules.contracts(ofVersion: 1).values))
+
   /// A second version, under which nobody prints.
-  private static let second = BuiltinContracts.rules.then(
+  private static let second = first.then(
     Contract(
       InvoiceContract.name,
       methods: [
@@ -57,7 +60,7 @@ struct RulesTests {
 
   @Test("A program that lacks the decided rules ends the epoch and executes nothing after it")
   func unknown() throws {
-    var chain = try Self.decided(by: BuiltinContracts.rules)
+    var chain = try Self.decided(by: Self.first)
     try chain.endEpoch([chain.transaction("patient", [chain.print("1")])])
 
     let fault = StateFault.unknownRules(version: 2, known: 1)

@@ -70,11 +70,12 @@ package struct SimulatedWorld: Sendable {
     }
     wire.settings = settings.wire
     genesis = try Genesis(document: Genesis.document(wire))
-    let rules = RuleBook([Notes.contract, GovernanceContract.contract])
+    let first = RuleBook([Notes.contract, GovernanceContract.contract]).contracts(ofVersion: 1)
+    let rules = RuleBook(Array(first.values))
     executor = BlockExecutor(suite: suite, rules: rules)
     upgraded = BlockExecutor(suite: suite, rules: rules.then(Notes.changed))
-    careless = BlockExecutor(
-      suite: suite, contracts: [Notes.changed, GovernanceContract.contract])
+    let others = first.values.filter { $0.name != Notes.changed.name }
+    careless = BlockExecutor(suite: suite, contracts: [Notes.changed] + others)
     genesisState = BlockExecutor.genesisState(genesis)
   }
 

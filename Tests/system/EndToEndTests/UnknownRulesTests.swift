@@ -18,16 +18,16 @@ extension EndToEnd {
           $0.hasSuffix("-governor")
         }
         let careful = try await network.yilian(
-          "governance", "propose", "p", "--rules-version", "2", "--as", governors[0])
+          "governance", "propose", "p", "--rules-version", "3", "--as", governors[0])
         #expect(
-          careful.status == 1 && careful.error.contains("knows the rules up to version 1"),
+          careful.status == 1 && careful.error.contains("knows the rules up to version 2"),
           "\(careful)")
 
         // Another client may not ask.
         try await propose(network, by: governors[0])
         let status = try await network.connection.status()
-        #expect(status.rulesVersion == 1 && status.rulesKnown == 1)
-        #expect(status.why.contains("version 2 of the rules"), "\(status.why)")
+        #expect(status.rulesVersion == 2 && status.rulesKnown == 2)
+        #expect(status.why.contains("version 3 of the rules"), "\(status.why)")
 
         for governor in governors { await vote(network, by: governor) }
         try await expectReason(network)
@@ -41,7 +41,7 @@ extension EndToEnd {
 
     private var change: WireChange {
       var change = WireChange()
-      change.setSettings.rulesVersion = 2
+      change.setSettings.rulesVersion = 3
       return change
     }
 

@@ -44,6 +44,8 @@ package struct ChainPart: Codable {
   /// Of the participants' members, by their ids.
   package var keys: [String: Keys]
   package var nodes: [Node]
+  /// The version of the rules that its founder begins with; 1 without this.
+  package var rulesVersion: UInt64?
   /// Of all the rest, by the key of the first node, in hexadecimal digits.
   var signature = ""
 
@@ -72,13 +74,20 @@ package struct ChainPart: Codable {
 
   package init(
     suite: String, timeMs: UInt64, participants: Participants, keys: [String: Keys],
-    nodes: [Node], signedWith key: PrivateKey
+    nodes: [Node], rulesVersion: UInt64, signedWith key: PrivateKey
   ) throws {
     self.suite = suite
     self.timeMs = timeMs
     self.participants = participants
     self.keys = keys
     self.nodes = nodes
+    if rulesVersion > 1 {
+      self.rulesVersion = rulesVersion
+    } else {
+      // Programs that know no other version must be able to read the part.
+      self.participants.safeguards = nil
+      self.participants.custodians = nil
+    }
     guard let suite = SuiteID(name: suite)?.suite else { return }
     signature = try suite.sign(try digest(suite).bytes.span, with: key).bytes.hex
   }
@@ -100,6 +109,7 @@ extension ChainPart {
     let named =
       participants.members.map(\.organisation)
       + participants.startingRegisters.map(\.organisation)
+      + (participants.custodians ?? []).map(\.organisation)
     if let other = named.first(where: { !own.contains($0) }) {
       throw Objection(
         "the part of \(own.joined(separator: ", ")) names \(other), which is not its own: each "
@@ -107,8 +117,18 @@ extension ChainPart {
     }
   }
 
+  /// The rules of these parts, the same in whatever order they are given.
+  /// - Parameter version: Without this, the lowest that a part names.
+  package static func rules(_ parts: [ChainPart], version: UInt64?) throws -> StartingRules {
+    try StartingRules(
+      version: version ?? parts.map { $0.rulesVersion ?? 1 }.min(),
+      participants: parts.sorted { $0.signature < $1.signature }.map(\.participants))
+  }
+
   /// The genesis document of these parts, the same in whatever order they are given.
-  package static func genesis(_ parts: [ChainPart], name: String) throws -> [UInt8] {
+  package static func genesis(
+    _ parts: [ChainPart], name: String, rules: StartingRules
+  ) throws -> [UInt8] {
     guard let suite = parts.first?.suite else {
       throw Objection.usage("name the parts of all founders")
     }
@@ -140,6 +160,7 @@ extension ChainPart {
         "only \(voters.count) of \(genesis.organisations.count) organisations have a member with "
           + "the role governor, and a decision needs more than two thirds: make their parts again")
     }
+    try rules.write(to: &genesis)
     let document = Genesis.document(genesis)
     _ = try Genesis(document: document)
     return document
@@ -165,6 +186,10 @@ extension ChainPart {
       kinds.append(.setRegister(range))
     }
     kinds += nodeRecords.map { .addObserver($0) }
+    // The safeguards are the chain's choice, not a newcomer's.
+    if let custodians = participants.custodians, !custodians.isEmpty {
+      kinds.append(.setSettings(.with { $0.custodians = custodians.map(\.wire) }))
+    }
     return kinds.map(WireChange.init)
   }
 

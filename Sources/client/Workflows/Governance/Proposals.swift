@@ -19,6 +19,7 @@ extension Session {
     onStandstill: Standstill, show: (WireChange) -> Void
   ) async throws -> Plan {
     try await ledger.checkRules(of: changes)
+    try await ledger.checkSafeguards(of: changes)
     changes.forEach(show)
     try await check(changes, onStandstill)
     return proposal(id, changes, because: reason, hours: hours)

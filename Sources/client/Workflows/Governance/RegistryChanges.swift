@@ -84,13 +84,22 @@ extension Registers {
 
 extension WireSettings {
   /// The settings that change: the others stay as they are.
-  package static func changing(_ set: [String], rulesVersion: UInt64?) throws -> WireSettings {
+  /// - Parameter custodian: An organisation, its levels and its registrars; or nothing.
+  package static func changing(
+    _ set: [String], rulesVersion: UInt64?, custodian: [String] = []
+  ) throws -> WireSettings {
     var settings = WireSettings()
     settings.rulesVersion = rulesVersion ?? 0
     for word in set {
       let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
+      if let safeguard = parts.first.flatMap(Safeguard.init) {
+        try settings.turn(safeguard, parts.dropFirst().joined())
+        continue
+      }
       guard parts.count == 2, let value = UInt64(parts[1]), value > 0 else {
-        throw Objection.usage("--set is '\(word)': use NAME=NUMBER with a number of 1 or more")
+        throw Objection.usage(
+          "--set is '\(word)': use NAME=NUMBER with a number of 1 or more, or NAME=on or NAME=off "
+            + "for \(Safeguard.allCases.map(\.rawValue).joined(separator: ", "))")
       }
       switch parts[0] {
       case "heartbeat_ms": settings.heartbeatMs = value
@@ -104,10 +113,39 @@ extension WireSettings {
             + "pool_transactions_per_member or pool_bytes_per_member")
       }
     }
+    if !custodian.isEmpty { settings.custodians = [try WireCustodian(words: custodian)] }
     // The chain's refusal of a value does not name its bounds; this one does.
     var all = ChainSettings.standard.wire
     try all.merge(serializedBytes: settings.serializedBytes() as [UInt8])
+    all.rulesVersion = max(all.rulesVersion, 2)
+    all.lifted = []
     _ = try ChainSettings(all)
     return settings
+  }
+
+  private mutating func turn(_ safeguard: Safeguard, _ state: String) throws {
+    let name = safeguard.rawValue
+    guard !(safeguards + lifted).contains(name) else {
+      throw Objection.usage("--set names \(name) twice: name it once")
+    }
+    switch state {
+    case "on": safeguards.append(name)
+    case "off": lifted.append(name)
+    default: throw Objection.usage("--set \(name) is '\(state)': use on or off")
+    }
+  }
+}
+
+extension WireCustodian {
+  fileprivate init(words: [String]) throws {
+    guard words.count >= 2, let count = UInt32(words[1]), count > 0 else {
+      throw Objection.usage(
+        "--set-custodian is '\(words.joined(separator: " "))': give an organisation, its levels "
+          + "of approval (1 or more), and any registrars")
+    }
+    self.init()
+    organisation = words[0]
+    levels = count
+    registrars = Array(words.dropFirst(2))
   }
 }

@@ -19,6 +19,20 @@ extension RemoteLedger {
     }
   }
 
+  /// Explains what a chain of version 1 would only call malformed, and finds misspelt custodians.
+  func checkSafeguards(of changes: [WireChange]) async throws {
+    guard changes.contains(where: \.setSettings.namesSafeguards) else { return }
+    let standing = try await standing()
+    guard standing.settings.rulesVersion > 1 else {
+      throw Objection(
+        "the chain has version 1 of the rules, which has no safeguards and no custodians: first "
+          + "propose --rules-version 2 alone, and propose these when it is in force")
+    }
+    let added = changes.map(\.addOrganisation.id).filter { !$0.isEmpty }
+    try changes.flatMap(\.setSettings.custodians)
+      .checkOrganisations(among: standing.roster.active + standing.roster.suspended + added)
+  }
+
   /// Says which new validators have no node yet; `nil` if all have one.
   /// - Returns: Also whether the others are too few for a quorum.
   package func absentValidators(

@@ -22,7 +22,7 @@ extension WireChange {
     case .replaceMemberKeys(let keys): "replace keys of member \(keys.member): \(keys.words)"
     case .setMemberRoles(let roles):
       "set roles of member \(roles.member) to \(roles.roles.listed(ifNone: "none"))"
-    case .setSettings(let settings): "set \(settings.text)"
+    case .setSettings(let settings): settings.words
     case .setPermission(let rule):
       rule.roles.isEmpty && rule.organisations.isEmpty
         ? "lift the restriction of \(rule.contract).\(rule.method)"
@@ -45,13 +45,31 @@ extension WireChange {
 }
 
 extension WireSettings {
-  fileprivate var text: String {
-    let all = [
+  fileprivate var words: Words {
+    let set: [Words] = text.isEmpty ? [] : ["set \(text)"]
+    return (set + custodians.map { "set custodian \($0.organisation): \($0.words)" }).listed
+  }
+
+  /// The settings that are numbers, by the names that proposals use.
+  package var numbers: [(String, UInt64)] {
+    [
       ("heartbeat_ms", heartbeatMs), ("block_calls", blockCalls), ("block_bytes", blockBytes),
       ("pool_transactions_per_member", poolTransactionsPerMember),
       ("pool_bytes_per_member", poolBytesPerMember), ("rules_version", rulesVersion),
     ]
-    return all.filter { $0.1 != 0 }.map { "\($0.0)=\($0.1)" }.joined(separator: " ")
+  }
+
+  private var text: String {
+    let changed = numbers.filter { $0.1 != 0 }.map { "\($0.0)=\($0.1)" }
+    return (changed + safeguards.map { "\($0)=on" } + lifted.map { "\($0)=off" })
+      .joined(separator: " ")
+  }
+}
+
+extension WireCustodian {
+  /// What it requires.
+  package var words: Words {
+    "levels of approval \(max(1, levels)), other registrars \(registrars.listed(ifNone: "none"))"
   }
 }
 

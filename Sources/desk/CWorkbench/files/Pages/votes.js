@@ -36,13 +36,21 @@ const settings = () => ({
   pool_transactions_per_member: t('每个成员排队的笔数', 'waiting transactions of a member'),
   pool_bytes_per_member: t('每个成员排队的字节数', 'waiting bytes of a member'),
   rules_version: t('规则版本', 'version of the rules'),
+  payees: t('只向经两人确认的收款人付款', 'only payees that two members confirmed are paid'),
+  custodians: t('保管单位自定审批级数', 'custodians set their levels of approval'),
+  registrars: t('只接受指定登记单位登记的授权', 'only consents of named registrars count'),
+  grounds: t('记录跨链须有依据或授权', 'records leave only on a ground or a consent'),
+  listing: t('可查单条不等于可列出全部', 'the right to look up is no right to list'),
 });
+
+const state = (value) => ({ on: t('开', 'on'), off: t('关', 'off') })[value] ?? '';
 
 // An organisation's id stays beside its name: that is what is decided, and names can be alike.
 const inWords = (change) => change
   .replace(/[\w.-]+/g, (id) =>
     (Object.keys(desk.organisations).includes(id) ? `${desk.organisations[id]} (${id})` : id))
-  .replace(/(\w+)=/g, (_, name) => `${settings()[name] ?? name} = `);
+  .replace(/(\w+)=(on\b|off\b)?/g,
+    (_, name, value) => `${settings()[name] ?? name} = ${state(value)}`);
 
 export const changesOf = ({ changes }) =>
   changes.map((change) => h('p', recorded(inWords(change))));

@@ -1,0 +1,90 @@
+import Foundation
+import LedgerModel
+import NetworkLayout
+import TestSupport
+import Testing
+import Wire
+import Wording
+import Workflows
+
+@Suite("Safeguards in files and proposals")
+struct StartingRulesTests {
+  private func province() throws -> Participants {
+    try Participants(file: Checkout.root.appending(path: "genesis/province.json"))
+  }
+
+  private func genesis(_ participants: Participants, version: UInt64? = nil) throws -> WireGenesis {
+    var genesis = WireGenesis()
+    genesis.organisations = participants.organisations.map(\.wire)
+    try StartingRules(version: version, participants: [participants]).write(to: &genesis)
+    return genesis
+  }
+
+  @Test("A new chain has version 2, and the safeguards that its file names")
+  func new() throws {
+    let settings = try ChainSettings(genesis(province()).settings)
+    #expect(settings.rulesVersion == 2 && settings.safeguards.enabled == Safeguard.allCases)
+    #expect(settings.safeguards.registrars(of: "finance-bureau").last == "insurance-bureau")
+    #expect(try StartingRules(version: nil, participants: [province()]).note(chain: "c") == nil)
+
+    let plain = try StartingRules(version: nil, participants: [.province])
+    #expect(try plain.settings().safeguards.enabled.isEmpty)
+    #expect(plain.note(chain: "c")?.description.contains("off on c: payees, custodians") == true)
+  }
+
+  @Test("Version 1 writes no settings, and says that the safeguards are left out")
+  func first() throws {
+    #expect(try !genesis(province(), version: 1).hasSettings)
+    let note = try StartingRules(version: 1, participants: [province()]).note(chain: "c")
+    #expect(note?.description.contains("left out") == true)
+  }
+
+  @Test("A misspelt safeguard or registrar, and an unknown version, are refused")
+  func misspelt() throws {
+    var wrong = try province()
+    wrong.safeguards = ["payee"]
+    #expect(throws: ModelFault.self) { try genesis(wrong) }
+    wrong = try province()
+    wrong.custodians?[0].registrars = ["insurance"]
+    #expect(throws: Objection.self) { try genesis(wrong) }
+    for version: UInt64 in [0, 3] {
+      #expect(throws: Objection.self) { try genesis(province(), version: version) }
+    }
+  }
+
+  @Test(
+    "Each manifest of the manual is the released one with all safeguards",
+    arguments: ["bureau", "ministry", "reimbursement", "three-chains", "two-provinces"])
+  func manifests(name: String) throws {
+    func read(_ folder: String) throws -> ChainsManifest {
+      try Files.decode(
+        ChainsManifest.self, from: Checkout.root.appending(path: "\(folder)/\(name).json"))
+    }
+    var manifest = try read("genesis")
+    for index in manifest.chains.indices {
+      let settings = try genesis(#require(manifest.chains[index].participants)).settings
+      #expect(try ChainSettings(settings).safeguards.enabled == Safeguard.allCases)
+      manifest.chains[index].participants?.safeguards = nil
+      manifest.chains[index].participants?.custodians = nil
+    }
+    #expect(try manifest == read("network"))
+  }
+
+  @Test("A proposal says every safeguard and custodian that it changes")
+  func words() throws {
+    let settings = try WireSettings.changing(
+      ["payees=on", "listing=off", "heartbeat_ms=500"], rulesVersion: nil,
+      custodian: ["a", "2", "b"])
+    #expect(
+      WireChange(.setSettings(settings)).words.description
+        == "set heartbeat_ms=500 payees=on listing=off, set custodian a: levels of approval 2, "
+        + "other registrars b")
+  }
+
+  @Test(
+    "A safeguard is either on or off",
+    arguments: [["payees=1"], ["payees"], ["payee=on"], ["payees=on", "payees=off"]])
+  func unclear(set: [String]) {
+    #expect(throws: Objection.self) { try WireSettings.changing(set, rulesVersion: nil) }
+  }
+}
