@@ -53,18 +53,22 @@ public struct BankOrder: Sendable {
 
   /// The order file, in GB18030: GBK lacks characters of rare names.
   /// - Parameter payer: The digits of the account that pays.
-  /// - Throws: If the host cannot write GB18030.
+  /// - Throws: If the format cannot hold a value, or the host cannot write GB18030.
   public func file(_ format: Format, from payer: String) throws(DocumentFault) -> [UInt8] {
+    let cells = try BankCells()
+    try cells.check([number, payer], in: format, place: "批次号")
+    for payee in payees {
+      let reference = format == .icbc ? [payee.payment] : []
+      try cells.check(
+        [payee.name, payee.account] + reference, in: format, place: "payment \(payee.payment)")
+    }
     let text =
       switch format {
       case .icbc: icbc(payer)
       case .cmb: cmb(payer)
       case .text: lines(payer)
       }
-    guard let encoder = TextDecoder(from: "UTF-8", to: "GB18030"),
-      case .text(let bytes) = encoder.decode(text.utf8)
-    else { throw .unknownEncoding(declared: "GB18030", reason: "the host cannot write it") }
-    return bytes
+    return try cells.written(text, place: "批次号")
   }
 
   private func icbc(_ payer: String) -> String {
@@ -145,11 +149,12 @@ public struct BankOrder: Sendable {
       throw .otherBatch(file.number, number)
     }
     var (answers, seen) = ([Answer](), Set<Int>())
-    for (place, payment) in file.payments.enumerated() {
+    for (place, var payment) in file.payments.enumerated() {
       let written = payment.number ?? "\(place + 1)"
       guard let line = Int(written), line >= 1, line <= payees.count, seen.insert(line).inserted
       else { throw .notOrdered("line", "序号", line: written, written, "1…\(payees.count)") }
       try check(payment, is: payees[line - 1], line: written)
+      try payment.judge(ordered: payees[line - 1].name)
       answers.append(
         Answer(
           index: line - 1, status: payment.status ?? .pending, code: payment.result,

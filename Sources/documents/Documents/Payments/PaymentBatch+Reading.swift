@@ -12,6 +12,8 @@ extension PaymentBatch {
       payments[index].amount =
         payments[index].amount
         ?? payments[index].amountInFen.map { Fen(rawValue: Int64($0)) }
+      payments[index].stated = payments[index].status
+      payments[index].remarks = [payments[index].reason].compactMap(\.self)
     }
     account = account ?? payments.first?.payer
     try settle(&reader.notes)
@@ -25,7 +27,8 @@ extension PaymentBatch {
     let all = payments
     payments = []
     var places: [String: Int] = [:]
-    for payment in all {
+    for var payment in all {
+      try payment.judge()
       guard let number = payment.number, let place = places[number] else {
         if let number = payment.number { places[number] = payments.count }
         payments.append(payment)
@@ -52,7 +55,8 @@ extension Payment {
         "payment \(number ?? "")", ("its first line", words), ("another", other.words))
     }
     switch (status, other.status) {
-    case (_, .returned), (nil, _), (.pending, _): return other
+    // A payment that is under way again has not failed.
+    case (_, .returned), (nil, _), (.pending, _), (.refused, .pending): return other
     case (.returned, _), (_, nil), (_, .pending): return self
     case let (first, second) where first == second: return other
     default:

@@ -11,8 +11,6 @@ struct PaymentText {
   private static let titlesMax = 10
   /// Most cells of a line.
   private static let columnsMax = 100
-  /// Words by which banks say that they do not know the result yet.
-  private static let undecided: [String] = ["处理中", "未知", "超时", "可疑", "待处理"]
 
   private let head: [String]
   private let rows: [[String]]
@@ -127,7 +125,10 @@ struct PaymentText {
           values.allSatisfy({ !$0.isEmpty && $0.utf8.allSatisfy(\.isDigit) })
         {
           number = column
-        } else if isText, name == nil, column < amount || column - 1 == account {
+        } else if name == nil,
+          isText && (column < amount || column - 1 == account)
+            || column < amount && column - 1 == account && values.allSatisfy(Self.hasLetters)
+        {
           name = column
         } else if values.allSatisfy({ $0.utf8.count == 8 && WrittenDate($0)?.date != nil }) {
           continue
@@ -141,7 +142,23 @@ struct PaymentText {
           purpose = purpose ?? column
         }
       }
+      // A column may have codes of other forms, or none yet, beside those that are known.
+      let mixed = rows[0].indices.filter { column in
+        result == nil && column > amount
+          && rows.contains { Self.isResult($0[column]) && Self.meaning(of: $0[column]) != nil }
+          && rows.allSatisfy { $0[column].utf8.count <= 8 }
+      }
+      result = result ?? mixed.first
+      otherResult = otherResult ?? mixed.dropFirst().first
     }
+
+    /// Other codes differ by bank.
+    private static func meaning(of code: String) -> Payment.Status? {
+      if code == "F" { return .refused }
+      return code == "S" || code.allSatisfy { $0 == "0" } ? .paid : nil
+    }
+
+    private static func hasLetters(_ text: String) -> Bool { text.contains(where: \.isLetter) }
 
     /// `0000`, `00`, `S` and the like; a single digit or a currency says nothing of a payment.
     private static func isResult(_ text: String) -> Bool {
@@ -168,14 +185,10 @@ struct PaymentText {
       payment.purpose = text(purpose)
       payment.result = text(result)
       payment.reason = text(reason)
-      payment.status = payment.result.map { code in
-        code == "S" || code.allSatisfy { $0 == "0" } ? .paid : .refused
-      }
-      // Codes differ by bank. A payment that is taken for failed is ordered a second time.
-      let words = row.indices.filter { $0 != name }.map { row[$0] }.joined(separator: "|")
-      if payment.status != nil, PaymentText.undecided.contains(where: { words.contains($0) }) {
-        payment.status = .pending
-      }
+      payment.status = payment.result.map { _ in .pending }
+      payment.stated = payment.result.flatMap(Self.meaning)
+      payment.remarks = row.indices.filter { $0 != name }.map { row[$0] }
+        .filter(Self.hasLetters)
       return payment
     }
   }

@@ -14,10 +14,10 @@ struct BankOrderTests {
 
     """
 
-  private func order() throws -> BankOrder {
+  private func order(table: String = table) throws -> BankOrder {
     BankOrder(
       number: "B7", date: try #require(CalendarDate(number: 20_260_306)),
-      payees: try PayeeTable(Array(Self.table.utf8)).payees)
+      payees: try PayeeTable(Array(table.utf8)).payees)
   }
 
   private func batch(_ bytes: [UInt8]) throws -> PaymentBatch {
@@ -59,9 +59,11 @@ struct BankOrderTests {
     "Each format is GB18030, and is read as the order that it is",
     arguments: BankOrder.Format.allCases)
   func written(format: BankOrder.Format) throws {
-    let order = try order()
+    // Text refuses 珅: BankFileTests has that.
+    let isText = format == .text
+    let order = try order(table: Self.table.replacing("珅", with: isText ? "坤" : "珅"))
     let file = try order.file(format, from: "9900000000000009")
-    for character: [UInt8] in [[0xAB, 0x7C], [0x99, 0x33, 0xAA, 0x34]] {
+    for character: [UInt8] in [isText ? [0xC0, 0xA4] : [0xAB, 0x7C], [0x99, 0x33, 0xAA, 0x34]] {
       let range = file.firstRange(of: character)
       #expect(range != nil)
     }

@@ -1,0 +1,44 @@
+// A payment that is taken for failed is ordered a second time, so a guess never says failed.
+extension Payment {
+  /// Sets the status from the bank's code and words together.
+  /// - Parameter ordered: The payee's name in the order, if that is known.
+  /// - Throws: If the words contradict each other or a known code.
+  mutating func judge(ordered: String? = nil) throws(DocumentFault) {
+    var cells = remarks
+    var code = stated
+    if let ordered, name != ordered {
+      // The columns were told apart by their values, and the name was taken for something else.
+      if let place = cells.firstIndex(of: ordered) { cells[place] = name ?? "" }
+      if result == ordered { code = .pending }
+    }
+    let words = BankWords(cells, quoting: [name, ordered].compactMap(\.self))
+    let written = code.map { result ?? $0.rawValue }
+    let paid = words.success ?? (code == .paid ? written : nil)
+    let failed = words.failure ?? (code == .refused || code == .returned ? written : nil)
+    if let paid, let failed {
+      throw .contradictoryResult(of: number ?? "", paid: paid, failed: failed)
+    }
+    reason = reason ?? words.failure ?? words.doubt
+    if words.doubt != nil || code == .pending {
+      status = .pending
+    } else if let code {
+      status = code
+    } else if paid != nil || failed != nil {
+      status = paid == nil ? .refused : .paid
+    } else {
+      status = status == nil ? nil : .pending
+    }
+  }
+}
+
+extension DocumentFault {
+  fileprivate static func contradictoryResult(
+    of number: String, paid: String, failed: String
+  ) -> DocumentFault {
+    DocumentFault(
+      code: "document.contradictory", place: "payment \(number)", value: failed,
+      description: "Payment \(clipped(number)) is both paid (“\(clipped(paid))”) and failed "
+        + "(“\(clipped(failed))”).",
+      remedy: "Ask the bank what it paid; nothing of this file was taken.")
+  }
+}
