@@ -33,6 +33,7 @@ public enum AccountContract {
         besides: { _, account, _ in
           account.tags.map { tagged($0.tag) } + account.standings.flatMap(lists(of:))
         }, effect: empty),
+      shareStanding,
     ],
     codes: [
       tagTaken, standingsFull, enrolled, changedThisMonth, otherList, unknownStanding, notProposed,
@@ -41,6 +42,7 @@ public enum AccountContract {
     assets: accounts.assets + [
       .restricted(tags, value: AccountTagged.self, permits: { $0.asker.isKeeper }),
       .restricted(listed, value: RecordTotals.self, permits: { $0.asker.isKeeper }),
+      .restricted(sharedNamespace, value: AccountShared.self, permits: { $0.asker.isKeeper }),
     ],
     registers: [(name, registrar), (standing, handler)],
     messages: [DocumentMessage<StandingShare>.self])
@@ -116,4 +118,5 @@ package enum AccountMethods {
     contract, "confirmStanding")
   package static let endStanding = MethodHandle<AccountStandingStep>(contract, "endStanding")
   package static let moveEnrolment = MethodHandle<AccountStandingStep>(contract, "moveEnrolment")
+  package static let shareStanding = MethodHandle<AccountShareStanding>(contract, "shareStanding")
 }

@@ -157,7 +157,7 @@ extension AccountStanding {
 }
 
 extension AccountState {
-  fileprivate func place(_ kind: AccountStanding.Kind, _ number: String) -> Int? {
+  func place(_ kind: AccountStanding.Kind, _ number: String) -> Int? {
     standings.firstIndex { $0.kind == kind && $0.number == number }
   }
 
@@ -219,7 +219,7 @@ extension AccountState {
 
 extension CallScope {
   /// A4. Registers say who sets which standing where: no hospital blacklists a patient.
-  fileprivate func checkSpeaker(for standing: AccountStanding) throws(Refusal) {
+  func checkSpeaker(for standing: AccountStanding) throws(Refusal) {
     try checkRegister(of: standing)
     try checkRegion(standing.place, field: "standing.place")
   }

@@ -6,7 +6,7 @@ internal import Wire
 /// A claim reserves nothing until it is approved. From then on it holds its postings, settlements
 /// and basis, so that no other claim is paid for them. The contract `fund` pays it.
 ///
-/// Rules CL1 to CL9 are in docs/spec/35-claims.md; README.md lists methods, roles and codes.
+/// Rules CL1 to CL12 are in docs/spec/35-claims.md; README.md lists methods, roles and codes.
 public enum ClaimContract {
   /// What calls name.
   public static let name = "claim"
@@ -47,34 +47,42 @@ public enum ClaimContract {
     methods: [
       claims.put(
         ClaimSubmit.self, named: "submit", by: handler, to: .submitted, besides: yearAssets,
-        effect: submit, check: checkSubmitted),
+        effect: submit, check: checkSubmitted
+      ).worked(on: claims, .makes) { (call: ClaimSubmit) in (call.draft.name, call.draft.operator)
+      },
       claims.update(
         ClaimSubmit.self, by: handler, in: [.submitted], besides: yearAssets, effect: submit,
-        check: checkSubmitted),
+        check: checkSubmitted
+      ).worked(on: claims, .makes) { (call: ClaimSubmit) in (call.draft.name, call.draft.operator) }
+        .endingConfirmations { (call: ClaimSubmit) in call.draft.name },
       claims.step(
         "accept", by: .role(handler), [.submitted], to: .accepted, besides: claimantAssets,
         effect: accept),
       claims.step(
         "assess", ClaimAssess.self, by: .role(handler), [.accepted, .assessed], to: .assessed,
         besides: assessedAssets, effect: assess,
-        isTaken: { call, claim in call.assessment == claim.facts.assessment }),
-      claims.step("review", by: reviewer, [.assessed], to: .reviewed, needsAnother: true),
+        isTaken: { call, claim in call.assessment == claim.facts.assessment }
+      ).worked(on: claims, .makes) { (call: ClaimAssess) in (call.record, call.operator) },
+      claims.step("review", by: reviewer, [.assessed], to: .reviewed, needsAnother: true)
+        .worked(on: claims, .reviews),
       claims.step(
         "approve", by: reviewer, [.reviewed], to: .approved, needsAnother: true,
-        besides: heldAssets, effect: approve),
+        besides: heldAssets, effect: approve
+      ).worked(on: claims, .reviews),
       claims.step(
         "return", by: reviewer, open, to: .submitted,
-        effect: { _, claim, _ in claim.head.hands = [] }),
+        effect: { _, claim, _ in claim.head.hands = [] }
+      ).worked(on: claims, .returns),
       claims.step("refuse", by: reviewer, open, to: .refused),
       claims.step("withdraw", by: .role(handler), [.submitted], to: .withdrawn),
       claims.step(
         "annulReview", by: reviewer, open + [.approved], to: .withdrawn, needsAnother: true,
         besides: heldAssets, effect: end),
       claims.annul(besides: heldAssets, effect: annul), claims.adopt,
-    ] + claims.common,
+    ] + common + [namePayee, confirmBasis],
     codes: [
       listed, suspended, sumsDiffer, noBasis, notPosted, invoiceDiffers, otherPerson, inClaim,
-      overRecovered, ledgerDiffers, cleared,
+      overRecovered, ledgerDiffers, cleared, sameStaff,
     ],
     assets: claims.assets + [
       .restricted(
@@ -85,9 +93,16 @@ public enum ClaimContract {
             || question.standing.speaks(question.asker.organisation, for: institution)
         }),
       .restricted(bases, value: ClaimBasis.self, permits: { $0.asker.isKeeper }),
-    ],
+    ] + payeeAssets,
     registers: [(name, handler)],
     messages: [DocumentMessage<ReimbursementApplication>.self, RecordMessage<ClaimStatus>.self])
+
+  private static var common: [Method] {
+    claims.common.map { method in
+      guard method.arguments == RecordAttribute.self else { return method }
+      return method.endingConfirmations { (call: RecordAttribute) in call.record }
+    }
+  }
 
   /// The asset of the claim with this name.
   public static func asset(_ claim: String) -> AssetID { claims.asset(claim) }
@@ -161,4 +176,6 @@ package enum ClaimMethods {
   package static let update = MethodHandle<ClaimSubmit>(contract, "update")
   package static let assess = MethodHandle<ClaimAssess>(contract, "assess")
   package static let approve = MethodHandle<RecordStep>(contract, "approve")
+  package static let namePayee = MethodHandle<ClaimNamePayee>(contract, "namePayee")
+  package static let confirmBasis = MethodHandle<ClaimConfirmBasis>(contract, "confirmBasis")
 }

@@ -27,7 +27,8 @@ extension Method {
     in version: UInt64, _ type: Arguments.Type,
     touches: @escaping @Sendable (Arguments) -> [AssetID] = { _ in [] },
     derives: (@Sendable (Arguments, AssetLookup) -> [AssetID])? = nil,
-    perform: @escaping @Sendable (Arguments, inout CallScope, _ former: Former) throws(Refusal) ->
+    perform:
+      @escaping @Sendable (Arguments, inout CallScope, _ former: Former) throws(Refusal) ->
       Void
   ) -> Method {
     precondition(arguments == type, "\(name) takes another type")

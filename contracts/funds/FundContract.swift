@@ -5,7 +5,7 @@ internal import Wire
 ///
 /// A claim is in one payment at a time, and only the bank's word ends a payment that was ordered.
 ///
-/// Rules FU1 to FU9 are in docs/spec/36-funds.md; README.md lists methods, roles and codes.
+/// Rules FU1 to FU13 are in docs/spec/36-funds.md; README.md lists methods, roles and codes.
 public enum FundContract {
   /// What calls name, and the namespace of batches.
   public static let name = "fund"
@@ -60,19 +60,28 @@ public enum FundContract {
     methods: [
       batches.put(
         FundGenerate.self, named: "generate", by: treasurer, to: .generated, effect: generate,
-        check: check),
-      add,
+        check: check
+      ).tyingTable
+        .worked(on: batches, .makes) { (call: FundGenerate) in
+          (call.draft.name, call.draft.operator)
+        },
+      add.checkingPayees,
       batches.step(
         "accept", by: .role(treasurer), [.generated], to: .accepted, besides: batchAssets,
-        effect: accept),
-      batches.step("review", by: reviewer, [.accepted], to: .reviewed, needsAnother: true),
-      batches.step("recheck", by: reviewer, [.reviewed], to: .rechecked, needsAnother: true),
-      batches.step("approve", by: reviewer, [.rechecked], to: .approved, needsAnother: true),
+        effect: accept
+      ).needingAccount.worked(on: batches, .makes),
+      batches.step("review", by: reviewer, [.accepted], to: .reviewed, needsAnother: true)
+        .reviewingTable,
+      batches.step("recheck", by: reviewer, [.reviewed], to: .rechecked, needsAnother: true)
+        .reviewingTable,
+      batches.step("approve", by: reviewer, [.rechecked], to: .approved, needsAnother: true)
+        .reviewingTable,
       stop,
       batches.step(
         "order", by: .role(treasurer), [.approved], to: .ordered, besides: orderAssets,
-        effect: order),
-      report, correct,
+        effect: order
+      ).needingTeller,
+      report, correctByBank,
       batches.step(
         "reconcile", FundReconcile.self, by: .role(treasurer), [.answered], to: .reconciled,
         effect: reconcile, isTaken: { call, batch in (try? batch.check(call)) != nil }),
@@ -80,10 +89,11 @@ public enum FundContract {
       batches.step(
         "revoke", by: .role(treasurer), open, to: .revoked, besides: batchAssets, effect: end),
       release, setBudget, batches.annul(effect: annul),
-    ] + batches.common.filter { $0.name != "attribute" },
+    ] + batches.common.filter { $0.name != "attribute" } + [setTerms, overrule, write, receive],
     codes: [
       unknownBank, sumsDiffer, notApproved, otherAmount, otherPayee, otherInsurance, otherBatch,
-      otherBank, contradicts, corrected, siblingReturned, siblingOrdered,
+      otherBank, contradicts, corrected, siblingReturned, siblingOrdered, unconfirmed, noTerms,
+      noTeller, otherAccount, delivered,
     ],
     assets: batches.assets + payments.assets + budgets.assets + [
       .restricted(summaries, value: FundSummary.self, permits: { $0.asker.isKeeper })
@@ -188,4 +198,8 @@ package enum FundMethods {
   package static let correct = MethodHandle<FundCorrect>(contract, "correct")
   package static let reconcile = MethodHandle<FundReconcile>(contract, "reconcile")
   package static let setBudget = MethodHandle<FundSetBudget>(contract, "setBudget")
+  package static let setTerms = MethodHandle<FundSetTerms>(contract, "setTerms")
+  package static let override = MethodHandle<FundStop>(contract, "override")
+  package static let write = MethodHandle<FundFile>(contract, "write")
+  package static let receive = MethodHandle<FundFile>(contract, "receive")
 }

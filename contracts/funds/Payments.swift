@@ -59,8 +59,8 @@ extension FundContract {
       }
     })
 
-  /// FU7. A payment came back (退票), or was made after all. A treasurer says so only by the bank's
-  /// entry, and not of a batch that it worked on itself.
+  /// FU7 in version 1. A payment came back (退票), or was made after all. A treasurer says so only
+  /// by the bank's entry, and not of a batch that it worked on itself.
   static let correct = Method(
     "correct", roles: [bank, treasurer], arguments: FundCorrect.self,
     touches: { call in [batch(call.record)] },
@@ -90,7 +90,7 @@ extension FundContract {
       }
     })
 
-  private static func assets(
+  static func assets(
     of names: [String], in name: String, _ state: AssetLookup
   ) -> [AssetID] {
     (batches.record(in: state(batch(name)))?.budgets(in: name.place) ?? [])
@@ -115,7 +115,7 @@ extension FundContract {
 }
 
 extension FundResult {
-  fileprivate func check(in statuses: [FundPaymentState.Status]) throws(Refusal) {
+  func check(in statuses: [FundPaymentState.Status]) throws(Refusal) {
     guard statuses.contains(status) else {
       throw Refusal(Records.malformed, field: "result.status", value: "\(status)")
     }
@@ -125,7 +125,7 @@ extension FundResult {
 }
 
 extension FundPaymentState {
-  fileprivate func contradicts(_ result: FundResult) -> Refusal {
+  func contradicts(_ result: FundResult) -> Refusal {
     Refusal(FundContract.contradicts, field: result.payment, value: "\(status)")
   }
 
@@ -165,7 +165,7 @@ extension FundState {
 
 extension CallScope {
   /// Changes payments of a batch, and then the batch and its budgets, once.
-  fileprivate mutating func change(
+  mutating func change(
     _ name: String, _ operation: String, details: some WireMessage,
     _ change: (inout FundState, inout CallScope) throws(Refusal) -> Void
   ) throws(Refusal) {
@@ -187,8 +187,16 @@ extension CallScope {
     var payment = before
     payment.status = status
     payment.head.version += 1
+    if rules > 1, status == .stopped {
+      batch.custody.addStop(name, suite: suite)
+      payment.stopNumber = batch.custody.stopCount
+    }
     for claim in payment.facts.claims {
-      try move(claim, from: before.claimStatus, to: payment.claimStatus, in: name)
+      if rules > 1 {
+        try follow(claim, from: before.claimStatus, to: payment.claimStatus, in: name)
+      } else {
+        try move(claim, from: before.claimStatus, to: payment.claimStatus, in: name)
+      }
       if status == .paid, payment.hasResult { try reportPayment(of: claim, by: payment.result) }
     }
     batch.count(before, named: name, by: -1)
@@ -198,7 +206,7 @@ extension CallScope {
       details: details)
   }
 
-  fileprivate func payment(_ name: String, of batch: String) throws(Refusal) -> FundPaymentState {
+  func payment(_ name: String, of batch: String) throws(Refusal) -> FundPaymentState {
     let payment = try record(name, of: FundContract.payments).1
     guard payment.facts.batch == batch else {
       throw Refusal(FundContract.otherBatch, field: name, value: payment.facts.batch)
@@ -206,7 +214,7 @@ extension CallScope {
     return payment
   }
 
-  fileprivate func payment(
+  func payment(
     of result: FundResult, in batch: String
   ) throws(Refusal) -> FundPaymentState {
     let payment = try payment(result.payment, of: batch)
@@ -218,7 +226,7 @@ extension CallScope {
     return payment
   }
 
-  fileprivate func checkBank(of batch: FundState, named name: String) throws(Refusal) {
+  func checkBank(of batch: FundState, named name: String) throws(Refusal) {
     guard standing.registers.speaks(caller.organisation, for: batch.facts.bank) else {
       throw Refusal(FundContract.otherBank, field: "record", value: name)
     }

@@ -41,6 +41,12 @@ public struct BlindIndex: Sendable {
     tag(.blindPerson, [5] + Array(Self.normalised(code).utf8))
   }
 
+  /// The blinding of a claim's commitment to its payee. Two members who enter the same name and
+  /// account get the same commitment: HMAC(key, domain ‖ 6 ‖ claim), its last 16 bytes.
+  package func payeeBlinding(ofClaim claim: String) -> [UInt8] {
+    Array(tag(.blindPerson, [6] + Array(claim.utf8)).bytes.suffix(16))
+  }
+
   /// C7. An identity number of the first generation as the second writes it: with the century and a
   /// check digit.
   /// - Returns: `nil` unless it has 15 digits with a day of birth.

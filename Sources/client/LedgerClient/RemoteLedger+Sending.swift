@@ -145,6 +145,6 @@ extension RemoteLedger {
     guard content.isContent(of: received.packet, suite: source) else {
       throw .sealing(.otherCommitment)
     }
-    return content.plaintext
+    return try received.packet.file(of: content.plaintext, suite: source)
   }
 }

@@ -168,7 +168,7 @@ public struct SealedContent: Sendable {
     return suite.authenticate(message.span, key: sealer.sealing.secret).bytes
   }
 
-  private static func commitment(
+  static func commitment(
     _ plaintext: [UInt8], schema: UInt32, blinding: [UInt8], suite: any CryptoSuite
   ) -> Digest {
     let message = [Domain.sealedContent.rawValue, 1] + schema.bigEndianBytes + plaintext

@@ -40,6 +40,14 @@ extension MethodHandle {
   func callAsFunction(_ fill: (inout Arguments) throws -> Void) rethrows -> Plan {
     Plan(contract, name, try Arguments.with(fill))
   }
+
+  /// A call of the method, with a content beside it.
+  func callAsFunction(_ arguments: Arguments, sealing content: SealedContent) -> Plan {
+    let call = Transaction.Call(
+      contract: contract, method: name, arguments: arguments.encoded,
+      attachments: [content.attachmentDigest])
+    return Plan(PreparedCall(call: call, attachments: [content.attachment]))
+  }
 }
 
 extension Array {

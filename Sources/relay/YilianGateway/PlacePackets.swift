@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import GatewayKit
+internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 
@@ -124,13 +125,16 @@ struct PlacePackets: Sendable {
         let opened = try? PacketContent(
           opening: ciphertext, in: packet, .source,
           key: suite.unwrap(key.wrapped.octets, with: sealing), suite: suite),
-        opened.isContent(of: packet, suite: suite)
+        opened.isContent(of: packet, suite: suite),
+        let file = try? packet.file(of: opened.plaintext, suite: suite)
       else { return .failure(.content, nil) }
-      guard opened.plaintext.count <= GatewayLimits.contentBytes else {
+      guard file.count <= GatewayLimits.contentBytes else {
         return .failure(.effect, .tooLarge)
       }
+      // A bank gets its file under the schema of every document.
+      let isOrder = packet.messageType == FundContract.orderType && !packet.told.isEmpty
       content = GatewayDocument.Content(
-        schema: packet.schema, schemaVersion: packet.schemaVersion, bytes: opened.plaintext)
+        schema: isOrder ? 1 : packet.schema, schemaVersion: packet.schemaVersion, bytes: file)
     }
     do {
       return .document(

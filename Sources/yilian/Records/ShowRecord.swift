@@ -72,7 +72,7 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
     let opened = try await ledger.files(
       of: name.asset, under: use, by: identity, timeMs: nowMs())
     try save(opened)
-    return opened.compactMap { (try? FileReader().read(ByteSource($0)))?.content.outline }
+    return opened.compactMap { Outline(of: $0, in: name.asset, reader: FileReader()) }
   }
 }
 
@@ -99,7 +99,8 @@ struct RecordView: Encodable {
     _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
   ) throws {
     facts = try Outline(record.facts, style)
-    further = try Outline(record, style, without: ["head", "facts", "status"])
+    further = try Outline(
+      record, style, without: ["head", "facts", "status", "custody", "workers"])
     origin = record.head.hasOrigin ? record.head.origin.chain.octets.hex : nil
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }
     self.record = name

@@ -59,6 +59,7 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
       let status = type(of: record).inWords(method.transition?.to ?? "")
       // Who repeats a command after a lost answer is done.
       if session.hasTaken(method, with: record) {
+        try await finish(in: session)
         guard !options.json else {
           return try Terminal.json(RecordView(name.record, record, at: header))
         }
@@ -66,9 +67,20 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
           "on the ledger already, proven at height \(header.executed.height): "
             + "\(name.record) is \(status)")
       }
-      let plan = session.step(step, with: name.asset, record.head, decision.value)
+      var plan = session.step(step, with: name.asset, record.head, decision.value)
+      if !options.rehearse {
+        plan =
+          try await Kind.plan(step, with: name.record, record, decision.value, in: session)
+          ?? plan
+      }
       try await options.run(plan, in: session, done: "\(name.record) is \(status)")
+      try await finish(in: session)
     }
+  }
+
+  private func finish(in session: Session) async throws {
+    guard !options.rehearse else { return }
+    try await Kind.finish(step, with: name.record, decision.value, in: session)
   }
 }
 

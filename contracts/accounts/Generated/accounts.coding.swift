@@ -171,3 +171,31 @@ extension AccountStandingStep: WireMessage {
     writer.string(4, self.reason)
   }
 }
+
+extension AccountShareStanding: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.account = value }
+    if let value = reader.enumeration(2, Swift.type(of: self.kind)) { self.kind = value }
+    if let value = reader.string(3) { self.number = value }
+    if let value = reader.string(4) { self.key = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.account)
+    writer.enumeration(2, self.kind)
+    writer.string(3, self.number)
+    writer.string(4, self.key)
+  }
+}
+
+extension AccountShared: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.member = value }
+    if let value = reader.uint64(2) { self.height = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.member)
+    writer.uint64(2, self.height)
+  }
+}

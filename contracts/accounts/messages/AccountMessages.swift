@@ -1,2 +1,23 @@
+internal import Cryptography
+internal import LedgerModel
+internal import Wire
+
 /// C02c: a filing or an enrolment. Tags differ by chain, so the sealed content names the person.
-enum StandingShare: DocumentKind { static let name = "standing.share" }
+enum StandingShare: DecidedKind {
+  static let name = "standing.share"
+  static let sender: String = AccountContract.handler
+
+  static func records(of document: RelayDocument, _ state: AssetLookup) -> [AssetID] {
+    [AccountContract.shared(document.key)]
+  }
+
+  static func release(
+    _ document: RelayDocument, in packet: RelayPacket, _ scope: inout CallScope
+  ) throws(Refusal) -> [UInt8] {
+    let shared = scope.value(of: AccountContract.shared(document.key), as: AccountShared.self)
+    guard shared?.member == scope.caller.id, shared?.height == scope.height else {
+      throw Refusal(RelayContract.noDecision, field: "packet.body.key", value: document.key)
+    }
+    return []
+  }
+}

@@ -102,6 +102,10 @@ extension ClaimState: WireMessage {
     if let value = reader.string(4) { self.payment = value }
     while let value = reader.string(5, evenEmpty: true) { self.shared.append(value) }
     if let value = reader.message(6, ClaimRecovery.self) { self.recovery = value }
+    if let value = reader.message(7, ClaimPayee.self) { self.payee = value }
+    if let value = reader.string(8) { self.basisConfirmedBy = value }
+    while let value = reader.message(9, ClaimWorker.self) { self.workers.append(value) }
+    while let value = reader.string(10, evenEmpty: true) { self.overpaid.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -111,6 +115,10 @@ extension ClaimState: WireMessage {
     writer.string(4, self.payment)
     for value in self.shared { writer.string(5, value, evenEmpty: true) }
     if self.hasRecovery { writer.message(6, self.recovery) }
+    if self.hasPayee { writer.message(7, self.payee) }
+    writer.string(8, self.basisConfirmedBy)
+    for value in self.workers { writer.message(9, value) }
+    for value in self.overpaid { writer.string(10, value, evenEmpty: true) }
   }
 }
 
@@ -147,5 +155,101 @@ extension ClaimBasis: WireMessage {
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.claim)
+  }
+}
+
+extension ClaimWorker: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.member = value }
+    if let value = reader.string(2) { self.staff = value }
+    if let value = reader.bool(3) { self.reviews = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.member)
+    writer.string(2, self.staff)
+    writer.bool(3, self.reviews)
+  }
+}
+
+extension ClaimPayee: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.commitment = value }
+    if let value = reader.string(2) { self.enteredBy = value }
+    if let value = reader.string(3) { self.confirmedBy = value }
+    if let value = reader.bool(4) { self.late = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.commitment)
+    writer.string(2, self.enteredBy)
+    writer.string(3, self.confirmedBy)
+    writer.bool(4, self.late)
+  }
+}
+
+extension ClaimNamePayee: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.uint32(2) { self.version = value }
+    if let value = reader.string(3) { self.reason = value }
+    if let value = reader.string(4) { self.operator = value }
+    if let value = reader.data(5) { self.commitment = value }
+    if let value = reader.message(6, RecordContent.self) { self.sealed = value }
+    while let value = reader.message(7, RecordWrappedKey.self) { self.treasurers.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.uint32(2, self.version)
+    writer.string(3, self.reason)
+    writer.string(4, self.operator)
+    writer.data(5, self.commitment)
+    if self.hasSealed { writer.message(6, self.sealed) }
+    for value in self.treasurers { writer.message(7, value) }
+  }
+}
+
+extension ClaimConfirmBasis: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.uint32(2) { self.version = value }
+    if let value = reader.string(3) { self.reason = value }
+    if let value = reader.string(4) { self.operator = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.uint32(2, self.version)
+    writer.string(3, self.reason)
+    writer.string(4, self.operator)
+  }
+}
+
+extension ClaimPayeeState: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, RecordHead.self) { self.head = value }
+    if let value = reader.message(2, ClaimPayee.self) { self.facts = value }
+    if let value = reader.enumeration(3, Swift.type(of: self.status)) { self.status = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasHead { writer.message(1, self.head) }
+    if self.hasFacts { writer.message(2, self.facts) }
+    writer.enumeration(3, self.status)
+  }
+}
+
+extension ClaimPayeeDetails: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.string(2) { self.account = value }
+    if let value = reader.data(3) { self.blinding = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.string(2, self.account)
+    writer.data(3, self.blinding)
   }
 }

@@ -10,6 +10,11 @@
 
 /// Claims (报销与应付): arguments and values. Rules: docs/spec/35-claims.md.
 
+#if canImport(FoundationEssentials)
+public import FoundationEssentials
+#else
+public import Foundation
+#endif
 public import SwiftProtobuf
 
 // If the compiler emits an error on this type, it is because this file
@@ -382,6 +387,34 @@ public nonisolated struct ClaimState: @unchecked Sendable {
   /// Clears the value of `recovery`. Subsequent reads from it will return its default value.
   public mutating func clearRecovery() {_uniqueStorage()._recovery = nil}
 
+  /// From version 2 of the rules on.
+  public var payee: ClaimPayee {
+    get {_storage._payee ?? ClaimPayee()}
+    set {_uniqueStorage()._payee = newValue}
+  }
+  /// Returns true if `payee` has been explicitly set.
+  public var hasPayee: Bool {_storage._payee != nil}
+  /// Clears the value of `payee`. Subsequent reads from it will return its default value.
+  public mutating func clearPayee() {_uniqueStorage()._payee = nil}
+
+  /// 依据确认人: a second handler
+  public var basisConfirmedBy: String {
+    get {_storage._basisConfirmedBy}
+    set {_uniqueStorage()._basisConfirmedBy = newValue}
+  }
+
+  /// who worked on it, also before it was returned
+  public var workers: [ClaimWorker] {
+    get {_storage._workers}
+    set {_uniqueStorage()._workers = newValue}
+  }
+
+  /// 重复支付: payments that the bank made besides the claim's own
+  public var overpaid: [String] {
+    get {_storage._overpaid}
+    set {_uniqueStorage()._overpaid = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -526,6 +559,200 @@ public nonisolated struct ClaimBasis: Sendable {
 
   /// the approved claim that rests on it; empty if none does now
   public var claim: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A member who worked on a claim or a batch.
+public nonisolated struct ClaimWorker: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var member: String = String()
+
+  /// the operator, if that is a staff number that a manager assigned
+  public var staff: String = String()
+
+  /// it only reviewed
+  public var reviews: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Where a claim's money goes. Name and account are sealed in the asset `payee` of the same name.
+public nonisolated struct ClaimPayee: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// to name and account
+  public var commitment: Data = Data()
+
+  /// 录入人
+  public var enteredBy: String = String()
+
+  /// 确认人
+  public var confirmedBy: String = String()
+
+  /// 初审后变更: only a reviewer confirms it
+  public var late: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Enters a claim's payee, or confirms it if the commitment is the one that another member entered.
+public nonisolated struct ClaimNamePayee: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// on which the decision is based
+  public var version: UInt32 = 0
+
+  /// 原因
+  public var reason: String = String()
+
+  public var `operator`: String = String()
+
+  public var commitment: Data = Data()
+
+  /// of an entry
+  public var sealed: RecordContent {
+    get {_sealed ?? RecordContent()}
+    set {_sealed = newValue}
+  }
+  /// Returns true if `sealed` has been explicitly set.
+  public var hasSealed: Bool {self._sealed != nil}
+  /// Clears the value of `sealed`. Subsequent reads from it will return its default value.
+  public mutating func clearSealed() {self._sealed = nil}
+
+  /// its data key for each of them
+  public var treasurers: [RecordWrappedKey] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _sealed: RecordContent? = nil
+}
+
+public nonisolated struct ClaimConfirmBasis: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// on which the decision is based
+  public var version: UInt32 = 0
+
+  /// 审批意见
+  public var reason: String = String()
+
+  public var `operator`: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `payee`.
+public nonisolated struct ClaimPayeeState: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var head: RecordHead {
+    get {_storage._head ?? RecordHead()}
+    set {_uniqueStorage()._head = newValue}
+  }
+  /// Returns true if `head` has been explicitly set.
+  public var hasHead: Bool {_storage._head != nil}
+  /// Clears the value of `head`. Subsequent reads from it will return its default value.
+  public mutating func clearHead() {_uniqueStorage()._head = nil}
+
+  public var facts: ClaimPayee {
+    get {_storage._facts ?? ClaimPayee()}
+    set {_uniqueStorage()._facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {_storage._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {_uniqueStorage()._facts = nil}
+
+  public var status: ClaimPayeeState.Status {
+    get {_storage._status}
+    set {_uniqueStorage()._status = newValue}
+  }
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 已录入
+    case entered // = 0
+
+    /// never: a wrong payee is entered again
+    case annulled // = 1
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .entered
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .entered
+      case 1: self = .annulled
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .entered: return 0
+      case .annulled: return 1
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [ClaimPayeeState.Status] = [
+      .entered,
+      .annulled,
+    ]
+
+  }
+
+  public init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The sealed content of such an asset.
+public nonisolated struct ClaimPayeeDetails: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 收款人
+  public var name: String = String()
+
+  /// 收款账号
+  public var account: String = String()
+
+  /// of the commitment
+  public var blinding: Data = Data()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -861,7 +1088,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -870,6 +1097,10 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _payment: String = String()
     var _shared: [String] = []
     var _recovery: ClaimRecovery? = nil
+    var _payee: ClaimPayee? = nil
+    var _basisConfirmedBy: String = String()
+    var _workers: [ClaimWorker] = []
+    var _overpaid: [String] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -886,6 +1117,10 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _payment = source._payment
       _shared = source._shared
       _recovery = source._recovery
+      _payee = source._payee
+      _basisConfirmedBy = source._basisConfirmedBy
+      _workers = source._workers
+      _overpaid = source._overpaid
     }
   }
 
@@ -910,6 +1145,10 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 4: try { try decoder.decodeSingularStringField(value: &_storage._payment) }()
         case 5: try { try decoder.decodeRepeatedStringField(value: &_storage._shared) }()
         case 6: try { try decoder.decodeSingularMessageField(value: &_storage._recovery) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._payee) }()
+        case 8: try { try decoder.decodeSingularStringField(value: &_storage._basisConfirmedBy) }()
+        case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._workers) }()
+        case 10: try { try decoder.decodeRepeatedStringField(value: &_storage._overpaid) }()
         default: break
         }
       }
@@ -940,6 +1179,18 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       try { if let v = _storage._recovery {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
       } }()
+      try { if let v = _storage._payee {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      if !_storage._basisConfirmedBy.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._basisConfirmedBy, fieldNumber: 8)
+      }
+      if !_storage._workers.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._workers, fieldNumber: 9)
+      }
+      if !_storage._overpaid.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._overpaid, fieldNumber: 10)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -955,6 +1206,10 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._payment != rhs_storage._payment {return false}
         if _storage._shared != rhs_storage._shared {return false}
         if _storage._recovery != rhs_storage._recovery {return false}
+        if _storage._payee != rhs_storage._payee {return false}
+        if _storage._basisConfirmedBy != rhs_storage._basisConfirmedBy {return false}
+        if _storage._workers != rhs_storage._workers {return false}
+        if _storage._overpaid != rhs_storage._overpaid {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1068,6 +1323,328 @@ nonisolated extension ClaimBasis: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
   public static func ==(lhs: ClaimBasis, rhs: ClaimBasis) -> Bool {
     if lhs.claim != rhs.claim {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimWorker: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Worker"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}staff\0\u{1}reviews\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.member) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.staff) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.reviews) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.member.isEmpty {
+      try visitor.visitSingularStringField(value: self.member, fieldNumber: 1)
+    }
+    if !self.staff.isEmpty {
+      try visitor.visitSingularStringField(value: self.staff, fieldNumber: 2)
+    }
+    if self.reviews != false {
+      try visitor.visitSingularBoolField(value: self.reviews, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimWorker, rhs: ClaimWorker) -> Bool {
+    if lhs.member != rhs.member {return false}
+    if lhs.staff != rhs.staff {return false}
+    if lhs.reviews != rhs.reviews {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimPayee: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Payee"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}commitment\0\u{3}entered_by\0\u{3}confirmed_by\0\u{1}late\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.enteredBy) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.confirmedBy) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.late) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 1)
+    }
+    if !self.enteredBy.isEmpty {
+      try visitor.visitSingularStringField(value: self.enteredBy, fieldNumber: 2)
+    }
+    if !self.confirmedBy.isEmpty {
+      try visitor.visitSingularStringField(value: self.confirmedBy, fieldNumber: 3)
+    }
+    if self.late != false {
+      try visitor.visitSingularBoolField(value: self.late, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimPayee, rhs: ClaimPayee) -> Bool {
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs.enteredBy != rhs.enteredBy {return false}
+    if lhs.confirmedBy != rhs.confirmedBy {return false}
+    if lhs.late != rhs.late {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimNamePayee: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".NamePayee"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0\u{1}commitment\0\u{1}sealed\0\u{1}treasurers\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      case 5: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 6: try { try decoder.decodeSingularMessageField(value: &self._sealed) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.treasurers) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 2)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 3)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 4)
+    }
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 5)
+    }
+    try { if let v = self._sealed {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+    } }()
+    if !self.treasurers.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.treasurers, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimNamePayee, rhs: ClaimNamePayee) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs._sealed != rhs._sealed {return false}
+    if lhs.treasurers != rhs.treasurers {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimConfirmBasis: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".ConfirmBasis"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 2)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 3)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimConfirmBasis, rhs: ClaimConfirmBasis) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimPayeeState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".PayeeState"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0")
+
+  fileprivate class _StorageClass {
+    var _head: RecordHead? = nil
+    var _facts: ClaimPayee? = nil
+    var _status: ClaimPayeeState.Status = .entered
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _head = source._head
+      _facts = source._facts
+      _status = source._status
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._head) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
+        case 3: try { try decoder.decodeSingularEnumField(value: &_storage._status) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._head {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      try { if let v = _storage._facts {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
+      if _storage._status != .entered {
+        try visitor.visitSingularEnumField(value: _storage._status, fieldNumber: 3)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimPayeeState, rhs: ClaimPayeeState) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._head != rhs_storage._head {return false}
+        if _storage._facts != rhs_storage._facts {return false}
+        if _storage._status != rhs_storage._status {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimPayeeState.Status: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ENTERED\0\u{1}ANNULLED\0")
+}
+
+nonisolated extension ClaimPayeeDetails: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".PayeeDetails"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0\u{1}blinding\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.blinding) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 2)
+    }
+    if !self.blinding.isEmpty {
+      try visitor.visitSingularBytesField(value: self.blinding, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimPayeeDetails, rhs: ClaimPayeeDetails) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.blinding != rhs.blinding {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

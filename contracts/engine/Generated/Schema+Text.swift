@@ -95,6 +95,14 @@ extension Schema {
       2 kind yilian.accounts.v1.Standing.Kind
       3 number string of `moveEnrolment`: the new place's proposed enrolment
       4 reason string
+    message yilian.accounts.v1.ShareStanding
+      1 account string
+      2 kind yilian.accounts.v1.Standing.Kind
+      3 number string
+      4 key string of the document: it follows from the three
+    message yilian.accounts.v1.Shared
+      1 member string
+      2 height uint64
     message yilian.archives.v1.Facts
       1 category yilian.archives.v1.Facts.Category 类别
       2 date uint32 日期, yyyymmdd
@@ -286,6 +294,10 @@ extension Schema {
       4 payment string 进账单: the newest payment that it was in
       5 shared *string KIND/NAME of its records in which other chains or places have a say
       6 recovery yilian.claims.v1.Recovery 追回
+      7 payee yilian.claims.v1.Payee 收款账户
+      8 basisConfirmedBy string 依据确认人: a second handler
+      9 workers *yilian.claims.v1.Worker who worked on it, also before it was returned
+      10 overpaid *string 重复支付: payments that the bank made besides the claim's own
     enum yilian.claims.v1.State.Status
       0 SUBMITTED - 已申报
       1 ACCEPTED - 已受理
@@ -307,6 +319,39 @@ extension Schema {
       2 clearings *string 年度清算: the approved ones, the oldest first
     message yilian.claims.v1.Basis
       1 claim string the approved claim that rests on it; empty if none does now
+    message yilian.claims.v1.Worker
+      1 member string
+      2 staff string the operator, if that is a staff number that a manager assigned
+      3 reviews bool it only reviewed
+    message yilian.claims.v1.Payee
+      1 commitment bytes to name and account
+      2 enteredBy string 录入人
+      3 confirmedBy string 确认人
+      4 late bool 初审后变更: only a reviewer confirms it
+    message yilian.claims.v1.NamePayee
+      1 record string
+      2 version uint32 on which the decision is based
+      3 reason string 原因
+      4 operator string
+      5 commitment bytes
+      6 sealed yilian.records.v1.Content of an entry
+      7 treasurers *yilian.records.v1.WrappedKey its data key for each of them
+    message yilian.claims.v1.ConfirmBasis
+      1 record string
+      2 version uint32 on which the decision is based
+      3 reason string 审批意见
+      4 operator string
+    message yilian.claims.v1.PayeeState
+      1 head yilian.records.v1.Head
+      2 facts yilian.claims.v1.Payee
+      3 status yilian.claims.v1.PayeeState.Status
+    enum yilian.claims.v1.PayeeState.Status
+      0 ENTERED - 已录入
+      1 ANNULLED - never: a wrong payee is entered again
+    message yilian.claims.v1.PayeeDetails
+      1 name string 收款人
+      2 account string 收款账号
+      3 blinding bytes of the commitment
     message yilian.funds.v1.Facts
       1 insurance string 险种, national code
       2 business yilian.claims.v1.Facts.Business 业务类别
@@ -334,6 +379,11 @@ extension Schema {
       10 nothing *string 零金额: payments of 0 that are not stopped; the bank never sees them
       11 warnings yilian.funds.v1.Warnings 预警
       12 makers *string 经办: who had worked on it as it was ordered; the last one ordered it
+      13 account string 付款账号
+      14 accountUnreviewed bool 付款账号未经审核: the first writing of the bank's file named it
+      15 receivedBy string 银行签收人: the bank's member who took a file by hand
+      16 workers *yilian.claims.v1.Worker
+      17 custody yilian.funds.v1.Custody
     enum yilian.funds.v1.State.Status
       0 GENERATED - 已生成
       1 ACCEPTED - 已受理
@@ -354,6 +404,8 @@ extension Schema {
       1 overBudget *string 超预算: items, as the batch was accepted
       2 outOfRange uint64 单笔金额超限: payments that are not stopped
       3 suspended uint64 待遇暂停: the same
+      4 overrides uint64 特批: times that a member let suspended payees be paid
+      5 corrections uint64 更正: proposed by treasurers, or made by the bank
     message yilian.funds.v1.Payment
       1 batch string 批次
       2 line uint64 序号 within the batch, from 1
@@ -371,6 +423,11 @@ extension Schema {
       4 result yilian.funds.v1.Result 回盘: the bank's newest word
       5 outOfRange bool 单笔金额超限
       6 suspended bool 待遇暂停, as it was added
+      7 proposed yilian.funds.v1.Result 待银行确认: a treasurer's correction
+      8 unapplied yilian.funds.v1.Result 未生效的回盘: the bank's word, which a recovery keeps from having effect
+      9 stopNumber uint64 among the batch's stops, from 1
+      10 overrideBy string 特批人: the treasurer who pays although the payee is suspended
+      11 overrideReviewer string 特批复核人
     enum yilian.funds.v1.PaymentState.Status
       0 WAITING - 待支付
       1 PAID - 支付成功
@@ -436,6 +493,37 @@ extension Schema {
     message yilian.funds.v1.Summary
       1 returned string the first batch that was returned
       2 ordered string the first batch that was ordered
+    message yilian.funds.v1.Custody
+      1 tied bool the batch was generated under these rules
+      2 bank *yilian.records.v1.Reader they become readers with the order
+      3 stops bytes hash chain of the stopped payments' names
+      4 stopCount uint64 in that chain
+      5 packetKey string business key of the newest `payment.order`
+    message yilian.funds.v1.SetTerms
+      1 record string
+      2 account string 付款账号; empty leaves it as it is
+      3 bank *yilian.records.v1.AddReader the bank's members, with the table's keys
+    message yilian.funds.v1.File
+      1 record string
+      2 account string 付款账号
+      3 format string 格式
+      4 commitment bytes HMAC(the table's blinding, the file)
+      5 reason string 原因
+      6 operator string
+    message yilian.funds.v1.Order
+      1 facts yilian.funds.v1.Facts
+      2 table bytes commitment to the payee table
+      3 account string
+      4 accountUnreviewed bool
+      5 waiting yilian.funds.v1.Tally
+      6 stopped uint64 payments
+      7 stops bytes as in Custody
+    message yilian.funds.v1.OrderParcel
+      1 table bytes
+      2 blinding bytes of the commitment to the table
+      3 format string
+      4 rows *uint32 of the table, from 0: the lines of the file, in their order
+      5 stopped *string the names in the hash chain, in their order
     message yilian.invoices.v1.Share
       1 facts yilian.invoices.v1.Facts
       2 blueCode string of a red invoice: what it reverses

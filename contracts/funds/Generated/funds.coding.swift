@@ -64,6 +64,11 @@ extension FundState: WireMessage {
     while let value = reader.string(10, evenEmpty: true) { self.nothing.append(value) }
     if let value = reader.message(11, FundWarnings.self) { self.warnings = value }
     while let value = reader.string(12, evenEmpty: true) { self.makers.append(value) }
+    if let value = reader.string(13) { self.account = value }
+    if let value = reader.bool(14) { self.accountUnreviewed = value }
+    if let value = reader.string(15) { self.receivedBy = value }
+    while let value = reader.message(16, ClaimWorker.self) { self.workers.append(value) }
+    if let value = reader.message(17, FundCustody.self) { self.custody = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -79,6 +84,11 @@ extension FundState: WireMessage {
     for value in self.nothing { writer.string(10, value, evenEmpty: true) }
     if self.hasWarnings { writer.message(11, self.warnings) }
     for value in self.makers { writer.string(12, value, evenEmpty: true) }
+    writer.string(13, self.account)
+    writer.bool(14, self.accountUnreviewed)
+    writer.string(15, self.receivedBy)
+    for value in self.workers { writer.message(16, value) }
+    if self.hasCustody { writer.message(17, self.custody) }
   }
 }
 
@@ -101,12 +111,16 @@ extension FundWarnings: WireMessage {
     while let value = reader.string(1, evenEmpty: true) { self.overBudget.append(value) }
     if let value = reader.uint64(2) { self.outOfRange = value }
     if let value = reader.uint64(3) { self.suspended = value }
+    if let value = reader.uint64(4) { self.overrides = value }
+    if let value = reader.uint64(5) { self.corrections = value }
   }
 
   public func write(to writer: inout WireWriter) {
     for value in self.overBudget { writer.string(1, value, evenEmpty: true) }
     writer.uint64(2, self.outOfRange)
     writer.uint64(3, self.suspended)
+    writer.uint64(4, self.overrides)
+    writer.uint64(5, self.corrections)
   }
 }
 
@@ -144,6 +158,11 @@ extension FundPaymentState: WireMessage {
     if let value = reader.message(4, FundResult.self) { self.result = value }
     if let value = reader.bool(5) { self.outOfRange = value }
     if let value = reader.bool(6) { self.suspended = value }
+    if let value = reader.message(7, FundResult.self) { self.proposed = value }
+    if let value = reader.message(8, FundResult.self) { self.unapplied = value }
+    if let value = reader.uint64(9) { self.stopNumber = value }
+    if let value = reader.string(10) { self.overrideBy = value }
+    if let value = reader.string(11) { self.overrideReviewer = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -153,6 +172,11 @@ extension FundPaymentState: WireMessage {
     if self.hasResult { writer.message(4, self.result) }
     writer.bool(5, self.outOfRange)
     writer.bool(6, self.suspended)
+    if self.hasProposed { writer.message(7, self.proposed) }
+    if self.hasUnapplied { writer.message(8, self.unapplied) }
+    writer.uint64(9, self.stopNumber)
+    writer.string(10, self.overrideBy)
+    writer.string(11, self.overrideReviewer)
   }
 }
 
@@ -327,5 +351,97 @@ extension FundSummary: WireMessage {
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.returned)
     writer.string(2, self.ordered)
+  }
+}
+
+extension FundCustody: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.bool(1) { self.tied = value }
+    while let value = reader.message(2, RecordReader.self) { self.bank.append(value) }
+    if let value = reader.data(3) { self.stops = value }
+    if let value = reader.uint64(4) { self.stopCount = value }
+    if let value = reader.string(5) { self.packetKey = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.bool(1, self.tied)
+    for value in self.bank { writer.message(2, value) }
+    writer.data(3, self.stops)
+    writer.uint64(4, self.stopCount)
+    writer.string(5, self.packetKey)
+  }
+}
+
+extension FundSetTerms: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.string(2) { self.account = value }
+    while let value = reader.message(3, RecordAddReader.self) { self.bank.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.string(2, self.account)
+    for value in self.bank { writer.message(3, value) }
+  }
+}
+
+extension FundFile: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.string(2) { self.account = value }
+    if let value = reader.string(3) { self.format = value }
+    if let value = reader.data(4) { self.commitment = value }
+    if let value = reader.string(5) { self.reason = value }
+    if let value = reader.string(6) { self.operator = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.string(2, self.account)
+    writer.string(3, self.format)
+    writer.data(4, self.commitment)
+    writer.string(5, self.reason)
+    writer.string(6, self.operator)
+  }
+}
+
+extension FundOrder: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, FundFacts.self) { self.facts = value }
+    if let value = reader.data(2) { self.table = value }
+    if let value = reader.string(3) { self.account = value }
+    if let value = reader.bool(4) { self.accountUnreviewed = value }
+    if let value = reader.message(5, FundTally.self) { self.waiting = value }
+    if let value = reader.uint64(6) { self.stopped = value }
+    if let value = reader.data(7) { self.stops = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasFacts { writer.message(1, self.facts) }
+    writer.data(2, self.table)
+    writer.string(3, self.account)
+    writer.bool(4, self.accountUnreviewed)
+    if self.hasWaiting { writer.message(5, self.waiting) }
+    writer.uint64(6, self.stopped)
+    writer.data(7, self.stops)
+  }
+}
+
+extension FundOrderParcel: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.table = value }
+    if let value = reader.data(2) { self.blinding = value }
+    if let value = reader.string(3) { self.format = value }
+    if let value = reader.packed(4, WireReader.uint32(of:)) { self.rows = value }
+    while let value = reader.string(5, evenEmpty: true) { self.stopped.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.table)
+    writer.data(2, self.blinding)
+    writer.string(3, self.format)
+    writer.packed(4, self.rows, WireWriter.varint(of:))
+    for value in self.stopped { writer.string(5, value, evenEmpty: true) }
   }
 }

@@ -10,6 +10,11 @@
 
 /// Disbursement (基金拨付): arguments and values. Rules: docs/spec/36-funds.md.
 
+#if canImport(FoundationEssentials)
+public import FoundationEssentials
+#else
+public import Foundation
+#endif
 public import SwiftProtobuf
 
 // If the compiler emits an error on this type, it is because this file
@@ -209,6 +214,38 @@ public nonisolated struct FundState: @unchecked Sendable {
     set {_uniqueStorage()._makers = newValue}
   }
 
+  /// From version 2 of the rules on.
+  public var account: String {
+    get {_storage._account}
+    set {_uniqueStorage()._account = newValue}
+  }
+
+  /// 付款账号未经审核: the first writing of the bank's file named it
+  public var accountUnreviewed: Bool {
+    get {_storage._accountUnreviewed}
+    set {_uniqueStorage()._accountUnreviewed = newValue}
+  }
+
+  /// 银行签收人: the bank's member who took a file by hand
+  public var receivedBy: String {
+    get {_storage._receivedBy}
+    set {_uniqueStorage()._receivedBy = newValue}
+  }
+
+  public var workers: [ClaimWorker] {
+    get {_storage._workers}
+    set {_uniqueStorage()._workers = newValue}
+  }
+
+  public var custody: FundCustody {
+    get {_storage._custody ?? FundCustody()}
+    set {_uniqueStorage()._custody = newValue}
+  }
+  /// Returns true if `custody` has been explicitly set.
+  public var hasCustody: Bool {_storage._custody != nil}
+  /// Clears the value of `custody`. Subsequent reads from it will return its default value.
+  public mutating func clearCustody() {_uniqueStorage()._custody = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -343,6 +380,12 @@ public nonisolated struct FundWarnings: Sendable {
   /// 待遇暂停: the same
   public var suspended: UInt64 = 0
 
+  /// 特批: times that a member let suspended payees be paid
+  public var overrides: UInt64 = 0
+
+  /// 更正: proposed by treasurers, or made by the bank
+  public var corrections: UInt64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -435,6 +478,44 @@ public nonisolated struct FundPaymentState: @unchecked Sendable {
   public var suspended: Bool {
     get {_storage._suspended}
     set {_uniqueStorage()._suspended = newValue}
+  }
+
+  /// From version 2 of the rules on.
+  public var proposed: FundResult {
+    get {_storage._proposed ?? FundResult()}
+    set {_uniqueStorage()._proposed = newValue}
+  }
+  /// Returns true if `proposed` has been explicitly set.
+  public var hasProposed: Bool {_storage._proposed != nil}
+  /// Clears the value of `proposed`. Subsequent reads from it will return its default value.
+  public mutating func clearProposed() {_uniqueStorage()._proposed = nil}
+
+  /// 未生效的回盘: the bank's word, which a recovery keeps from having effect
+  public var unapplied: FundResult {
+    get {_storage._unapplied ?? FundResult()}
+    set {_uniqueStorage()._unapplied = newValue}
+  }
+  /// Returns true if `unapplied` has been explicitly set.
+  public var hasUnapplied: Bool {_storage._unapplied != nil}
+  /// Clears the value of `unapplied`. Subsequent reads from it will return its default value.
+  public mutating func clearUnapplied() {_uniqueStorage()._unapplied = nil}
+
+  /// among the batch's stops, from 1
+  public var stopNumber: UInt64 {
+    get {_storage._stopNumber}
+    set {_uniqueStorage()._stopNumber = newValue}
+  }
+
+  /// 特批人: the treasurer who pays although the payee is suspended
+  public var overrideBy: String {
+    get {_storage._overrideBy}
+    set {_uniqueStorage()._overrideBy = newValue}
+  }
+
+  /// 特批复核人
+  public var overrideReviewer: String {
+    get {_storage._overrideReviewer}
+    set {_uniqueStorage()._overrideReviewer = newValue}
   }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -845,6 +926,147 @@ public nonisolated struct FundSummary: Sendable {
   public init() {}
 }
 
+/// What ties the bank's file to the batch that was reviewed.
+public nonisolated struct FundCustody: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the batch was generated under these rules
+  public var tied: Bool = false
+
+  /// they become readers with the order
+  public var bank: [RecordReader] = []
+
+  /// hash chain of the stopped payments' names
+  public var stops: Data = Data()
+
+  /// in that chain
+  public var stopCount: UInt64 = 0
+
+  /// business key of the newest `payment.order`
+  public var packetKey: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// What the owner says of a batch before it is accepted.
+public nonisolated struct FundSetTerms: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// 付款账号; empty leaves it as it is
+  public var account: String = String()
+
+  /// the bank's members, with the table's keys
+  public var bank: [RecordAddReader] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Of `write` and `receive`: one copy of the bank's file.
+public nonisolated struct FundFile: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// 付款账号
+  public var account: String = String()
+
+  /// 格式
+  public var format: String = String()
+
+  /// HMAC(the table's blinding, the file)
+  public var commitment: Data = Data()
+
+  /// 原因
+  public var reason: String = String()
+
+  public var `operator`: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// What the contract tells in a `payment.order`.
+public nonisolated struct FundOrder: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var facts: FundFacts {
+    get {_facts ?? FundFacts()}
+    set {_facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {self._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {self._facts = nil}
+
+  /// commitment to the payee table
+  public var table: Data = Data()
+
+  public var account: String = String()
+
+  public var accountUnreviewed: Bool = false
+
+  public var waiting: FundTally {
+    get {_waiting ?? FundTally()}
+    set {_waiting = newValue}
+  }
+  /// Returns true if `waiting` has been explicitly set.
+  public var hasWaiting: Bool {self._waiting != nil}
+  /// Clears the value of `waiting`. Subsequent reads from it will return its default value.
+  public mutating func clearWaiting() {self._waiting = nil}
+
+  /// payments
+  public var stopped: UInt64 = 0
+
+  /// as in Custody
+  public var stops: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _facts: FundFacts? = nil
+  fileprivate var _waiting: FundTally? = nil
+}
+
+/// The content of a `payment.order`: its recipient makes the bank's file of it.
+public nonisolated struct FundOrderParcel: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var table: Data = Data()
+
+  /// of the commitment to the table
+  public var blinding: Data = Data()
+
+  public var format: String = String()
+
+  /// of the table, from 0: the lines of the file, in their order
+  public var rows: [UInt32] = []
+
+  /// the names in the hash chain, in their order
+  public var stopped: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "yilian.funds.v1"
@@ -985,7 +1207,7 @@ nonisolated extension FundTally: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 
 nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}waiting\0\u{1}paid\0\u{1}failed\0\u{1}bounced\0\u{1}stopped\0\u{1}items\0\u{1}nothing\0\u{1}warnings\0\u{1}makers\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}waiting\0\u{1}paid\0\u{1}failed\0\u{1}bounced\0\u{1}stopped\0\u{1}items\0\u{1}nothing\0\u{1}warnings\0\u{1}makers\0\u{1}account\0\u{3}account_unreviewed\0\u{3}received_by\0\u{1}workers\0\u{1}custody\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1000,6 +1222,11 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     var _nothing: [String] = []
     var _warnings: FundWarnings? = nil
     var _makers: [String] = []
+    var _account: String = String()
+    var _accountUnreviewed: Bool = false
+    var _receivedBy: String = String()
+    var _workers: [ClaimWorker] = []
+    var _custody: FundCustody? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1022,6 +1249,11 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       _nothing = source._nothing
       _warnings = source._warnings
       _makers = source._makers
+      _account = source._account
+      _accountUnreviewed = source._accountUnreviewed
+      _receivedBy = source._receivedBy
+      _workers = source._workers
+      _custody = source._custody
     }
   }
 
@@ -1052,6 +1284,11 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         case 10: try { try decoder.decodeRepeatedStringField(value: &_storage._nothing) }()
         case 11: try { try decoder.decodeSingularMessageField(value: &_storage._warnings) }()
         case 12: try { try decoder.decodeRepeatedStringField(value: &_storage._makers) }()
+        case 13: try { try decoder.decodeSingularStringField(value: &_storage._account) }()
+        case 14: try { try decoder.decodeSingularBoolField(value: &_storage._accountUnreviewed) }()
+        case 15: try { try decoder.decodeSingularStringField(value: &_storage._receivedBy) }()
+        case 16: try { try decoder.decodeRepeatedMessageField(value: &_storage._workers) }()
+        case 17: try { try decoder.decodeSingularMessageField(value: &_storage._custody) }()
         default: break
         }
       }
@@ -1100,6 +1337,21 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       if !_storage._makers.isEmpty {
         try visitor.visitRepeatedStringField(value: _storage._makers, fieldNumber: 12)
       }
+      if !_storage._account.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._account, fieldNumber: 13)
+      }
+      if _storage._accountUnreviewed != false {
+        try visitor.visitSingularBoolField(value: _storage._accountUnreviewed, fieldNumber: 14)
+      }
+      if !_storage._receivedBy.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._receivedBy, fieldNumber: 15)
+      }
+      if !_storage._workers.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._workers, fieldNumber: 16)
+      }
+      try { if let v = _storage._custody {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 17)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1121,6 +1373,11 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         if _storage._nothing != rhs_storage._nothing {return false}
         if _storage._warnings != rhs_storage._warnings {return false}
         if _storage._makers != rhs_storage._makers {return false}
+        if _storage._account != rhs_storage._account {return false}
+        if _storage._accountUnreviewed != rhs_storage._accountUnreviewed {return false}
+        if _storage._receivedBy != rhs_storage._receivedBy {return false}
+        if _storage._workers != rhs_storage._workers {return false}
+        if _storage._custody != rhs_storage._custody {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1176,7 +1433,7 @@ nonisolated extension FundItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
 
 nonisolated extension FundWarnings: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Warnings"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}over_budget\0\u{3}out_of_range\0\u{1}suspended\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}over_budget\0\u{3}out_of_range\0\u{1}suspended\0\u{1}overrides\0\u{1}corrections\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1187,6 +1444,8 @@ nonisolated extension FundWarnings: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 1: try { try decoder.decodeRepeatedStringField(value: &self.overBudget) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.outOfRange) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.suspended) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.overrides) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.corrections) }()
       default: break
       }
     }
@@ -1202,6 +1461,12 @@ nonisolated extension FundWarnings: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.suspended != 0 {
       try visitor.visitSingularUInt64Field(value: self.suspended, fieldNumber: 3)
     }
+    if self.overrides != 0 {
+      try visitor.visitSingularUInt64Field(value: self.overrides, fieldNumber: 4)
+    }
+    if self.corrections != 0 {
+      try visitor.visitSingularUInt64Field(value: self.corrections, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1209,6 +1474,8 @@ nonisolated extension FundWarnings: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.overBudget != rhs.overBudget {return false}
     if lhs.outOfRange != rhs.outOfRange {return false}
     if lhs.suspended != rhs.suspended {return false}
+    if lhs.overrides != rhs.overrides {return false}
+    if lhs.corrections != rhs.corrections {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1286,7 +1553,7 @@ nonisolated extension FundPayment: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".PaymentState"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}result\0\u{3}out_of_range\0\u{1}suspended\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}result\0\u{3}out_of_range\0\u{1}suspended\0\u{1}proposed\0\u{1}unapplied\0\u{3}stop_number\0\u{3}override_by\0\u{3}override_reviewer\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1295,6 +1562,11 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _result: FundResult? = nil
     var _outOfRange: Bool = false
     var _suspended: Bool = false
+    var _proposed: FundResult? = nil
+    var _unapplied: FundResult? = nil
+    var _stopNumber: UInt64 = 0
+    var _overrideBy: String = String()
+    var _overrideReviewer: String = String()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1311,6 +1583,11 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
       _result = source._result
       _outOfRange = source._outOfRange
       _suspended = source._suspended
+      _proposed = source._proposed
+      _unapplied = source._unapplied
+      _stopNumber = source._stopNumber
+      _overrideBy = source._overrideBy
+      _overrideReviewer = source._overrideReviewer
     }
   }
 
@@ -1335,6 +1612,11 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 4: try { try decoder.decodeSingularMessageField(value: &_storage._result) }()
         case 5: try { try decoder.decodeSingularBoolField(value: &_storage._outOfRange) }()
         case 6: try { try decoder.decodeSingularBoolField(value: &_storage._suspended) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._proposed) }()
+        case 8: try { try decoder.decodeSingularMessageField(value: &_storage._unapplied) }()
+        case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._stopNumber) }()
+        case 10: try { try decoder.decodeSingularStringField(value: &_storage._overrideBy) }()
+        case 11: try { try decoder.decodeSingularStringField(value: &_storage._overrideReviewer) }()
         default: break
         }
       }
@@ -1365,6 +1647,21 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
       if _storage._suspended != false {
         try visitor.visitSingularBoolField(value: _storage._suspended, fieldNumber: 6)
       }
+      try { if let v = _storage._proposed {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      try { if let v = _storage._unapplied {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
+      } }()
+      if _storage._stopNumber != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._stopNumber, fieldNumber: 9)
+      }
+      if !_storage._overrideBy.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._overrideBy, fieldNumber: 10)
+      }
+      if !_storage._overrideReviewer.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._overrideReviewer, fieldNumber: 11)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1380,6 +1677,11 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._result != rhs_storage._result {return false}
         if _storage._outOfRange != rhs_storage._outOfRange {return false}
         if _storage._suspended != rhs_storage._suspended {return false}
+        if _storage._proposed != rhs_storage._proposed {return false}
+        if _storage._unapplied != rhs_storage._unapplied {return false}
+        if _storage._stopNumber != rhs_storage._stopNumber {return false}
+        if _storage._overrideBy != rhs_storage._overrideBy {return false}
+        if _storage._overrideReviewer != rhs_storage._overrideReviewer {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1942,6 +2244,265 @@ nonisolated extension FundSummary: SwiftProtobuf.Message, SwiftProtobuf._Message
   public static func ==(lhs: FundSummary, rhs: FundSummary) -> Bool {
     if lhs.returned != rhs.returned {return false}
     if lhs.ordered != rhs.ordered {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundCustody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Custody"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}tied\0\u{1}bank\0\u{1}stops\0\u{3}stop_count\0\u{3}packet_key\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBoolField(value: &self.tied) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.bank) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.stops) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.stopCount) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.packetKey) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.tied != false {
+      try visitor.visitSingularBoolField(value: self.tied, fieldNumber: 1)
+    }
+    if !self.bank.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.bank, fieldNumber: 2)
+    }
+    if !self.stops.isEmpty {
+      try visitor.visitSingularBytesField(value: self.stops, fieldNumber: 3)
+    }
+    if self.stopCount != 0 {
+      try visitor.visitSingularUInt64Field(value: self.stopCount, fieldNumber: 4)
+    }
+    if !self.packetKey.isEmpty {
+      try visitor.visitSingularStringField(value: self.packetKey, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundCustody, rhs: FundCustody) -> Bool {
+    if lhs.tied != rhs.tied {return false}
+    if lhs.bank != rhs.bank {return false}
+    if lhs.stops != rhs.stops {return false}
+    if lhs.stopCount != rhs.stopCount {return false}
+    if lhs.packetKey != rhs.packetKey {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundSetTerms: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".SetTerms"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}account\0\u{1}bank\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.bank) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 2)
+    }
+    if !self.bank.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.bank, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundSetTerms, rhs: FundSetTerms) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.bank != rhs.bank {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundFile: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".File"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}account\0\u{1}format\0\u{1}commitment\0\u{1}reason\0\u{1}operator\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.format) }()
+      case 4: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 2)
+    }
+    if !self.format.isEmpty {
+      try visitor.visitSingularStringField(value: self.format, fieldNumber: 3)
+    }
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 4)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 5)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundFile, rhs: FundFile) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.format != rhs.format {return false}
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Order"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}table\0\u{1}account\0\u{3}account_unreviewed\0\u{1}waiting\0\u{1}stopped\0\u{1}stops\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.table) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.accountUnreviewed) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._waiting) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.stopped) }()
+      case 7: try { try decoder.decodeSingularBytesField(value: &self.stops) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._facts {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if !self.table.isEmpty {
+      try visitor.visitSingularBytesField(value: self.table, fieldNumber: 2)
+    }
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 3)
+    }
+    if self.accountUnreviewed != false {
+      try visitor.visitSingularBoolField(value: self.accountUnreviewed, fieldNumber: 4)
+    }
+    try { if let v = self._waiting {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
+    if self.stopped != 0 {
+      try visitor.visitSingularUInt64Field(value: self.stopped, fieldNumber: 6)
+    }
+    if !self.stops.isEmpty {
+      try visitor.visitSingularBytesField(value: self.stops, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundOrder, rhs: FundOrder) -> Bool {
+    if lhs._facts != rhs._facts {return false}
+    if lhs.table != rhs.table {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.accountUnreviewed != rhs.accountUnreviewed {return false}
+    if lhs._waiting != rhs._waiting {return false}
+    if lhs.stopped != rhs.stopped {return false}
+    if lhs.stops != rhs.stops {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundOrderParcel: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".OrderParcel"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}table\0\u{1}blinding\0\u{1}format\0\u{1}rows\0\u{1}stopped\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.table) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.blinding) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.format) }()
+      case 4: try { try decoder.decodeRepeatedUInt32Field(value: &self.rows) }()
+      case 5: try { try decoder.decodeRepeatedStringField(value: &self.stopped) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.table.isEmpty {
+      try visitor.visitSingularBytesField(value: self.table, fieldNumber: 1)
+    }
+    if !self.blinding.isEmpty {
+      try visitor.visitSingularBytesField(value: self.blinding, fieldNumber: 2)
+    }
+    if !self.format.isEmpty {
+      try visitor.visitSingularStringField(value: self.format, fieldNumber: 3)
+    }
+    if !self.rows.isEmpty {
+      try visitor.visitPackedUInt32Field(value: self.rows, fieldNumber: 4)
+    }
+    if !self.stopped.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.stopped, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundOrderParcel, rhs: FundOrderParcel) -> Bool {
+    if lhs.table != rhs.table {return false}
+    if lhs.blinding != rhs.blinding {return false}
+    if lhs.format != rhs.format {return false}
+    if lhs.rows != rhs.rows {return false}
+    if lhs.stopped != rhs.stopped {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -5,7 +5,7 @@ extension RelayContract {
   /// as the result of an acknowledgement. A code is never reused with another meaning.
   public static let messageCodes: [Refusal.Code] = [
     noContent, otherFacts, olderVersion, otherOrigin, unknownDocument, otherUnit, notShared,
-    notCallable, senderUnknown, outOfScope, versionTooFar, noGround,
+    notCallable, senderUnknown, outOfScope, versionTooFar, noGround, noDecision,
   ]
 
   static let noContent = Refusal.Code(
@@ -25,6 +25,9 @@ extension RelayContract {
     "message.no_ground",
     "contents leave their chain only if the owner sends them, or under a sharing rule in the "
       + "channel's terms: propose one there")
+  static let noDecision: Refusal.Code = Refusal.Code(
+    "message.no_decision",
+    "this type carries a decision of the ledger: send it with the command of its record")
   static let notShared = Refusal.Code(
     "message.not_shared", "ask the chain that recorded the invoice to share it first")
   static let notCallable = Refusal.Code(

@@ -1,6 +1,7 @@
 package import BuiltinContracts
 internal import Cryptography
 internal import LedgerClient
+internal import LedgerModel
 internal import Wording
 
 /// A change of an account.
@@ -89,10 +90,15 @@ extension Session {
     guard let found = entries.first(where: { ($0.kind, $0.number) == entry }) else {
       throw Objection("the account has no \(entry.kind) \(entry.number)")
     }
-    let digest = ledger.suite.hash(Array("\(name):\(entry.kind):\(entry.number)".utf8).span)
-    let key = String(digest.hex.prefix(32))
-    return (
-      key, try await document(owner.document(found), "standing.share", key: key, over: crossing)
-    )
+    let key = AccountContract.key(ofEntry: entry.kind, entry.number, of: name, suite: ledger.suite)
+    let plan = try await document(owner.document(found), "standing.share", key: key, over: crossing)
+    guard try await ledger.standing().settings.rulesVersion > 1 else { return (key, plan) }
+    let release = AccountMethods.shareStanding {
+      $0.account = name
+      $0.kind = entry.kind
+      $0.number = entry.number
+      $0.key = key
+    }
+    return (key, release + plan)
   }
 }

@@ -175,6 +175,13 @@ package struct RecordImport<Kind: RecordDomain> {
       }
       for note in record.notes { show("note", note) }
     }
+    if submitter.rehearsalMs == nil {
+      let there = batch.indices.filter { verdicts[$0] == nil || agreed[$0] }.map {
+        batch[$0].record
+      }
+      try await Kind.share(
+        there.map(submitter.name), on: ledger, by: submitter.identity)
+    }
     for finding in try await Kind.findings(of: batch.map(\.record), on: ledger) {
       outcome.findings.append("\(finding)")
       show("differ", finding)

@@ -47,6 +47,36 @@ extension Session {
     }
   }
 
+  /// Takes an order file that came by hand (签收), as the bank. The ledger takes each batch once.
+  /// - Throws: If the reviewed table does not make these very bytes.
+  package func receive(order file: [UInt8], of name: String, _ decision: Decision) async throws
+    -> Plan
+  {
+    _ = try await standingOfSecondRules()
+    let batch = try await WholeBatch(name, on: ledger)
+    guard batch.state.status == .ordered else {
+      throw LedgerClientFault.foreseen("record.wrong_status", "status", batch.state.statusName)
+    }
+    let table = try await batch.table(for: "fund receive", by: decision.person, in: self)
+    let (order, payer) = (try batch.order(by: table, today: today), batch.state.account)
+    let format = BankOrder.Format.allCases.first { (try? order.file($0, from: payer)) == file }
+    guard let format, !payer.isEmpty else {
+      throw Objection(
+        "fund.other_file: the file is not the order of \(name) that was reviewed: pay nothing, and "
+          + "ask for the file that 'fund order' writes")
+    }
+    if batch.state.accountUnreviewed { notify("no reviewer has seen the paying account \(payer)") }
+    return FundMethods.receive {
+      $0 = batch.describe(file, format, from: payer, table, decision, suite: ledger.suite)
+    }
+  }
+
+  /// Whether a correction by this member only waits for the bank's.
+  package func proposesCorrections() async throws -> Bool {
+    guard try await member().roles.contains(FundContract.treasurer) else { return false }
+    return try await ledger.standing().settings.rulesVersion > 1
+  }
+
   /// Records that a paid payment bounced (退票), or that a failed one was paid.
   package func correct(_ one: BankResult, in batch: String, _ decision: Decision) async throws
     -> Plan
@@ -95,7 +125,8 @@ extension Session {
     guard [.ordered, .answered, .reconciled].contains(batch.state.status) else {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", batch.state.statusName)
     }
-    let order = try await batch.order(for: "fund report", by: nil, in: self)
+    let table = try await batch.table(for: "fund report", by: nil, in: self)
+    let order = try batch.order(by: table, today: today)
     let ordered = batch.ordered
     var results: [FundResult] = []
     var failures: [Words] = []

@@ -25,18 +25,31 @@ extension Session {
       throw LedgerClientFault.foreseen(
         "record.wrong_status", "status", isUnanswered ? batch.state.statusName : "answered")
     }
-    let order = try await batch.order(for: "fund order", by: decision.person, in: self)
+    let isTied = try await ledger.standing().settings.rulesVersion > 1
+    let table = try await batch.table(for: "fund order", by: decision.person, in: self)
+    let order = try batch.order(by: table, today: today)
     let file = try order.file(format, from: payer)
-    guard crossing == nil || file.count <= SealedContent.bytesMax else {
+    guard batch.state.account.isEmpty || batch.state.account == payer else {
+      throw LedgerClientFault.foreseen(
+        "fund.other_account", "account", "\(payer), the batch has \(batch.state.account)")
+    }
+    let content = isTied ? try batch.parcel(table, format).encoded : file
+    guard crossing == nil || max(file.count, content.count) <= SealedContent.bytesMax else {
       throw Objection.usage("the order is too large for a packet: use --format text")
     }
+    var plans: [Plan] = []
     if batch.state.status == .approved {
-      if checksPayees { try await checkPayees(of: batch) }
-      try await submit(self.order(batch: name, batch.state, decision, needsOwner: true))
+      try await checkPayees(of: batch, decision, overrides: !checksPayees)
+      plans.append(try await self.order(batch: name, batch.state, decision, needsOwner: true))
     }
+    if isTied, !order.payees.isEmpty {
+      let copy = batch.describe(file, format, from: payer, table, decision, suite: ledger.suite)
+      plans.append(FundMethods.write { $0 = copy })
+    }
+    if let first = plans.first { try await submit(plans.dropFirst().reduce(first, +)) }
     if !order.payees.isEmpty {
       try write(file, order)
-      if let crossing { try await send(order: file, of: name, over: crossing) }
+      if let crossing { try await send(order: content, of: name, isTied: isTied, over: crossing) }
     }
     for (value, payment) in batch.payments
     where payment.status == .waiting && payment.facts.amountFen < 0 {
@@ -46,10 +59,39 @@ extension Session {
     }
   }
 
+  /// Orders an approved batch, and writes no file.
+  /// - Parameter overrides: Pays payees who were suspended after their payments were added.
+  package func order(batch name: String, _ decision: Decision, overrides: Bool = false) async throws
+    -> Plan
+  {
+    let state = try await ledger.existing(FundState.self, Funds.asset(name))
+    let member = try await member()
+    if state.status == .approved, member.roles.contains(FundContract.treasurer) {
+      // Without the index key the member can only put on record that it checked nobody.
+      try await checkPayees(
+        of: WholeBatch(name, on: ledger), decision,
+        overrides: overrides || member.wrappedIndexKey.isEmpty)
+    }
+    return try await order(batch: name, state, decision, needsOwner: false)
+  }
+
+  /// Records that payments go on although their payees were suspended (特批).
+  package func override(_ payments: [String], of batch: String, _ decision: Decision) async throws {
+    let portions = payments.map { $0.inPlace(of: batch) }.chunks(of: FundContract.Limit.perCall)
+    for portion in portions.isEmpty ? [[]] : portions {
+      let plan = FundMethods.override {
+        decision.explain(&$0)
+        $0.record = batch
+        $0.payments = portion
+      }
+      try await submit(plan)
+    }
+  }
+
   /// The order, and the right of the bank's members to read the payee table. Without that right
   /// the bank could never answer.
   /// - Parameter needsOwner: Only the batch's owner can give that right. If `false`, another member
-  ///   orders without it, and the owner adds the readers later.
+  ///   orders with the readers that the owner named before.
   package func order(
     batch name: String, _ batch: FundState, _ decision: Decision, needsOwner: Bool
   ) async throws -> Plan {
@@ -61,46 +103,102 @@ extension Session {
     for member in try await ledger.members()
     where member.roles.contains(FundContract.bank) && batch.head.reader(member.id) == nil
       && registers.speaks(member.organisation, for: batch.facts.bank)
+      && !batch.custody.bank.contains(where: { $0.member == member.id })
     {
       plan = try await plan + addReader(member.id, to: Funds.asset(name))
     }
     return plan
   }
 
-  private func send(order file: [UInt8], of batch: String, over crossing: Crossing) async throws {
+  private func send(order content: [UInt8], of batch: String, isTied: Bool, over crossing: Crossing)
+    async throws
+  {
     // Always version 1: the chain then lets one order of a batch through, however often it is sent.
-    guard
-      let plan = try await document(file, "payment.order", key: batch, version: 1, over: crossing)
-    else { return notify("the order of \(batch) was sent before") }
-    let sent = try await send(plan)
-    notify("sent packet \(sent.name) at height \(sent.height)")
+    var document = RelayDocument()
+    document.key = batch
+    document.version = 1
+    var packet = try await address(
+      RelayPacket(FundContract.orderType, document, isDocument: true), crossing)
+    if isTied { packet.schema = FundContract.orderSchema }
+    let plan = try await plan(packet, content: content)
+    let key = plan.packet?.businessKey ?? ""
+    guard let use = try await ledger.sentPacket(of: packet.messageType, key: key), !use.released
+    else {
+      let sent = try await send(plan)
+      return notify("sent packet \(sent.name) at height \(sent.height)")
+    }
+    // Under version 1 any sender could have taken the batch's name.
+    let sender =
+      try await ledger.message(
+        RelaySentPacket.self, of: RelayContract.sent(use.channel, use.sequence)
+      ).message?.packet.sender ?? ""
+    guard try await ledger.member(sender).roles.contains(FundContract.treasurer) else {
+      throw Objection(
+        "fund.other_order: \(sender), who is no treasurer, sent packet \(use.channel):"
+          + "\(use.sequence) as the order of \(batch): tell the bank not to pay it")
+    }
+    notify("the order of \(batch) was sent before")
   }
 
   /// The contract marks who is suspended when a payment is added, and reviewers see that. Nobody
-  /// has seen a suspension that came later.
-  private func checkPayees(of batch: WholeBatch) async throws {
-    let persons = batch.ordered.filter { $0.state.facts.institution.isEmpty && !$0.state.suspended }
-    let tags = persons.compactMap { $0.value.subjects?.subjects.first?.tag.octets.hex }
-    guard tags.count == persons.count else {
+  /// has seen a suspension that came later. A batch has more payees than one call can look up.
+  private func checkPayees(of batch: WholeBatch, _ decision: Decision, overrides: Bool) async throws
+  {
+    let settings = try await ledger.standing().settings
+    let needsReviewer = settings.safeguards.contains(.payees)
+    let barred = try await suspendedPayments(of: batch)
+    guard barred != nil || overrides && !needsReviewer else {
       throw Objection(
         "only an index-key holder can check whether payees are suspended: use one, or "
           + "--despite-suspensions")
     }
+    guard barred?.isEmpty != true else { return }
+    let names = barred?.map(\.value.asset.key) ?? []
+    guard overrides else {
+      throw Objection(
+        "fund.payee_suspended: the payees of \(names.joined(separator: " ")) were suspended after "
+          + "the batch was made: use 'fund stop' for them, or --despite-suspensions")
+    }
+    let alone = barred?.filter(\.state.overrideReviewer.isEmpty).map(\.value.asset.key) ?? []
+    guard alone.isEmpty || !needsReviewer else {
+      throw Objection(
+        "fund.payee_suspended: the payees of \(alone.joined(separator: " ")) are suspended: a "
+          + "reviewer must agree with 'fund override' first")
+    }
+    if settings.rulesVersion > 1 { try await override(names, of: batch.name, decision) }
+  }
+
+  /// - Returns: `nil` if the member cannot tell whom the payments concern.
+  private func suspendedPayments(of batch: WholeBatch) async throws -> [(
+    value: ProvenValue, state: FundPaymentState
+  )]? {
+    let persons = batch.ordered.filter { $0.state.facts.institution.isEmpty && !$0.state.suspended }
+    let tags = persons.compactMap { $0.value.subjects?.subjects.first?.tag.octets.hex }
+    guard tags.count == persons.count else { return nil }
     let led = try await ledger.messages(AccountTagged.self, of: tags.map(AccountContract.tagged))
     let accounts = Set(tags + led.compactMap { $0?.account }).subtracting([""]).sorted()
     let states = try await ledger.messages(AccountState.self, of: accounts.map(Accounts.asset))
     let standings = Dictionary(
       uniqueKeysWithValues: zip(accounts, states.map { $0?.standings ?? [] }))
     let day = today.number
-    let barred = persons.indices.filter { index in
+    return persons.indices.filter { index in
       let place = persons[index].state.facts.claims.first?.placeOfRecord ?? ""
       return [tags[index], led[index]?.account ?? ""].flatMap { standings[$0] ?? [] }
         .contains { $0.bars(in: place, on: day) }
-    }.map { persons[$0].value.asset.key }
-    guard barred.isEmpty else {
-      throw Objection(
-        "fund.payee_suspended: the payees of \(barred.joined(separator: " ")) were suspended after "
-          + "the batch was made: use 'fund stop' for them, or --despite-suspensions")
-    }
+    }.map { persons[$0] }
+  }
+}
+
+extension WholeBatch {
+  /// What a bank on another chain needs to make the file itself.
+  fileprivate func parcel(_ table: Table, _ format: BankOrder.Format) throws -> FundOrderParcel {
+    var parcel = FundOrderParcel()
+    parcel.table = table.file.data
+    parcel.blinding = table.blinding.data
+    parcel.format = "\(format)"
+    parcel.rows = try rows(of: ordered, in: table).map { UInt32($0) }
+    parcel.stopped = payments.filter { $0.state.stopNumber > 0 }
+      .sorted { $0.state.stopNumber < $1.state.stopNumber }.map(\.value.asset.key)
+    return parcel
   }
 }

@@ -13,12 +13,16 @@ extension FundSetBudget: Explained {}
 extension Session {
   /// Makes a batch of payments from a payee table (生成). Repeating it resumes it.
   /// - Parameters:
-  ///   - file: The table as it was handed in; it is sealed into the batch.
+  ///   - file: The table as it was handed in. Claims that have a payee need no name and account.
   ///   - date: The batch's day; `nil` for today.
+  ///   - payer: The fund's account, if the reviewers are to see it.
   package func generate(
-    batch name: String, from file: [UInt8], bank: String, date: UInt32?, summary: String
+    batch name: String, from file: [UInt8], bank: String, date: UInt32?, summary: String,
+    payer: String? = nil
   ) async throws {
-    let table = try PayeeTable(file)
+    let standing = try await payer == nil ? ledger.standing() : standingOfSecondRules()
+    let isTied = standing.settings.rulesVersion > 1
+    let table = try PayeeTable(file, for: isTied ? .draft : .batch)
     let entries = table.payees.map { payee in
       FundAdd.Entry.with {
         $0.name = payee.payment.inPlace(of: name)
@@ -28,10 +32,19 @@ extension Session {
       }
     }
     var call = FundGenerate.with { $0.draft.name = name }
-    if let known = try await ledger.record(Funds.asset(name)).record as? FundState {
+    let claims = try await Dictionary(
+      uniqueKeysWithValues: ledger.read(
+        ClaimState.self, entries.flatMap(\.claims).map(Claims.asset)))
+    let known = try await ledger.record(Funds.asset(name)).record as? FundState
+    if let known {
       call.facts = known.facts
     } else {
-      let first = try await checkPayments(entries)
+      let underPayees = standing.settings.safeguards.contains(.payees)
+      guard payer != nil || !underPayees else {
+        throw LedgerClientFault.foreseen("fund.no_terms", "account", "none")
+      }
+      if isTied { _ = try await ledger.tellers(of: bank, standing) }
+      let first = try await checkPayments(entries, claims, underPayees: underPayees)
       call.facts.insurance = first.insurance
       call.facts.business = first.business
       call.facts.date = today.number
@@ -41,11 +54,21 @@ extension Session {
     call.facts.date = date ?? call.facts.date
     call.facts.count = UInt64(entries.count)
     call.facts.totalFen = table.total.rawValue
+    var content = file
+    if known?.custody.tied ?? isTied {
+      content = try await PayeeTable.file(of: complete(table.payees, of: name, claims: claims))
+    }
+    if known == nil { try PayeeTable(content).checkNames() }
+    guard content.count <= SealedContent.bytesMax else {
+      throw Objection.usage("the table has \(content.count) bytes when sealed: divide the batch")
+    }
     // If the batch is there, the contract confirms that it has this table.
     let sealed = try await ledger.prepare(
-      "generate", of: Funds.name, call, sealing: [PlainContent(schema: Funds.payeeTable, file)],
+      "generate", of: Funds.name, call, sealing: [PlainContent(schema: Funds.payeeTable, content)],
       owner: member(), by: identity)
     try await submit(Plan(sealed))
+    try await ledger.setTerms(of: name, payer: payer, by: identity)
+    try await ledger.letReviewersRead([Funds.asset(name)], by: identity)
     do {
       try await submit(entries) { portion in
         FundMethods.add {
@@ -116,18 +139,18 @@ extension Session {
 
   /// A sealed table cannot be corrected, so the usual mistakes are refused before the batch exists.
   /// - Returns: The facts of the first claim.
-  private func checkPayments(_ entries: [FundAdd.Entry]) async throws -> ClaimFacts {
+  private func checkPayments(
+    _ entries: [FundAdd.Entry], _ claims: [String: ClaimState], underPayees: Bool
+  ) async throws -> ClaimFacts {
     let taken = try await ledger.allValues(of: entries.map { Payments.asset($0.name) })
     if let other = zip(entries, taken).first(where: { $0.1 != nil }) {
       throw LedgerClientFault.foreseen("record.conflict", "payments.name", other.0.name)
     }
-    var claims = try await ledger.messages(
-      ClaimState.self, of: entries.flatMap(\.claims).map(Claims.asset))[...]
-    let first = claims.first??.facts ?? ClaimFacts()
+    let first = entries.first?.claims.first.flatMap { claims[$0] }?.facts ?? ClaimFacts()
     for entry in entries {
       var granted: Int64 = 0
       for name in entry.claims {
-        guard let claim = claims.popFirst() ?? nil else {
+        guard let claim = claims[name] else {
           throw LedgerClientFault.foreseen("record.not_found", Claims.name, name)
         }
         guard claim.status == .approved else {
@@ -136,6 +159,11 @@ extension Session {
         guard claim.facts.insurance == first.insurance else {
           throw LedgerClientFault.foreseen(
             "fund.other_insurance", "claim/\(name)", claim.facts.insurance)
+        }
+        do throws(Refusal) {
+          try claim.checkPayable(named: name, underPayees: underPayees, isPaid: entry.amountFen > 0)
+        } catch {
+          throw LedgerClientFault(Receipt.Refused(error))
         }
         granted += claim.grantedFen
       }

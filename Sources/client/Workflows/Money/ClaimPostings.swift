@@ -53,6 +53,7 @@ extension Session {
   /// the same transaction.
   package func approve(claim name: String, _ decision: Decision) async throws -> Plan {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    show(claim, named: name, decision)
     var plan = ClaimMethods.approve {
       decision.fill(&$0, name, claim.head, isTaken: claim.status == .approved)
     }

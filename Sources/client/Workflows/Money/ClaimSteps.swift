@@ -47,6 +47,10 @@ extension Session {
     var refusals = 0
     for names in names.chunks(of: Self.claimsAtOnce) {
       let claims = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
+      if ["review", "approve"].contains(step) {
+        let fen = Fen(rawValue: claims.reduce(0) { $0 + ($1?.grantedFen ?? 0) })
+        notify("\(names.count) claims are granted \(fen) yuan")
+      }
       let calls = zip(names, claims).flatMap { name, claim in
         let claim = claim ?? ClaimState()
         let isTaken = claim.statusName == Claims.contract.method(step)?.transition?.to

@@ -22,6 +22,22 @@ package enum Claims: RecordDomain {
     PartyLists(party: "agency", isByInsurance: true, period: .day),
     PartyLists(party: "institution", isByInsurance: true, period: .year),
   ]
+
+  package static func plan(
+    _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
+    in session: Session
+  ) async throws -> Plan? {
+    guard let claim = record as? ClaimState else { return nil }
+    if step == "accept" { try await share([name], on: session.ledger, by: session.identity) }
+    if ["review", "approve"].contains(step) { session.show(claim, named: name, decision) }
+    return nil
+  }
+
+  package static func share(
+    _ names: [String], on ledger: RemoteLedger, by identity: Identity
+  ) async throws {
+    try await ledger.letReviewersRead(names.map(asset), by: identity)
+  }
 }
 
 /// Batches of payments.
@@ -29,9 +45,37 @@ package enum Funds: RecordDomain {
   package static let contract = FundContract.contract
   package static let recorder = "treasurer"
   /// Schema 50: the payee table, with names and accounts.
-  package static let payeeTable: UInt32 = 50
+  package static let payeeTable: UInt32 = FundContract.tableSchema
   package static let contentSchema: UInt32? = payeeTable
   package static let partyLists = [PartyLists(party: "bank", isByInsurance: true, period: .day)]
+
+  package static func plan(
+    _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
+    in session: Session
+  ) async throws -> Plan? {
+    switch step {
+    case "accept": try await share([name], on: session.ledger, by: session.identity)
+    case "review", "recheck", "approve":
+      return try await session.review(batch: name, step: step, decision)
+    case "order": return try await session.order(batch: name, decision)
+    default: break
+    }
+    return nil
+  }
+
+  package static func finish(
+    _ step: String, with name: String, _ decision: Decision, in session: Session
+  ) async throws {
+    guard ["return", "revoke"].contains(step) else { return }
+    try await session.releasePayments(of: name, decision)
+  }
+
+  package static func share(
+    _ names: [String], on ledger: RemoteLedger, by identity: Identity
+  ) async throws {
+    for name in names { try await ledger.setTerms(of: name, payer: nil, by: identity) }
+    try await ledger.letReviewersRead(names.map(asset), by: identity)
+  }
 }
 
 /// Only the methods of batches change payments, so this kind is for reading.
@@ -63,15 +107,5 @@ extension Contract {
   fileprivate func reading(_ kind: String) -> Contract {
     Contract(
       kind, methods: [], assets: assets.filter { $0.namespace.split(separator: ".")[0] == kind })
-  }
-}
-
-extension String {
-  /// The place with which a record's name begins.
-  var placeOfRecord: String { String(prefix { $0 != ":" }) }
-
-  /// A record's name, from a number that may lack its place.
-  package func inPlace(of other: String) -> String {
-    contains(":") ? self : "\(other.placeOfRecord):\(self)"
   }
 }

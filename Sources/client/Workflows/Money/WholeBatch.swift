@@ -1,12 +1,25 @@
 internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
+internal import Wire
 internal import Wording
+
+extension FundFile: Explained {}
 
 /// A batch with all its payments, proven to be complete.
 struct WholeBatch {
+  /// The sealed payee table, opened.
+  struct Table {
+    let file: [UInt8]
+    /// Of the batch's commitment to it.
+    let blinding: [UInt8]
+    let payees: [Payee]
+  }
+
   let name: String
   let state: FundState
   /// In the order in which they were added.
@@ -29,30 +42,60 @@ struct WholeBatch {
     payments.filter { $0.state.status != .stopped && $0.state.facts.amountFen > 0 }
   }
 
-  /// Opens the sealed payee table, and takes from it the names and accounts of `ordered`.
-  func order(
-    for purpose: String, by person: String?, in session: Session
-  ) async throws -> BankOrder {
+  /// Opens the sealed payee table.
+  func table(for purpose: String, by person: String?, in session: Session) async throws -> Table {
     let asset = Funds.asset(name)
     let use = try await session.open([asset], for: purpose, by: person)
-    let file = try await session.content(of: asset, under: use)
-    let table = Dictionary(
-      try PayeeTable(file).payees.map { ($0.payment.inPlace(of: name), $0) }
+    let opened = try await session.ledger.contents(
+      of: asset, under: use, by: session.identity, timeMs: session.clock.nowMs())
+    guard opened.files.count == 1, let blinding = opened.files[0].blinding else {
+      throw Objection("fund.other_table: \(name) must have one sealed file: revoke the batch")
+    }
+    let file = opened.files[0].bytes
+    return Table(file: file, blinding: blinding, payees: try PayeeTable(file).payees)
+  }
+
+  /// The table's row of each of these payments.
+  /// - Throws: If a row differs from its payment. No contract can see that.
+  func rows(of payments: [(value: ProvenValue, state: FundPaymentState)], in table: Table) throws
+    -> [Int]
+  {
+    let rows = Dictionary(
+      table.payees.enumerated().map { ($1.payment.inPlace(of: name), $0) }
     ) { first, _ in first }
-    // No contract can see whether the sealed table says what was reviewed.
-    let payees = try ordered.map { value, payment in
-      guard let payee = table[value.asset.key], payee.amount.rawValue == payment.facts.amountFen,
+    return try payments.map { value, payment in
+      guard let row = rows[value.asset.key], case let payee = table.payees[row],
+        payee.amount.rawValue == payment.facts.amountFen,
         payee.claims.map({ $0.inPlace(of: name) }) == payment.facts.claims
       else {
         throw Objection(
           "fund.other_table: the sealed table does not have \(value.asset.key) as the ledger has "
             + "it: stop this payment, or revoke the batch")
       }
-      return payee
+      return row
     }
-    return BankOrder(
-      number: String(name.drop { $0 != ":" }.dropFirst()),
-      date: CalendarDate(number: state.facts.date) ?? session.today, payees: payees)
+  }
+
+  /// What the bank is told to pay: `ordered`, with the table's names and accounts.
+  func order(by table: Table, today: CalendarDate) throws -> BankOrder {
+    BankOrder(
+      batch: name, date: CalendarDate(number: state.facts.date) ?? today,
+      payees: try rows(of: ordered, in: table).map { table.payees[$0] })
+  }
+
+  /// The record of one copy of the bank's file.
+  func describe(
+    _ file: [UInt8], _ format: BankOrder.Format, from payer: String, _ table: Table,
+    _ decision: Decision, suite: any CryptoSuite
+  ) -> FundFile {
+    var call = FundFile()
+    decision.explain(&call)
+    call.record = name
+    call.account = payer
+    call.format = "\(format)"
+    let key = SecretBytes(copying: table.blinding, in: .ordinary)
+    call.commitment = suite.authenticate(file.span, key: key).bytes.data
+    return call
   }
 }
 

@@ -36,6 +36,20 @@ package protocol RecordDomain: Sendable {
 
   /// The list of the records that belong to another one; `nil` if the kind has no such lists.
   static func list(ofRecord name: String, on ledger: RemoteLedger) async throws -> AssetID?
+  /// Does what comes before a declared step, which may record an opening.
+  /// - Returns: The step's plan; `nil` for the plain step.
+  static func plan(
+    _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
+    in session: Session
+  ) async throws -> Plan?
+  /// Does what comes after a declared step. Repeating it resumes it.
+  static func finish(
+    _ step: String, with name: String, _ decision: Decision, in session: Session
+  ) async throws
+  /// Lets the members who work on these records read them, if the member owns them.
+  static func share(
+    _ names: [String], on ledger: RemoteLedger, by identity: Identity
+  ) async throws
 }
 
 /// The lists that a kind keeps for each institution, agency or other party.
@@ -77,6 +91,19 @@ extension RecordDomain {
   {
     nil
   }
+
+  package static func plan(
+    _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
+    in session: Session
+  ) async throws -> Plan? { nil }
+
+  package static func finish(
+    _ step: String, with name: String, _ decision: Decision, in session: Session
+  ) async throws {}
+
+  package static func share(
+    _ names: [String], on ledger: RemoteLedger, by identity: Identity
+  ) async throws {}
 
   /// One list of a party.
   /// - Parameter key: The party, the insurance if there are lists for each, and the period.

@@ -63,14 +63,20 @@ export const isPermitted = (kind, name) =>
 export const needsOthers = (step, { value }) =>
   step.needsAnother && Boolean(value.head?.hands.includes(desk.member));
 
-const addedTitle = (name) => ({
-  channel: t('同时在此通道的对方链办理', 'Also on the other chain of this channel'),
+// Fields that the desk takes beside a method's arguments.
+const addedField = (name) => ({
+  channel: { title: t('同时在此通道的对方链办理', 'Also on the other chain of this channel') },
+  holder: { title: t('收款人', 'Account holder'), required: true },
+  account: { title: t('收款账号', 'Account'), required: true },
+  replace: { title: t('替换已录入的收款账户', 'Replace the payee that was entered'), type: 'bool' },
+  despiteSuspensions: { title: t('待遇暂停仍然下达', 'Order despite suspensions'), type: 'bool' },
+  file: { type: 'bytes' },
 })[name];
 
 // The desk fills in the operator, and the version is the one on the screen.
 const askedFor = (step) => step.fields.filter((name) => !['version', 'operator'].includes(name))
   .map((name) => fieldOf(step.arguments, name)
-    ?? { name, type: 'string', title: addedTitle(name) });
+    ?? { name, type: 'string', ...addedField(name) });
 
 function isOpen(step, record) {
   const fits = step.from.length ? step.from.includes(record.value.status) : !step.to;
@@ -98,7 +104,8 @@ export function stepButtons(record) {
   return [daily.map(offer), rest.length > 0 && button(title, more)];
 }
 
-export function stepDialog(record, step) {
+export async function stepDialog(record, step) {
+  const preview = await record.kind.preview?.(step.name, record);
   const title = `${stepWord(step, record.kind)} · ${titleOf(record)}`;
   const proposed = record.kind.proposes?.(step.name, record) ?? {};
   const fields = askedFor(step).filter(({ name }) => proposed[name] !== null);
@@ -121,6 +128,6 @@ export function stepDialog(record, step) {
       message('wait', h('p.answer', question), tone && h('p', answer)),
       form([], t('确认', 'Confirm'), (_, tell) => send(body, tell)));
   }
-  let box = dialog(title, money && payWarnings(),
+  let box = dialog(title, money && payWarnings(), preview,
     form(controls, stepWord(step, record.kind), check));
 }

@@ -1,27 +1,110 @@
 internal import BuiltinContracts
+internal import Documents
+internal import Foundation
+internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
+internal import NetworkLayout
 internal import Workflows
 
 extension Step {
-  /// The same step of a batch, with all that belongs to it.
-  var ofBatch: Step {
-    var step = self
+  /// The same step of a batch, with all that belongs to it; `nil` for one that has no route.
+  var ofBatch: Step? {
+    var step = running(Funds.self)
     switch method.name {
     case "order":
+      step.fields.append(("despiteSuspensions", .boolean))
       step.workflow = { desk, call, asset in
-        guard let batch = try await desk.ledger.record(asset).record as? FundState else {
-          return nil
+        guard try !call.flag("rehearse"), try await desk.ledger.record(asset).record != nil else {
+          return try await desk.rehearsedOrder(of: asset, call)
         }
-        return try await desk.session.order(
-          batch: asset.key, batch, call.decision(), needsOwner: false)
+        return try await desk.session(for: call).order(
+          batch: asset.key, call.decision(), overrides: call.fields["despiteSuspensions"] == true)
       }
-    case "return", "revoke":
-      step.finish = { desk, call in
-        try await desk.session(for: call).releasePayments(of: call.key, call.decision())
+    case "setTerms": step.fields.removeAll { $0.name == "bank" }
+    case "receive":
+      step.fields = [("file", .file), ("reason", .string)]
+      step.workflow = { desk, call, asset in
+        guard let file = Data(base64Encoded: try call.text("file")) else {
+          throw Problem.invalid("file", "", remedy: "send the order file in Base64")
+        }
+        return try await desk.session(for: call).receive(
+          order: Array(file), of: asset.key, call.decision())
       }
+    // The desk writes no file.
+    case "write": return nil
     default: break
     }
     return step
+  }
+
+  /// The same for a claim.
+  var ofClaim: Step {
+    var step = running(Claims.self)
+    guard method.name == "namePayee" else { return step }
+    step.fields.removeAll { !["version", "reason"].contains($0.name) }
+    step.fields += [("holder", .string), ("account", .string), ("replace", .boolean)]
+    step.workflow = { desk, call, asset in
+      let entry = try PayeeEntry(
+        claim: asset.key, name: call.text("holder"), account: call.text("account"))
+      return try await desk.session.namePayee(
+        entry, call.decision(), replaces: call.fields["replace"] == true
+      ).plan
+    }
+    return step
+  }
+
+  /// A plain step with the workflows that its kind has before and after it. A rehearsal has none.
+  private func running(_ kind: (some RecordDomain).Type) -> Step {
+    guard method.arguments == RecordStep.self else { return self }
+    var step = self
+    step.workflow = { [name = method.name] desk, call, asset in
+      guard try !call.flag("rehearse"), let record = try await desk.ledger.record(asset).record
+      else { return nil }
+      return try await kind.plan(
+        name, with: asset.key, record, call.decision(), in: desk.session(for: call))
+    }
+    step.finish = { [name = method.name] desk, call in
+      try await kind.finish(name, with: call.key, call.decision(), in: desk.session(for: call))
+    }
+    return step
+  }
+}
+
+extension Desk {
+  static let payeesRoute: Route = Route(
+    method: "POST", path: "/v1/fund/{key}/payees", name: "fundPayees",
+    summary: "Opens a batch's payee table, checks it against the ledger, and lists the payees.",
+    roles: [[AccountContract.reviewer, FundContract.treasurer]], body: .fields([:]),
+    answer: .shape(["version": .whole, "account": .string, "payees": .array(payee)])
+  ) { desk, call in
+    try await desk.readers.use(by: call.user) { try await desk.payees(call) }
+  }
+
+  private static let payee: JSON = .shape([
+    "payment": .string, "name": .string, "account": .string, "bank": .string, "amountFen": .whole,
+    "marks": .array(.string),
+  ])
+
+  private func payees(_ call: Call) async throws -> WebResponse {
+    let review = try await session(for: call).inspect(
+      batch: call.key, for: "fund payees", by: call.user.name)
+    let payees: [JSON] = review.lines.map { line in
+      [
+        "payment": .text(line.payee.payment), "name": .text(line.payee.name),
+        "account": .text(line.payee.account), "bank": .text(line.payee.bank ?? ""),
+        "amountFen": .number(line.payee.amount.rawValue),
+        "marks": .list(line.marks.map { .text($0.rawValue) }),
+      ]
+    }
+    return WebResponse([
+      "version": .number(review.state.head.version), "account": .text(review.state.account),
+      "payees": .list(payees),
+    ])
+  }
+
+  fileprivate func rehearsedOrder(of asset: AssetID, _ call: Call) async throws -> Plan? {
+    guard let batch = try await ledger.record(asset).record as? FundState else { return nil }
+    return try await session.order(batch: asset.key, batch, call.decision(), needsOwner: false)
   }
 }

@@ -20,10 +20,13 @@ extension Kind {
       kind.importer = Importer(Publications.self)
       kind.furtherRoutes = [Desk.publishingRoute, Desk.catalogueRoute]
     case Settlements.name: (kind.importer, kind.hasLayout) = (.settlements, true)
-    case Claims.name: (kind.importer, kind.roles) = (Importer(Claims.self), Self.money)
+    case Claims.name:
+      (kind.importer, kind.roles) = (Importer(Claims.self), Self.money)
+      kind.steps = steps.map(\.ofClaim)
     case Funds.name:
       (kind.importer, kind.roles) = (Importer(Funds.self), Self.money)
-      kind.steps = steps.map(\.ofBatch)
+      kind.steps = steps.compactMap(\.ofBatch)
+      kind.furtherRoutes = [Desk.payeesRoute]
     case Statements.name: (kind.importer, kind.roles) = (Importer(Statements.self), Self.money)
     case Payments.name, Budgets.name: kind.roles = Self.money
     case InvoiceContract.name:

@@ -56,7 +56,7 @@ extension Desk {
     answer["files"] = await onThread { [reader = FileReader(invoices: invoices)] in
       .list(
         files.map { bytes, blinding in
-          let outline = (try? reader.read(ByteSource(bytes)))?.content.outline ?? Outline()
+          let outline = Outline(of: bytes, in: asset, reader: reader) ?? Outline()
           var json: JSON = [
             "type": .text(FileForm(bytes).nameExtension), "content": .base64(bytes),
             "fields": outline.json,

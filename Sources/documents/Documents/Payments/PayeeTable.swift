@@ -5,13 +5,17 @@ public struct Payee: Hashable, Sendable {
   /// The numbers of its claims (受理单号), with or without their place.
   public let claims: [String]
   /// Whose account it is (收款人).
-  public let name: String
+  public var name: String
   /// The account's digits (收款账号).
-  public let account: String
+  public var account: String
   /// The amount (金额); below zero the payee pays.
   public let amount: Fen
   /// The payment that had no effect, if this one replaces it (原进账单号).
   public let replaces: String?
+  /// The payee's bank (开户行), if the table names it.
+  public var bank: String?
+  /// For each claim, the blinding of its commitment to name and account; empty if it has none.
+  public var blindings: [String] = []
 }
 
 /// The payments of a batch as a treasurer lists them: a table with a row of names, in any encoding.
@@ -20,7 +24,7 @@ public struct Payee: Hashable, Sendable {
 public struct PayeeTable: Sendable {
   /// The columns, each with the names that it may have.
   private enum Column: CaseIterable {
-    case payment, claims, name, account, amount, replaces, currency
+    case payment, claims, name, account, amount, replaces, currency, bank, blindings
 
     var headings: [String] {
       switch self {
@@ -31,8 +35,19 @@ public struct PayeeTable: Sendable {
       case .amount: ["金额", "拨付金额", "amount"]
       case .replaces: ["原进账单号", "replaces"]
       case .currency: ["币种", "currency"]
+      case .bank: ["开户行", "收款银行", "bank"]
+      case .blindings: ["blindings"]
       }
     }
+  }
+
+  /// What a table is read for.
+  package enum Use: Sendable {
+    case batch
+    /// A row may leave out both name and account, which are then empty.
+    case draft
+    /// Only claims, names and accounts: the first claim stands for the payment, of 0 yuan.
+    case holders
   }
 
   /// Most rows of titles above the names.
@@ -46,22 +61,27 @@ public struct PayeeTable: Sendable {
   public private(set) var total = Fen.zero
 
   private var columns: [Column: Int] = [:]
+  private let use: Use
 
   /// Reads a table with commas, semicolons or tabs. A row that begins with 合计 must have the sum.
   /// - Throws: `DocumentFault`, which names the line.
-  public init(_ bytes: [UInt8]) throws(DocumentFault) {
+  public init(_ bytes: [UInt8]) throws(DocumentFault) { try self.init(bytes, for: .batch) }
+
+  package init(_ bytes: [UInt8], for use: Use) throws(DocumentFault) {
+    self.use = use
     for form in try TableForm.all(of: TextSource(ByteSource(bytes)), today: nil) {
       var rows = try form.rows()
       guard try readNames(&rows) else { continue }
       var lines: [String: Int] = [:]
       while let row = try rows.next() {
         guard !row.isEmpty else { continue }
-        if row.isSum { try checkSum(row) } else { try add(row, &lines) }
+        if !row.isSum { try add(row, &lines) } else if use != .holders { try checkSum(row) }
       }
       guard !payees.isEmpty else { throw .missing("明细", sought: ["the payments of the batch"]) }
       return
     }
-    throw .missing("进账单号", sought: Column.payment.headings)
+    let first: Column = use == .holders ? .claims : .payment
+    throw .missing(first.headings[0], sought: first.headings)
   }
 
   /// - Returns: Whether one of the first rows names the columns.
@@ -69,6 +89,7 @@ public struct PayeeTable: Sendable {
     for _ in 0..<Self.titlesMax {
       guard let row = try rows.next() else { break }
       columns = [:]
+      var hasTwoBanks = false
       for place in 0..<row.count {
         guard let text = row[place] else { continue }
         // The unit stands in a title, or in brackets after the name.
@@ -78,6 +99,11 @@ public struct PayeeTable: Sendable {
         }
         guard let column = Column.allCases.first(where: { $0.headings.contains(parts.first ?? "") })
         else { continue }
+        // A table may name the banks of both sides. Then neither is taken for the payee's.
+        if column == .bank, columns[.bank] != nil {
+          hasTwoBanks = true
+          continue
+        }
         guard columns.updateValue(place, forKey: column) == nil else {
           throw .repeated(text, line: row.line, first: row.line)
         }
@@ -85,8 +111,12 @@ public struct PayeeTable: Sendable {
           throw .otherUnit(place: "line \(row.line)", value: text)
         }
       }
-      guard columns[.payment] != nil else { continue }
-      for column in [Column.claims, .name, .account, .amount] where columns[column] == nil {
+      guard columns[use == .holders ? .claims : .payment] != nil else { continue }
+      if hasTwoBanks { columns[.bank] = nil }
+      let isOpen = use == .draft && columns[.name] == nil && columns[.account] == nil
+      let needed: [Column] =
+        [.claims] + (isOpen ? [] : [.name, .account]) + (use == .holders ? [] : [.amount])
+      for column in needed where columns[column] == nil {
         throw .missing(column.headings[0], sought: column.headings)
       }
       return true
@@ -113,6 +143,20 @@ public struct PayeeTable: Sendable {
     if let currency = cell(.currency, in: row), !Payment.isYuan(currency) {
       throw .otherUnit(place: place, value: currency)
     }
+    let isOpen = use == .draft && cell(.name, in: row) == nil && cell(.account, in: row) == nil
+    let (name, account) = isOpen ? ("", "") : try holder(in: row)
+    let claims = try needed(.claims, in: row).split { $0.isWhitespace || ",;，；、".contains($0) }
+    guard !claims.isEmpty else { throw .missing(Column.claims.headings[0], sought: [place]) }
+    return Payee(
+      payment: use == .holders ? String(claims[0]) : try needed(.payment, in: row),
+      claims: claims.map(String.init), name: name, account: account,
+      amount: use == .holders ? .zero : try amount(in: row), replaces: cell(.replaces, in: row),
+      bank: cell(.bank, in: row),
+      blindings: cell(.blindings, in: row)?.split(separator: " ").map(String.init) ?? [])
+  }
+
+  private func holder(in row: TableRow) throws(DocumentFault) -> (name: String, account: String) {
+    let place = "line \(row.line)"
     let (name, written) = (try needed(.name, in: row), try needed(.account, in: row))
     let isPlain = name.unicodeScalars.allSatisfy { $0 >= " " && $0 != "|" }
     guard isPlain, name.utf8.count <= Self.nameBytes else {
@@ -121,11 +165,7 @@ public struct PayeeTable: Sendable {
     guard let account = BankOrder.account(written) else {
       throw .malformedCode(place: place, value: written, allowed: "an account of 10 to 32 digits")
     }
-    let claims = try needed(.claims, in: row).split { $0.isWhitespace || ",;，；、".contains($0) }
-    guard !claims.isEmpty else { throw .missing(Column.claims.headings[0], sought: [place]) }
-    return Payee(
-      payment: try needed(.payment, in: row), claims: claims.map(String.init), name: name,
-      account: account, amount: try amount(in: row), replaces: cell(.replaces, in: row))
+    return (name, account)
   }
 
   private func amount(in row: TableRow) throws(DocumentFault) -> Fen {

@@ -58,7 +58,7 @@ extension Payment {
     // A payment that is under way again has not failed.
     case (_, .returned), (nil, _), (.pending, _), (.refused, .pending): return other
     case (.returned, _), (_, nil), (_, .pending): return self
-    case let (first, second) where first == second: return other
+    case (let first, let second) where first == second: return other
     default:
       throw .contradictory(
         "payment \(number ?? "")", ("its first line", words), ("another", other.words))

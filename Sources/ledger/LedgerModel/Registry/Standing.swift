@@ -6,7 +6,9 @@ public struct Standing: Hashable, Sendable {
   public var settings = ChainSettings.standard
 
   /// The assets that it is read from.
-  public static let assets = [ChainSettings.asset, Roster.asset, Permissions.asset, Registers.asset]
+  public static let assets = [
+    ChainSettings.asset, Roster.asset, Permissions.asset, Registers.asset,
+  ]
 
   public init() {}
 

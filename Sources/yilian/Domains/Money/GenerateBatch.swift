@@ -13,8 +13,9 @@ struct GenerateBatch: AsyncParsableCommand {
     commandName: "generate", abstract: "Makes a batch of payments from a payee table (生成).",
     discussion: """
       The table has a row of names: 进账单号, 受理单号, 收款人, 收款账号, 金额 and perhaps 原进账单号, or \
-      payment, claims, name, account, amount, replaces. It is compared with the claims first, and \
-      sealed into the batch. Repeat the command to resume it.
+      payment, claims, name, account, amount, replaces. Claims that have a payee need no name and \
+      account. The table is compared with the claims first, and sealed into the batch for its \
+      reviewers. Repeat the command to resume it.
       """)
 
   @OptionGroup var name: RecordName<Funds>
@@ -27,6 +28,8 @@ struct GenerateBatch: AsyncParsableCommand {
   var date: UInt32?
   @Option(help: "A number shared by batches that are ordered or returned together (业务汇总流水号).")
   var summary = ""
+  @Option(help: "The fund's account, which pays (付款账号). The reviewers see it.")
+  var account: String?
   @Flag(help: .json) var json = false
 
   func run() async throws {
@@ -35,9 +38,10 @@ struct GenerateBatch: AsyncParsableCommand {
       throw Failure.usage(
         "\(file) has \(bytes.count) bytes: send at most \(SealedContent.bytesMax)")
     }
+    let payer = try account.map(payingAccount)
     try await connection.act(as: Funds.recorder) { session in
       try await session.generate(
-        batch: name.record, from: bytes, bank: bank, date: date, summary: summary)
+        batch: name.record, from: bytes, bank: bank, date: date, summary: summary, payer: payer)
       try await summarise(batch: name.record, on: session.ledger, json: json)
     }
   }
@@ -57,6 +61,27 @@ struct StopPayments: RecordCommand {
   func run(in session: Session) async throws {
     try await session.stop(payments, of: name.record, why.value)
     try await summarise(batch: name.record, on: session.ledger, json: json)
+  }
+}
+
+struct OverridePayments: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "override",
+    abstract: "Agrees, as a reviewer, that suspended payees are paid (特批).",
+    discussion: "The treasurer then runs 'fund order --despite-suspensions'.")
+
+  @OptionGroup var name: RecordName<Funds>
+  @Argument(help: "The payments.")
+  var payments: [String]
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var why: ReasonOptions
+  @Flag(help: .json) var json: Bool = false
+
+  func run() async throws {
+    try await connection.act { session in
+      try await session.override(payments, of: name.record, why.value)
+      try await summarise(batch: name.record, on: session.ledger, json: json)
+    }
   }
 }
 

@@ -11,7 +11,7 @@ struct ClaimCommand: ParsableCommand {
     subcommands: Claims.commands + [
       ClaimMonth.self, AssessClaimCommand.self, PostClaim.self, ApproveClaim.self,
       FeedBackClaim.self,
-      StepClaims.self,
+      StepClaims.self, NamePayee.self, NamePayees.self, ConfirmBasis.self,
     ], defaultSubcommand: StepRecord<Claims>.self)
 }
 
@@ -22,6 +22,7 @@ struct FundCommand: ParsableCommand {
     subcommands: Funds.commands + [
       GenerateBatch.self, StopPayments.self, ReturnBatch.self, RevokeBatch.self, OrderBatch.self,
       ReportResults.self, CorrectResult.self, ReconcileBatch.self, SetBudget.self,
+      OverridePayments.self, ReceiveOrder.self,
     ], defaultSubcommand: StepRecord<Funds>.self)
 }
 

@@ -36,9 +36,7 @@ struct OrderBatch: AsyncParsableCommand {
 
   func run() async throws {
     let format = try choice(format, "--format", of: BankOrder.Format.allCases)
-    guard let payer = BankOrder.account(account) else {
-      throw Failure.usage("--account is '\(account)': write its 10 to 32 digits")
-    }
+    let payer = try payingAccount(account)
     try await connection.act(as: Funds.recorder) { session in
       try await session.order(
         batch: name.record, as: format, from: payer, over: crossing.value, decision.value,
@@ -51,4 +49,12 @@ struct OrderBatch: AsyncParsableCommand {
       try await summarise(batch: name.record, on: session.ledger, json: json)
     }
   }
+}
+
+/// The digits that `--account` gives.
+func payingAccount(_ text: String) throws -> String {
+  guard let digits = BankOrder.account(text) else {
+    throw Failure.usage("--account is '\(text)': write its 10 to 32 digits")
+  }
+  return digits
 }

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Foundation
+internal import LedgerClient
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -67,7 +68,10 @@ struct CorrectResult: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "correct",
     abstract: "Records that a paid payment bounced (退票), or that a failed one was paid.",
-    discussion: "The bank records this, or with --entry a treasurer who did not order the batch.")
+    discussion: """
+      The bank records this. A treasurer who did not work on the batch proposes it with --entry, \
+      and the bank confirms it with the same command.
+      """)
 
   @OptionGroup var name: RecordName<Funds>
   @OptionGroup var connection: ConnectionOptions
@@ -78,9 +82,13 @@ struct CorrectResult: AsyncParsableCommand {
   func run() async throws {
     let result = try one.result(of: [.bounced, .paid])
     let status = FundPaymentState.inWords("\(result.status)")
-    let done: Words = "\(result.payment.inPlace(of: name.record)) is \(status)"
-    try await options.run(connection, as: FundContract.bank, done: done) {
-      try await $0.correct(result, in: name.record, why.value)
+    let payment = result.payment.inPlace(of: name.record)
+    try await connection.act(as: FundContract.bank) { session in
+      let done: Words =
+        try await session.proposesCorrections()
+        ? "proposed to the bank that \(payment) is \(status)" : "\(payment) is \(status)"
+      try await options.run(
+        session.correct(result, in: name.record, why.value), in: session, done: done)
     }
   }
 }

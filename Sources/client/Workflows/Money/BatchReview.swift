@@ -1,0 +1,210 @@
+package import BuiltinContracts
+internal import Cryptography
+package import Documents
+internal import Foundation
+internal import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+internal import Wording
+
+/// A batch as a reviewer sees it: the table that the bank's file is made of, checked against the
+/// payments and their claims.
+package struct BatchReview: Sendable {
+  /// Why a payment needs a second look.
+  package enum Mark: String, Sendable {
+    case unconfirmed, sharedAccount, overridden, suspended, outOfRange
+  }
+
+  package struct Line: Sendable {
+    package let payee: Payee
+    package let marks: [Mark]
+  }
+
+  package let name: String
+  package let state: FundState
+  /// The payments that are not stopped, the marked ones first.
+  package let lines: [Line]
+}
+
+extension Session {
+  /// Unmarked payments that a review shows; `fund show` has all.
+  private static let linesShown: Int = 20
+
+  /// Takes one of the three reviews of a batch (初审, 复审, 复核), for the version that it shows.
+  /// - Throws: If the table differs from the ledger. Nothing overrides that.
+  package func review(batch name: String, step: String, _ decision: Decision) async throws -> Plan {
+    let asset = Funds.asset(name)
+    var batch = try await ledger.existing(FundState.self, asset)
+    let isDue = Funds.contract.method(step)?.transition?.from.contains(batch.statusName) ?? false
+    let isReviewer = try await member().roles.contains(AccountContract.reviewer)
+    // The contract refuses these, so nothing is opened for them.
+    guard isDue, isReviewer, !batch.head.hands.contains(identity.member) else {
+      return self.step(step, with: asset, batch.head, decision)
+    }
+    if batch.head.contents(readableBy: identity.member).isEmpty {
+      guard batch.head.contents.isEmpty || !batch.custody.tied else {
+        throw Objection(
+          "record.not_reader: \(identity.member) cannot open the payee table of \(name): "
+            + "\(batch.head.owner) must run 'fund add-reader', or return the batch")
+      }
+      show(batch, named: name)
+      notify("the payees were not checked: \(identity.member) can open no payee table of \(name)")
+    } else {
+      let review = try await inspect(batch: name, for: "fund \(step)", by: decision.person)
+      batch = review.state
+      show(review)
+    }
+    return self.step(step, with: asset, batch.head, decision)
+  }
+
+  /// Opens a batch's table, and compares it with the payments, their claims and their records.
+  package func inspect(batch name: String, for purpose: String, by person: String?) async throws
+    -> BatchReview
+  {
+    let batch = try await WholeBatch(name, on: ledger)
+    let table = try await batch.table(for: purpose, by: person, in: self)
+    let rows = try batch.rows(of: batch.payments, in: table).map { table.payees[$0] }
+    guard rows.count == table.payees.count else {
+      throw Objection(
+        "fund.other_table: the sealed table has \(table.payees.count) rows for \(rows.count) "
+          + "payments: return the batch")
+    }
+    let live = zip(rows, batch.payments).filter { $1.state.status != .stopped }
+    let names = live.flatMap(\.1.state.facts.claims)
+    let values = try await ledger.allValues(of: names.map(Claims.asset)).compactMap(\.self)
+    var claims: [String: ClaimState] = [:]
+    for value in values {
+      claims[value.asset.key] = try ClaimState(strict: value.value, limit: Limits.valueBytes)
+    }
+    for (row, _) in live { try row.check(of: name, claims: claims, suite: ledger.suite) }
+    try await checkNames(of: live.map(\.0), in: name, values, claims, for: purpose, by: person)
+
+    // A member without the index key tells persons apart by their names.
+    var holders: [String: Set<String>] = [:]
+    for (row, payment) in live {
+      let tag = payment.value.subjects?.subjects.first?.tag.octets.hex ?? ""
+      holders[row.account, default: []].insert(tag + payment.state.facts.institution + row.name)
+    }
+    let lines = live.map { row, payment in
+      let state = payment.state
+      let marks: KeyValuePairs<BatchReview.Mark, Bool> = [
+        .unconfirmed: state.facts.claims.contains { claims[$0]?.payee.confirmedBy.isEmpty ?? true },
+        .sharedAccount: holders[row.account, default: []].count > 1,
+        .overridden: !state.overrideBy.isEmpty || !state.overrideReviewer.isEmpty,
+        .suspended: state.suspended, .outOfRange: state.outOfRange,
+      ]
+      return BatchReview.Line(payee: row, marks: marks.filter(\.value).map(\.key))
+    }
+    return BatchReview(
+      name: name, state: batch.state, lines: lines.sorted { $0.marks.count > $1.marks.count })
+  }
+
+  /// Compares each row's name with the invoices and settlements of its claims that the member can
+  /// open, unless the claim names somebody else as its payee or applicant.
+  private func checkNames(
+    of rows: [Payee], in batch: String, _ values: [ProvenValue], _ claims: [String: ClaimState],
+    for purpose: String, by person: String?
+  ) async throws {
+    let own = Set(values.filter { $0.subjects?.subjects.map(\.part) == [.person] }.map(\.asset.key))
+    var payees: [AssetID: Payee] = [:]
+    var records: [AssetID] = []
+    for row in rows {
+      for name in row.claims.map({ $0.inPlace(of: batch) }) where own.contains(name) {
+        for record in claims[name]?.facts.records ?? []
+        where payees.updateValue(row, forKey: record) == nil { records.append(record) }
+      }
+    }
+    let readable = try await ledger.allValues(of: records).compactMap(\.self).filter {
+      Records.head(of: $0.value)?.contents(readableBy: identity.member).isEmpty == false
+    }.map(\.asset)
+    for records in readable.chunks(of: AuthorisationContract.Limit.records) {
+      let use = try await open(records, for: purpose, by: person)
+      for record in records {
+        let file = try await content(of: record, under: use)
+        guard let holder = (try? FileReader().read(ByteSource(file)))?.content.personName,
+          let row = payees[record], !holder.isSameName(as: row.name)
+        else { continue }
+        throw Objection(
+          "fund.other_payee: \(row.payment) pays \(row.name), and \(record) is of \(holder): "
+            + "return the batch, or have this payment stopped")
+      }
+    }
+  }
+
+  /// Shows what a review of a claim decides on.
+  func show(_ claim: ClaimState, named name: String, _ decision: Decision) {
+    guard decision.basedOn ?? claim.head.version == claim.head.version else { return }
+    notify(
+      "\(name), version \(claim.head.version): \(Fen(rawValue: claim.grantedFen)) yuan are "
+        + "granted of \(Fen(rawValue: claim.facts.askedFen)) requested")
+  }
+
+  private func show(_ batch: FundState, named name: String) {
+    notify(
+      "\(name), version \(batch.head.version): \(batch.waiting.count) payments for "
+        + "\(Fen(rawValue: batch.waiting.fen)) yuan, by \(batch.facts.bank)")
+    notify(
+      batch.account.isEmpty
+        ? "the batch names no paying account" : "the paying account is \(batch.account)")
+  }
+
+  private func show(_ review: BatchReview) {
+    show(review.state, named: review.name)
+    let marked = review.lines.count { !$0.marks.isEmpty }
+    for line in review.lines.prefix(marked + Self.linesShown) {
+      let payee = line.payee
+      let cells = [payee.payment, payee.name, payee.account, payee.bank, "\(payee.amount)"]
+      let marks = line.marks.map { "  [\($0.words)]" }.joined()
+      notify(Words(finished: cells.compactMap(\.self).joined(separator: "  ") + marks))
+    }
+    let rest = review.lines.count - marked - Self.linesShown
+    if rest > 0 { notify("\(rest) more confirmed payees: 'fund show' lists all") }
+  }
+}
+
+extension BatchReview.Mark {
+  fileprivate var words: Words {
+    switch self {
+    case .unconfirmed: "payee not confirmed"
+    case .sharedAccount: "account of several persons"
+    case .overridden: "suspension overridden"
+    case .suspended: "payee suspended"
+    case .outOfRange: "amount out of range"
+    }
+  }
+}
+
+extension FileContent {
+  /// The patient whom an invoice or a settlement names.
+  fileprivate var personName: String? {
+    switch self {
+    case .invoice(let invoice): invoice.payer.type == .person ? invoice.payer.name : nil
+    case .settlement(let settlement): settlement.person.name
+    case .settlementList(let list): list.settlement.person.name
+    case .voucher(let voucher): voucher.settlement.person.name
+    default: nil
+    }
+  }
+}
+
+extension String {
+  /// Whether two names can be one, whatever their blanks and dots. A masked name fits any.
+  fileprivate func isSameName(as other: String) -> Bool {
+    let letters = { (name: String) in name.lowercased().filter(\.isLetter) }
+    return contains { "*＊".contains($0) } || letters(self) == letters(other)
+  }
+}
+
+extension Outline {
+  /// What a sealed file of a record says. A payee table is read by the reader that makes the bank's
+  /// file, and by no other.
+  package init?(of file: [UInt8], in record: AssetID, reader: FileReader) {
+    let outline =
+      record.namespace == Funds.name
+      ? try? PayeeTable(file).outline : try? reader.read(ByteSource(file)).content.outline
+    guard let outline else { return nil }
+    self = outline
+  }
+}

@@ -1,0 +1,257 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+package import Wording
+
+extension ClaimNamePayee: StepArguments {}
+extension ClaimConfirmBasis: StepArguments {}
+
+/// Where a claim's money goes, as a member read it in the claimant's papers.
+package struct PayeeEntry: Sendable {
+  package let claim: String
+  let name: String
+  let account: String
+
+  /// - Throws: If no bank's file can hold the name or the account.
+  package init(claim: String, name: String, account: String) throws {
+    self.init(claim, try PayeeTable.holder(name, account, ofClaim: claim))
+  }
+
+  private init(_ claim: String, _ payee: Payee) {
+    self.claim = claim
+    name = payee.name
+    account = payee.account
+  }
+
+  /// The entries of a table with the columns claims, name and account.
+  /// - Parameter region: The region code of claims whose names lack one.
+  package static func all(in file: [UInt8], region: String?) throws -> [PayeeEntry] {
+    let table = try PayeeTable(file, for: .holders)
+    try table.checkNames()
+    return try table.payees.flatMap { payee in
+      try payee.claims.map { claim in
+        guard claim.contains(":") || region != nil else {
+          throw Objection.usage("'\(claim)' lacks its region code: write it, or give --place")
+        }
+        return PayeeEntry(claim.inPlace(of: region ?? ""), payee)
+      }
+    }
+  }
+}
+
+/// What became of an entry.
+package enum PayeeOutcome: Sendable {
+  /// Another member must enter the same.
+  case entered
+  case confirmed
+  case refused(Words)
+}
+
+extension Session {
+  /// Calls under one signature.
+  private static let payeesAtOnce: Int = 512
+
+  /// Enters each claim's payee, or confirms it if another member entered the same (收款账户).
+  /// - Parameter replaces: Enters it also where the claim has another payee.
+  /// - Returns: An outcome for each entry.
+  @discardableResult
+  package func namePayees(_ entries: [PayeeEntry], _ decision: Decision, replaces: Bool = false)
+    async throws -> [PayeeOutcome]
+  {
+    let clerk = try await PayeeClerk(self, decision, replaces: replaces)
+    var outcomes: [PayeeOutcome] = []
+    for entries in entries.chunks(of: Self.payeesAtOnce) {
+      let claims = try await ledger.messages(
+        ClaimState.self, of: entries.map { Claims.asset($0.claim) })
+      let planned = try await Array(zip(entries, claims)).mapOnAllCores { entry, claim in
+        try clerk.plan(entry, claim ?? ClaimState())
+      }
+      let plans = planned.compactMap(\.plan)
+      var receipts =
+        try await plans.isEmpty
+        ? []
+        : ledger.submit(
+          plans.flatMap(\.calls), attachments: plans.flatMap(\.attachments), by: identity)[...]
+      for (plan, outcome) in planned {
+        let receipt = plan.flatMap { _ in receipts.popFirst() }.map(ReceiptOutcome.init)
+        outcomes.append(receipt.flatMap { $0.done ? nil : .refused($0.sentence) } ?? outcome)
+      }
+    }
+    return outcomes
+  }
+
+  /// The same for one claim, for a caller who submits or rehearses the plan.
+  package func namePayee(_ entry: PayeeEntry, _ decision: Decision, replaces: Bool) async throws
+    -> (plan: Plan, isConfirmed: Bool)
+  {
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(entry.claim))
+    let clerk = try await PayeeClerk(self, decision, replaces: replaces)
+    switch try clerk.plan(entry, claim) {
+    case (let plan?, .confirmed): return (plan, true)
+    case (let plan?, _): return (plan, false)
+    case (nil, _): throw Objection(PayeeClerk.differs(entry, claim))
+    }
+  }
+
+  /// Says as a second handler that the claims' filings, tasks or payments are there.
+  /// - Returns: The refused claims.
+  @discardableResult
+  package func confirmBasis(ofClaims names: [String], _ decision: Decision) async throws -> [(
+    claim: String, outcome: ReceiptOutcome
+  )] {
+    _ = try await standingOfSecondRules()
+    var refused: [(String, ReceiptOutcome)] = []
+    for names in names.chunks(of: Self.payeesAtOnce) {
+      let claims = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
+      let calls = zip(names, claims).flatMap { name, claim in
+        ClaimMethods.confirmBasis { decision.fill(&$0, name, claim?.head ?? RecordHead()) }.calls
+      }
+      let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
+      refused += zip(names, outcomes).filter { !$1.done }
+    }
+    return refused
+  }
+
+  /// Gives each row the payee of its claims: their blindings, and name and account if it has none.
+  /// - Throws: If a row names another payee than its claim.
+  func complete(_ payees: [Payee], of batch: String, claims: [String: ClaimState]) async throws
+    -> [Payee]
+  {
+    let indexes =
+      try await member().wrappedIndexKey.isEmpty ? [] : ledger.blindIndexes(for: identity)
+    var details: [String: ClaimPayeeDetails] = [:]
+    var sealed: [String] = []
+    for payee in payees {
+      for name in payee.claims.map({ $0.inPlace(of: batch) }) {
+        guard let claim = claims[name], claim.hasPayee else { continue }
+        details[name] = claim.details(name, payee.name, payee.account, indexes, ledger.suite)
+        if details[name] == nil { sealed.append(name) }
+      }
+    }
+    for names in sealed.chunks(of: AuthorisationContract.Limit.records) {
+      let use = try await open(names.map(ClaimContract.payee), for: "fund generate", by: nil)
+      for name in names {
+        let file = try await content(of: ClaimContract.payee(of: name), under: use)
+        details[name] = try? ClaimPayeeDetails(strict: file, limit: Limits.valueBytes)
+      }
+    }
+    return try payees.map { row in
+      var payee = row
+      let own = row.claims.map { details[$0.inPlace(of: batch)] }
+      if payee.account.isEmpty, let first = own.compactMap(\.self).first {
+        payee.name = first.name
+        payee.account = first.account
+      }
+      guard !payee.account.isEmpty else {
+        throw Objection(
+          "\(row.payment) has no payee: give its name and account in the table, or enter them "
+            + "with 'claim payee'")
+      }
+      payee.blindings =
+        own.allSatisfy { $0 == nil }
+        ? [] : own.map { $0?.blinding.octets.hex ?? PayeeTable.noBlinding }
+      try payee.check(of: batch, claims: claims, suite: ledger.suite)
+      return payee
+    }
+  }
+}
+
+/// Makes the calls by which one member enters or confirms payees.
+private struct PayeeClerk: Sendable {
+  private let ledger: RemoteLedger
+  private let identity: Identity
+  private let member: Member
+  private let treasurers: [Member]
+  /// The newest first.
+  private let indexes: [BlindIndex]
+  private let decision: Decision
+  private let replaces: Bool
+
+  init(_ session: Session, _ decision: Decision, replaces: Bool) async throws {
+    let standing = try await session.standingOfSecondRules()
+    ledger = session.ledger
+    identity = session.identity
+    member = try await session.member()
+    treasurers = try await Array(
+      ledger.members(with: FundContract.treasurer, for: member.organisation, standing)
+        .prefix(ClaimContract.treasurersMax))
+    indexes = try await ledger.blindIndexes(for: identity)
+    self.decision = decision
+    self.replaces = replaces
+  }
+
+  static func differs(_ entry: PayeeEntry, _ claim: ClaimState) -> Words {
+    "claim.other_payee: \(claim.payee.enteredBy) entered another name or account for "
+      + "\(entry.claim): compare them with the papers, then use --replace"
+  }
+
+  func plan(_ entry: PayeeEntry, _ claim: ClaimState) throws -> (plan: Plan?, outcome: PayeeOutcome)
+  {
+    var call = ClaimNamePayee()
+    decision.fill(&call, entry.claim, claim.head)
+    if claim.details(entry.claim, entry.name, entry.account, indexes, ledger.suite) != nil {
+      call.commitment = claim.payee.commitment
+      let isAlone = claim.payee.confirmedBy.isEmpty && claim.payee.enteredBy == member.id
+      return (ClaimMethods.namePayee { $0 = call }, isAlone ? .entered : .confirmed)
+    }
+    guard !claim.hasPayee || replaces, let index = indexes.first else {
+      return (nil, .refused(Self.differs(entry, claim)))
+    }
+    let details = ClaimPayeeDetails(
+      entry.name, entry.account, blinding: index.payeeBlinding(ofClaim: entry.claim))
+    let suite = ledger.suite
+    let sealed = try SealedContent(
+      sealing: details.encoded, schema: ClaimContract.payeeSchema,
+      of: ClaimContract.payee(of: entry.claim), chainID: ledger.genesis.chainID, by: identity,
+      suite: suite)
+    call.commitment = details.commitment(suite: suite).data
+    call.sealed = try sealed.wire(owner: member, suite: suite)
+    call.treasurers = try treasurers.map {
+      try SealedContent.wrap(sealed.dataKey, to: $0, suite: suite)
+    }
+    return (ClaimMethods.namePayee(call, sealing: sealed), .entered)
+  }
+}
+
+extension ClaimPayeeDetails {
+  fileprivate init(_ name: String, _ account: String, blinding: [UInt8]) {
+    self.init()
+    self.name = name
+    self.account = account
+    self.blinding = blinding.data
+  }
+}
+
+extension ClaimState {
+  /// The details of its payee, if these are its name and account. Nothing is opened for that.
+  fileprivate func details(
+    _ claim: String, _ name: String, _ account: String, _ indexes: [BlindIndex],
+    _ suite: any CryptoSuite
+  ) -> ClaimPayeeDetails? {
+    indexes.map { ClaimPayeeDetails(name, account, blinding: $0.payeeBlinding(ofClaim: claim)) }
+      .first { $0.commitment(suite: suite) == payee.commitment.octets }
+  }
+}
+
+extension Payee {
+  /// Refuses unless the row has the name and account to which each of its claims commits.
+  func check(of batch: String, claims all: [String: ClaimState], suite: any CryptoSuite) throws {
+    for (index, claim) in claims.map({ $0.inPlace(of: batch) }).enumerated() {
+      guard let known = all[claim], known.hasPayee else { continue }
+      let blinding = blindings.dropFirst(index).first.flatMap { [UInt8](hex: $0) } ?? []
+      let own = ClaimPayeeDetails(name, account, blinding: blinding)
+      guard blinding.isEmpty || own.commitment(suite: suite) != known.payee.commitment.octets else {
+        continue
+      }
+      throw Objection(
+        "fund.other_payee: \(payment) pays \(name) \(account), which is not the payee of claim "
+          + "\(claim): correct the table, or change the payee with 'claim payee'")
+    }
+  }
+}

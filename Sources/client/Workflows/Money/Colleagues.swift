@@ -1,0 +1,110 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+internal import Wording
+
+// The owner of a claim or a batch lets in those who must see it, so that nobody has to ask.
+
+extension RemoteLedger {
+  /// The members in good standing who have a role, and whose organisation speaks for another one.
+  func members(with role: String, for organisation: String, _ standing: Standing) async throws
+    -> [Member]
+  {
+    try await members().filter {
+      $0.roles.contains(role) && !$0.isSuspended && !standing.roster.isSuspended($0.organisation)
+        && standing.registers.speaks($0.organisation, for: organisation)
+    }
+  }
+
+  /// The members of a batch's bank who can answer it.
+  func tellers(of bank: String, _ standing: Standing) async throws -> [Member] {
+    let tellers = try await members(with: FundContract.bank, for: bank, standing)
+    guard !tellers.isEmpty else {
+      let code = standing.roster.contains(bank) ? "fund.no_teller" : "fund.unknown_bank"
+      throw LedgerClientFault.foreseen(code, "facts.bank", bank)
+    }
+    return Array(tellers.prefix(FundContract.tellersMax))
+  }
+
+  /// Lets the reviewers of the owner's organisation read the contents of its records.
+  func letReviewersRead(_ records: [AssetID], by identity: Identity) async throws {
+    guard !records.isEmpty else { return }
+    let standing = try await standing()
+    guard standing.settings.rulesVersion > 1 else { return }
+    let heads = try await zip(records, allValues(of: records)).compactMap { record, value in
+      value.flatMap { Records.head(of: $0.value) }.map { (record: record, head: $0) }
+    }.filter { $0.head.owner == identity.member && !$0.head.contents.isEmpty }
+    guard !heads.isEmpty else { return }
+    let own = try await member(identity.member).organisation
+    let reviewers = try await members(with: AccountContract.reviewer, for: own, standing)
+    var calls: [Transaction.Call] = []
+    for (record, head) in heads {
+      let missing = reviewers.filter { head.contents(readableBy: $0.id).isEmpty }
+      calls += try readers(missing, of: record, head, by: identity).map {
+        prepare(record.namespace, "addReader", $0).call
+      }
+    }
+    for calls in calls.chunks(of: 1_024) {
+      for case .refused(let refused) in try await submit(calls, by: identity).map(\.outcome)
+      where !refused.isDoneAlready { throw LedgerClientFault(refused) }
+    }
+  }
+
+  /// Names the paying account of the member's batch, and who reads it once it is ordered.
+  func setTerms(of name: String, payer: String?, by identity: Identity) async throws {
+    let standing = try await standing()
+    let asset = Funds.asset(name)
+    guard standing.settings.rulesVersion > 1,
+      let batch = try await record(asset).record as? FundState
+    else { return }
+    let isOpen = batch.status == .generated && batch.head.owner == identity.member
+    let missing =
+      try await isOpen ? members(with: FundContract.bank, for: batch.facts.bank, standing) : []
+    let bank = missing.prefix(FundContract.tellersMax).filter { member in
+      !batch.custody.bank.contains { $0.member == member.id }
+    }
+    guard !bank.isEmpty || payer ?? batch.account != batch.account else { return }
+    let plan = try FundMethods.setTerms {
+      $0.record = name
+      $0.account = payer ?? ""
+      $0.bank = try readers(bank, of: asset, batch.head, by: identity)
+    }
+    try await submitOne(PreparedCall(call: plan.calls[0], attachments: []), by: identity)
+  }
+
+  /// The owner's keys of a record, wrapped to each of the members.
+  private func readers(
+    _ members: [Member], of record: AssetID, _ head: RecordHead, by identity: Identity
+  ) throws -> [RecordAddReader] {
+    guard !members.isEmpty else { return [] }
+    let keys = try head.contents(readableBy: identity.member).map {
+      try SealedContent.dataKey($0.key, of: identity, grantor: $0.wrapper, suite: suite)
+    }
+    return try members.map { member in
+      try RecordAddReader.with {
+        $0.record = record.key
+        $0.member = member.id
+        $0.keys = try keys.map { try SealedContent.wrap($0, to: member, suite: suite) }
+      }
+    }
+  }
+}
+
+extension Session {
+  /// What joint decisions say now, on a chain that has what a command needs.
+  func standingOfSecondRules() async throws -> Standing {
+    let standing = try await ledger.standing()
+    guard standing.settings.rulesVersion > 1 else {
+      throw Objection(
+        "this needs version 2 of the rules, and the chain has version 1: "
+          + "'yilian governance propose --rules-version 2'")
+    }
+    return standing
+  }
+}

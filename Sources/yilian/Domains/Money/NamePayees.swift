@@ -1,0 +1,104 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Console
+internal import Foundation
+internal import LedgerClient
+internal import NetworkLayout
+internal import Wording
+internal import Workflows
+
+// Two members vouch for where a claim's money goes, and for what it rests on.
+
+struct NamePayee: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "payee", abstract: "Enters or confirms the payee of a claim (收款账户).",
+    discussion: """
+      A handler enters name and account from the claimant's papers. A second member confirms them \
+      by entering the same. After the claim's first review, that member must be a reviewer.
+      """)
+
+  @OptionGroup var claim: RecordName<Claims>
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "The account holder's name (收款人).")
+  var name: String
+  @Option(help: "The account's digits (收款账号).")
+  var account: String
+  @Flag(help: "Replace another payee that the claim has.")
+  var replace: Bool = false
+  @OptionGroup var decision: StepOptions
+  @OptionGroup var options: CallOptions
+
+  func run() async throws {
+    let entry = try PayeeEntry(claim: claim.record, name: name, account: account)
+    try await connection.act(as: Claims.recorder) { session in
+      let (plan, isConfirmed) = try await session.namePayee(
+        entry, decision.value, replaces: replace)
+      let done: Words =
+        isConfirmed
+        ? "the payee of \(claim.record) is confirmed"
+        : "the payee of \(claim.record) waits for a second member"
+      try await options.run(plan, in: session, done: done)
+    }
+  }
+}
+
+struct NamePayees: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "payees", abstract: "Enters or confirms the payees of many claims.",
+    discussion: """
+      It does what 'claim payee' does, for each row. The second member uses a table from the \
+      claimants' papers, not the first member's file. Repeating is safe.
+      """)
+
+  @Argument(help: "A table with 受理单号, 收款人 and 收款账号, or claims, name and account.")
+  var file: String
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "The region code of claims whose names lack one.")
+  var place: String?
+  @Flag(help: "Replace another payee that the claim has.")
+  var replace: Bool = false
+  @OptionGroup var why: ReasonOptions
+
+  func run() async throws {
+    let entries = try PayeeEntry.all(in: Files.read(URL(filePath: file)), region: place)
+    var (entered, confirmed, refused) = (0, 0, 0)
+    try await connection.act(as: Claims.recorder) { session in
+      let outcomes = try await session.namePayees(entries, why.value, replaces: replace)
+      for (entry, outcome) in zip(entries, outcomes) {
+        switch outcome {
+        case .entered: entered += 1
+        case .confirmed: confirmed += 1
+        case .refused(let reason):
+          refused += 1
+          Terminal.print("refused", "\(entry.claim): \(reason)")
+        }
+      }
+    }
+    Terminal.print(
+      "\(confirmed) confirmed, \(entered) wait for a second member, \(refused) refused")
+    guard refused == 0 else { throw Failure.refused("\(refused) were refused: see the reasons") }
+  }
+}
+
+struct ConfirmBasis: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "confirm-basis",
+    abstract: "Confirms, as a second handler, the filing, task or payment that claims rest on.")
+
+  @Argument(help: "The claims, each as PLACE:NUMBER.")
+  var claims: [String]
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var why: ReasonOptions
+
+  func run() async throws {
+    var refusals = 0
+    try await connection.act(as: Claims.recorder) { session in
+      for (name, outcome) in try await session.confirmBasis(ofClaims: claims, why.value) {
+        refusals += 1
+        Terminal.print("refused", "\(name): \(outcome.sentence)")
+      }
+    }
+    Terminal.print("\(claims.count - refusals) done, \(refusals) refused")
+    guard refusals == 0 else { throw Failure.refused("\(refusals) were refused: see the reasons") }
+  }
+}
