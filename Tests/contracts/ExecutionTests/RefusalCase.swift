@@ -30,5 +30,5 @@ struct RefusalCase: CustomTestStringConvertible, Sendable {
   static let all =
     recording + wellFormedness + reimbursement + authorisation + uses + status + governance
     + changes + evidence + settlements
-    + publications + accounts + consents + archives + statements + claims + funds
+    + publications + accounts + consents + archives + statements + claims + funds + fourEyes
 }

@@ -20,22 +20,28 @@ enum PaymentOrder: DecidedKind {
     try batch.checkUnanswered()
     try scope.checkReader(of: batch)
     guard packet.schema == FundContract.orderSchema, document.version == 1,
-      let table = batch.head.contents.first, table.schema == FundContract.tableSchema,
+      batch.head.contents.first?.schema == FundContract.tableSchema,
       !batch.account.isEmpty
     else { throw Refusal(RelayContract.noDecision, field: "packet.body.key", value: document.key) }
     try scope.checkUndelivered(batch)
     batch.custody.packetKey = packet.businessKey
     try scope.append(to: asset, "send", value: batch, details: packet.step)
+    return batch.order.encoded
+  }
+}
 
+extension FundState {
+  /// What a `payment.order` tells of the batch.
+  package var order: FundOrder {
     var order = FundOrder()
-    order.facts = batch.facts
-    order.table = table.commitment
-    order.account = batch.account
-    order.accountUnreviewed = batch.accountUnreviewed
-    order.waiting = batch.waiting
-    order.stopped = batch.stopped.count
-    order.stops = batch.custody.stops
-    return order.encoded
+    order.facts = facts
+    if let table = head.contents.first { order.table = table.commitment }
+    order.account = account
+    order.accountUnreviewed = accountUnreviewed
+    order.waiting = waiting
+    order.stopped = stopped.count
+    order.stops = custody.stops
+    return order
   }
 }
 

@@ -132,8 +132,10 @@ extension RelayMemberCall {
   /// call's turn comes.
   fileprivate var touches: [AssetID] {
     guard isCallable else { return [] }
-    return BuiltinContracts.rules.methods(method, of: contract).flatMap { method in
-      (try? method.prepare(arguments.octets))?.touches ?? []
+    // Their number counts against a block's budget, so a later version repeats none.
+    return BuiltinContracts.rules.methods(method, of: contract).reduce([]) { known, method in
+      let own = (try? method.prepare(arguments.octets))?.touches ?? []
+      return known + own.filter { !known.contains($0) }
     }
   }
 }

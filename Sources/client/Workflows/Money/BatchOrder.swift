@@ -191,7 +191,7 @@ extension Session {
 
 extension WholeBatch {
   /// What a bank on another chain needs to make the file itself.
-  fileprivate func parcel(_ table: Table, _ format: BankOrder.Format) throws -> FundOrderParcel {
+  func parcel(_ table: Table, _ format: BankOrder.Format) throws -> FundOrderParcel {
     var parcel = FundOrderParcel()
     parcel.table = table.file.data
     parcel.blinding = table.blinding.data

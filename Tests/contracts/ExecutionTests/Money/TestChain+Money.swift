@@ -16,7 +16,7 @@ extension TestChain {
   /// The institution whose settlements `settle` records.
   static let hospital = "hospital-1"
 
-  static func money() throws -> TestChain {
+  static func money(rules: UInt64 = 1, safeguards: [Safeguard] = []) throws -> TestChain {
     let all = ["handler", "reviewer", "treasurer", "reimburser", "archivist"]
     let posts: [(id: String, organisation: String, roles: [String])] = [
       ("handler", "fund", ["handler", "reimburser"]), ("first", "fund", ["reviewer"]),
@@ -26,6 +26,11 @@ extension TestChain {
       ("other-bank", "people", ["bank"]), ("usurper", "employer", all),
     ]
     return try TestChain { genesis in
+      if rules > 1 {
+        genesis.settings = ChainSettings.standard.wire
+        genesis.settings.rulesVersion = rules
+        genesis.settings.safeguards = safeguards.map(\.rawValue)
+      }
       genesis.organisations.append(.with { ($0.id, $0.name) = ("bank", "bank") })
       genesis.members += posts.map { post in
         .with { ($0.id, $0.organisation, $0.roles) = (post.id, post.organisation, post.roles) }

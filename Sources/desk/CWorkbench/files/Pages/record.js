@@ -63,7 +63,7 @@ export const proofSection = ({ proof }) => section(
 
 export function factsSection({ kind, value }) {
   const isFurther = ({ name }) =>
-    kind.further?.includes(name) ?? !['head', 'facts', 'status'].includes(name);
+    kind.further?.includes(name) ?? !['head', 'facts', 'status', 'custody', 'workers'].includes(name);
   return section(t('登记内容', 'Facts'), null, pairs([
     ...rowsOf(factsOf(kind), value.facts ?? {}), ...rowsOf(fieldsOf(kind.value).filter(isFurther), value),
     value.head && [word('owner'), member(value.head.owner)],

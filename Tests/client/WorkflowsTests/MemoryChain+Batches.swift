@@ -1,0 +1,79 @@
+import BuiltinContracts
+import Documents
+import Foundation
+import LedgerClient
+import LedgerModel
+import Synchronization
+import Testing
+import Wording
+
+@testable import Workflows
+
+// Batches of the allowances that `approveAllowances` makes.
+extension MemoryChain {
+  static let payer = "9900000000000009"
+
+  static func row(_ claim: Int, payment: String = "P", name: String? = nil, account: String? = nil)
+    -> String
+  {
+    "\(payment)\(claim),C\(claim),\(name ?? "N\(claim)"),\(account ?? Self.account(claim)),\(100 + claim).00"
+  }
+
+  static func account(_ claim: Int) -> String { "990000000000010\(claim)" }
+
+  static func table(_ rows: [String]) -> [UInt8] {
+    Array((["payment,claims,name,account,amount"] + rows).joined(separator: "\n").utf8)
+  }
+
+  func generate(_ batch: String, _ rows: [String], payer: String? = payer) async throws {
+    try await self["treasurer"].generate(
+      batch: "460000:\(batch)", from: Self.table(rows), bank: "bank", date: nil, summary: "",
+      payer: payer)
+  }
+
+  func review(_ batch: String, _ step: String, as member: String, by person: String? = nil)
+    async throws
+  {
+    let session = self[member]
+    try await session.submit(
+      session.review(batch: "460000:\(batch)", step: step, Decision(by: person)))
+  }
+
+  func approve(batch: String) async throws {
+    try await step("accept", Funds.asset("460000:\(batch)"), as: "treasurer")
+    for (index, step) in ["review", "recheck", "approve"].enumerated() {
+      try await review(batch, step, as: "review-\(index + 1)")
+    }
+  }
+
+  @discardableResult
+  func order(
+    _ batch: String, as member: String = "treasurer", format: BankOrder.Format = .text,
+    from account: String = payer, checksPayees: Bool = true
+  ) async throws -> [UInt8] {
+    var written: [UInt8] = []
+    try await self[member].order(
+      batch: "460000:\(batch)", as: format, from: account, over: nil, Decision(),
+      checksPayees: checksPayees
+    ) { file, _ in written = file }
+    return written
+  }
+
+  func batch(_ number: String) async throws -> FundState {
+    try await ledger.existing(FundState.self, Funds.asset("460000:\(number)"))
+  }
+
+  func payment(_ number: String) async throws -> FundPaymentState {
+    try await ledger.existing(FundPaymentState.self, Payments.asset("460000:\(number)"))
+  }
+
+  func claim(_ number: String) async throws -> ClaimState {
+    try await ledger.existing(ClaimState.self, Claims.asset("460000:\(number)"))
+  }
+}
+
+/// The reason with which a workflow objects.
+func objection(of work: () async throws -> Void) async throws -> String {
+  do { try await work() } catch let objection as Objection { return objection.description }
+  return "none"
+}

@@ -1,0 +1,126 @@
+import LedgerModel
+import SwiftProtobuf
+import Wire
+
+@testable import BuiltinContracts
+
+extension RefusalCase {
+  /// What version 2 of the rules refuses of a single member.
+  static let fourEyes: [RefusalCase] = [
+    second(
+      "A submitter does not review after it returned the claim", Records.sameMember, "member",
+      "everything", by: "everything", given: returned, when: { $0.take("claim", "review", "1") }),
+    second(
+      "A submitter of version 1 does not either", Records.sameMember, "member", "everything",
+      by: "everything",
+      given: { chain in
+        chain = try .money()
+        try chain.given("everything", chain.claim("1", .special, 100))
+        try chain.givenDecision("p", .settings { $0.rulesVersion = 2 })
+        try assessAgain(&chain)
+      }, when: { $0.take("claim", "review", "1") }),
+    second(
+      "A staff number reviews once", ClaimContract.sameStaff, "operator", "staff:A7", by: "second",
+      given: { chain in
+        try returned(&chain)
+        try chain.given("first", chain.step("review", "1", by: "staff:A7"))
+      }, when: { $0.step("approve", "1", by: "staff:A7") }),
+    second(
+      "A payee whom nobody confirmed is not added", FundContract.unconfirmed, "claim/460100:1",
+      "payee", by: "treasurer",
+      given: { chain in
+        try chain.givenApproved("1")
+        try chain.given("treasurer", chain.generate("B", count: 1, 100))
+        try chain.givenDecision("p", .settings { $0.safeguards = ["payees"] })
+      }, when: { try $0.add(["1"], to: "B") }),
+    second(
+      "A batch without a table is not generated", FundContract.noTerms, "draft.contents",
+      "no payee table", by: "treasurer",
+      given: { $0 = try .money(rules: 2, safeguards: [.payees]) },
+      when: { $0.generate("B", count: 1, 100) }),
+    second(
+      "A batch that no member can answer is not ordered", FundContract.noTeller, "facts.bank",
+      "bank", by: "treasurer", given: approved, when: { $0.take("fund", "order", "B") }),
+    second(
+      "Only a member of the batch's bank becomes its reader", FundContract.noTeller, "bank.member",
+      "other-bank", by: "treasurer",
+      given: { try $0.given("treasurer", $0.generate("B", count: 1, 100)) },
+      when: { $0.terms(teller: "other-bank") }),
+    second(
+      "The paying account does not change after the reviews", Records.wrongStatus, "status",
+      "approved", by: "treasurer", given: approved, when: { $0.terms(teller: "bank") }),
+    second(
+      "The bank takes no file of another account", FundContract.otherAccount, "account",
+      "1111111111, the batch has 9900000009", by: "bank", given: ordered,
+      when: { $0.receipt(from: "1111111111") }),
+    second(
+      "The bank takes a batch once", FundContract.delivered, "received_by", "bank", by: "bank",
+      given: { chain in
+        try ordered(&chain)
+        try chain.given("bank", chain.receipt(from: "9900000009"))
+      }, when: { $0.receipt(from: "9900000009") }),
+    RefusalCase(
+      "Version 1 knows no safeguards", .malformedArguments, field: "yilian.v1.Propose",
+      value: "0 bytes", by: "g-fund",
+      when: { $0.propose("p", [.settings { $0.safeguards = ["payees"] }]) }),
+  ]
+
+  private static func second(
+    _ title: String, _ code: Refusal.Code, _ field: String, _ value: String, by member: String,
+    given: @escaping @Sendable (inout TestChain) throws -> Void,
+    when: @escaping @Sendable (TestChain) throws -> Request
+  ) -> RefusalCase {
+    RefusalCase(
+      title, code, field: field, value: value, by: member,
+      given: { chain in
+        chain = try .money(rules: 2)
+        try given(&chain)
+      }, when: when)
+  }
+
+  @Sendable private static func returned(_ chain: inout TestChain) throws {
+    try chain.given("everything", chain.claim("1", .special, 100))
+    try assessAgain(&chain)
+  }
+
+  private static func assessAgain(_ chain: inout TestChain) throws {
+    try chain.given("handler", chain.take("claim", "accept", "1"))
+    try chain.given("everything", chain.take("claim", "return", "1"))
+    try chain.given("handler", chain.take("claim", "accept", "1"))
+    try chain.given("handler", chain.assess("1", 100))
+  }
+
+  @Sendable private static func approved(_ chain: inout TestChain) throws {
+    try chain.givenApproved("1")
+    try chain.givenBatch("B", of: ["1"], .approved)
+  }
+
+  @Sendable private static func ordered(_ chain: inout TestChain) throws {
+    try chain.givenApproved("1")
+    try chain.givenBatch("B", of: ["1"], .generated)
+    try chain.given("treasurer", chain.terms(teller: "bank"))
+    try chain.advance("B", to: .ordered)
+  }
+}
+
+extension TestChain {
+  fileprivate func step(_ method: String, _ claim: String, by person: String) -> Request {
+    var step = RecordStep()
+    (step.record, step.version, step.operator) = (Self.name(claim), version("claim", claim), person)
+    return call("claim", method, step)
+  }
+
+  fileprivate func terms(teller: String) -> Request {
+    var terms = FundSetTerms()
+    (terms.record, terms.account) = (Self.name("B"), "9900000009")
+    terms.bank = [.with { $0.member = teller }]
+    return call("fund", "setTerms", terms)
+  }
+
+  fileprivate func receipt(from account: String) -> Request {
+    var file = FundFile()
+    (file.record, file.account, file.format) = (Self.name("B"), account, "text")
+    file.commitment = [UInt8](repeating: 1, count: 32).data
+    return call("fund", "receive", file)
+  }
+}
