@@ -38,6 +38,8 @@ public final class Desk: Service {
   let invoices: InvoiceParser
   let started = ContinuousClock.now
   let sessions = Mutex(Sessions())
+  private let operatorFiles = Mutex(())
+  let refusals = Mutex(RefusalCounts())
   let health = Mutex(Health())
   /// Each takes one of the few streams that a node gives an address.
   let streams = Slots(16)
@@ -98,12 +100,14 @@ public final class Desk: Service {
       tasks.addTask { await self.every(.seconds(3_600)) { await onThread(self.attempts.expire) } }
       tasks.addTask { await self.every(Health.interval, self.watchNodes) }
       tasks.addTask { await self.every(.seconds(1), self.reviewTodos) }
+      tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
       tasks.addTask { await self.followRules() }
       for follower in [projecting] + (configuration.webhooks ?? []).map(follower(for:)) {
         tasks.addTask { await follower.run(on: self) }
       }
       do { return .success(try await server().run()) } catch { return .failure(error) }
     }
+    logOmittedRefusals()
     await ledger.connection.close()
     try outcome.get()
   }
@@ -126,9 +130,12 @@ public final class Desk: Service {
     return try APIServer(configuration: api, logger: logger) { await self.answer($0) }
   }
 
-  private func readOperators() {
-    let all = DeskOperator.all(home: home)
-    sessions.withLock { $0.allow(all) }
+  func readOperators() {
+    // One after the other, so that an older reading never replaces a newer one.
+    operatorFiles.withLock { _ in
+      let all = DeskOperator.all(home: home)
+      sessions.withLock { $0.allow(all) }
+    }
   }
 
   private func every(_ interval: Duration, _ work: () async -> Void) async {

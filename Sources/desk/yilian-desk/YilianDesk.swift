@@ -116,6 +116,12 @@ struct Operator: ParsableCommand {
     var roles: String
     @Flag(help: "It is a program, which sends a token and does not log in.")
     var program = false
+    @Option(
+      help: """
+        The person's staff number, the same for all of that person's logins; '' removes it. \
+        (default: the one it has)
+        """)
+    var staff: String?
 
     func run() throws {
       let roles = roles.split(separator: ",").map(String.init)
@@ -124,7 +130,9 @@ struct Operator: ParsableCommand {
       guard !roles.isEmpty, known.isSuperset(of: roles) else {
         throw ValidationError("--roles takes \(known.sorted().joined(separator: ", ")).")
       }
-      print(try DeskOperator.add(name, roles: roles, isProgram: program, home: home.existing()))
+      print(
+        try DeskOperator.add(
+          name, roles: roles, isProgram: program, staff: staff, home: home.existing()))
     }
   }
 
@@ -148,8 +156,9 @@ struct Operator: ParsableCommand {
     func run() throws {
       for user in DeskOperator.all(home: try home.existing()) {
         let sort = user.isProgram ? "program" : "person"
-        print(
-          [user.name, sort, user.roles.joined(separator: ",")].map(\.plain).joined(separator: "\t"))
+        let staff = user.staff == nil ? [] : [user.person]
+        let cells = [user.name, sort, user.roles.joined(separator: ",")] + staff
+        print(cells.map(\.plain).joined(separator: "\t"))
       }
     }
   }

@@ -12,6 +12,12 @@ internal import Telemetry
 struct TraceExport: Sendable {
   private static let interval = Duration.seconds(1)
   private static let timeout = TimeAmount.seconds(2)
+  /// Follows no redirect: spans go only to the collector that the environment names.
+  private static let client: HTTPClient = {
+    var configuration = HTTPClient.Configuration.singletonConfiguration
+    configuration.redirectConfiguration = .disallow
+    return HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
+  }()
 
   private let url: String
   private let service: String
@@ -61,7 +67,7 @@ struct TraceExport: Sendable {
     request.method = .POST
     request.headers.add(name: "content-type", value: "application/json")
     request.body = .bytes(ByteBuffer(bytes: document))
-    return try await HTTPClient.shared.execute(request, timeout: Self.timeout).status
+    return try await Self.client.execute(request, timeout: Self.timeout).status
   }
 }
 

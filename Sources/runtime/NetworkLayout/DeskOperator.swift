@@ -25,6 +25,12 @@ public struct DeskOperator: Codable, Hashable, Sendable {
   public let isProgram: Bool
   /// Of the secret.
   public let digest: String
+  /// The number that a manager assigned to the person behind this login, who may have several.
+  public private(set) var staff: String?
+
+  /// Who is named on the ledger as having recorded or decided. Contracts compare staff numbers,
+  /// and no login name can look like one.
+  public var person: String { staff.map { "staff:\($0)" } ?? name }
 
   /// Secrets are drawn, not chosen, so that no slow hash must stand against guessing.
   public static func digest(of secret: String) -> String {
@@ -36,13 +42,37 @@ public struct DeskOperator: Codable, Hashable, Sendable {
   public static func add(
     _ name: String, roles: [String], isProgram: Bool, home: URL
   ) throws(LayoutFault) -> String {
+    try add(name, roles: roles, isProgram: isProgram, staff: nil, home: home)
+  }
+
+  /// The same with a staff number. An empty one removes it, and `nil` keeps the one it has.
+  public static func add(
+    _ name: String, roles: [String], isProgram: Bool, staff: String?, home: URL
+  ) throws(LayoutFault) -> String {
+    let file = try file(of: name, home: home)
+    let former = try? Files.decode(Self.self, from: file)
     let secret =
       isProgram
       ? randomBytes(32).hex : (0..<6).map { _ in randomBytes(2).hex }.joined(separator: "-")
-    try Files.encode(
-      DeskOperator(name: name, roles: roles, isProgram: isProgram, digest: digest(of: secret)),
-      to: file(of: name, home: home))
+    try DeskOperator(name: name, roles: roles, isProgram: isProgram, digest: digest(of: secret))
+      .write(staff: staff ?? former?.staff ?? "", home: home)
     return secret
+  }
+
+  /// Stores the operator with a staff number; an empty one is none. The secret stays.
+  public func write(staff: String, home: URL) throws(LayoutFault) {
+    guard staff.isEmpty || Self.isStaffNumber(staff) else {
+      throw .malformed(
+        path: staff, reason: "a staff number has 1 to 32 letters, digits, dashes or underscores")
+    }
+    var changed = self
+    changed.staff = staff.isEmpty ? nil : staff
+    try Files.encode(changed, to: Self.file(of: name, home: home))
+  }
+
+  /// Whether a text has the form of a staff number.
+  public static func isStaffNumber(_ text: String) -> Bool {
+    text.wholeMatch(of: #/[A-Za-z0-9_-]{1,32}/#) != nil
   }
 
   /// Removes an operator. A running desk notices within a second.

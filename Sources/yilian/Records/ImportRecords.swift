@@ -25,7 +25,10 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
   var owner: String?
   @Option(
     name: .customLong("operator"),
-    help: "The user who records them: a staff number or a desk, not a person's name.")
+    help: """
+      The user who records them: staff:NUMBER or a desk, not a person's name. The same \
+      staff:NUMBER cannot review them.
+      """)
   var person: String?
   @Flag(help: "Record new versions of records that are on the ledger with other content.")
   var update = false

@@ -10,7 +10,10 @@ struct ReasonOptions: ParsableArguments {
   var reason: String?
   @Option(
     name: .customLong("operator"),
-    help: "The user who decided: a staff number or a desk, not a person's name.")
+    help: """
+      The user who decided: staff:NUMBER or a desk, not a person's name. Steps that need \
+      different people need different staff numbers.
+      """)
   var person: String?
 
   var value: Decision { Decision(reason: reason, by: person) }

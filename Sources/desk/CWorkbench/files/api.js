@@ -64,6 +64,7 @@ export async function request(method, path, body, more = {}) {
   if (token) headers.Authorization = `Bearer ${token}`;
   if (body) headers['Content-Type'] = isFile ? 'application/octet-stream' : 'application/json';
   const options = { method, headers, body: isFile ? body : JSON.stringify(body) };
+  options.redirect = 'error'; // A redirect would carry the body to another server.
   options.keepalive = method === 'DELETE'; // A logout goes on when its page is gone.
   const response = await fetch(`/v1${path}`, options).catch(disconnected);
   if (response.ok) return response;

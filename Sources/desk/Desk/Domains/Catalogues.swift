@@ -40,7 +40,7 @@ extension Desk {
     }
     let given = try facts.encoded(as: PublicationFacts.protoMessageName)
     let plan = try await session.publish(
-      call.key, .init(serializedBytes: given), documents: [call.body], by: call.user.name)
+      call.key, .init(serializedBytes: given), documents: [call.body], by: call.user.person)
     return try await answer(call, submitting: session.sign(plan))
   }
 

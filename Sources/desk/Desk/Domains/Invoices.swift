@@ -14,7 +14,7 @@ extension Importer {
   static let invoices = Importer(roles: InvoiceContract.contract.method("putBlue")?.roles ?? []) {
     list, ledger, desk, call in
     let recorder = try await InvoiceRecorder(
-      ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.name,
+      ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.person,
       parser: desk.invoices, signers: ledger.invoiceSigners(), nowMs: desk.nowMs)
     var rows: [ImportRow] = []
     try await recorder.record(list.files) { rows += $0 }

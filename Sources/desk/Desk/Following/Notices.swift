@@ -33,6 +33,13 @@ private struct Notices: Sendable {
 extension Desk {
   private struct Unaccepted: Error { let status: UInt }
 
+  /// Follows no redirect: notices go only to the address that the member configured.
+  private static let webhookClient: HTTPClient = {
+    var configuration = HTTPClient.Configuration.singletonConfiguration
+    configuration.redirectConfiguration = .disallow
+    return HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
+  }()
+
   /// Posts notices until the system has answered with success.
   func follower(for hook: DeskConfiguration.Webhook) -> Follower {
     let notices = Notices(
@@ -48,9 +55,7 @@ extension Desk {
         request.headers.add(name: "authorization", value: "Bearer \(token)")
       }
       request.body = .bytes((["events": .list(told)] as JSON).encoded)
-      // A redirection may end at a page that answers with success and has not seen them.
-      let response = try await HTTPClient.shared.execute(request, timeout: .seconds(30))
-      let status = response.history.first?.responseHead.status.code ?? response.status.code
+      let status = try await Self.webhookClient.execute(request, timeout: .seconds(30)).status.code
       guard 200..<300 ~= status else { throw Unaccepted(status: status) }
     }
   }

@@ -13,7 +13,7 @@ internal import Wording
 extension Desk {
   static let routes =
     deskRoutes + ruleRoutes + todoRoutes + voteRoutes + [Packets.route, Changes.route]
-    + domainRoutes + Kind.all.flatMap(\.routes)
+    + staffRoutes + domainRoutes + Kind.all.flatMap(\.routes)
 
   private static let bodyBytes = (login: 1 << 10, json: 128 << 10, file: OriginalFiles.bytesMax)
 
@@ -31,6 +31,14 @@ extension Desk {
         let problem = Problem(error)
         // Without the path: it may name a person's account.
         if problem == nil { logger.error("a request failed", metadata: ["reason": "\(error)"]) }
+        if let problem, [401, 403, 429].contains(problem.status) {
+          let segments = request.segments
+          let route = Self.routes.first {
+            $0.method == request.method && $0.key(in: segments) != nil
+          }
+          let name = sessions.withLock { $0.name(behind: request.token) }
+          log(refusal: problem, of: name, route: route?.name ?? "(unknown)")
+        }
         return WebResponse(problem: problem ?? .failed)
       }
     }
@@ -54,9 +62,7 @@ extension Desk {
     }
     let user = try admit(
       request, isActivity: !["/v1/network", "/v1/packets"].contains(request.path))
-    let segments = request.path.split(separator: "/").map {
-      $0.removingPercentEncoding ?? String($0)
-    }
+    let segments = request.segments
     for route in Self.routes where route.method == request.method {
       guard let key = route.key(in: segments) else { continue }
       try user.need(route.roles)
@@ -98,10 +104,16 @@ extension Desk {
     return try await request.withBody(limit: Self.bodyBytes.login) { body in
       let fields = JSON.read(body)
       let name = fields?["operator"]?.text ?? ""
-      try sessions.withLock {
-        try $0.logIn(
-          name, password: fields?["password"]?.text ?? "", token: token,
-          atMs: steadyMs)
+      do {
+        try sessions.withLock {
+          try $0.logIn(
+            name, password: fields?["password"]?.text ?? "", token: token,
+            atMs: steadyMs)
+        }
+      } catch let problem as Problem {
+        let isKnown = sessions.withLock { $0.isOperator(name) }
+        log(refusal: problem, of: isKnown ? name : nil, route: "logIn")
+        return WebResponse(problem: problem)
       }
       logger.info("logged in", metadata: ["operator": "\(name)"])
       return WebResponse(["token": .text(token), "idleSeconds": .number(Sessions.idleMs / 1_000)])
@@ -112,6 +124,10 @@ extension Desk {
 }
 
 extension WebRequest {
+  fileprivate var segments: [String] {
+    path.split(separator: "/").map { $0.removingPercentEncoding ?? String($0) }
+  }
+
   /// No cookie stands for an operator: another site could make a browser send that.
   var token: String {
     let words = (header("authorization") ?? "").split(separator: " ")

@@ -50,6 +50,14 @@ struct Sessions {
 
   mutating func logOut(_ token: String) { sessions[DeskOperator.digest(of: token)] = nil }
 
+  func isOperator(_ name: String) -> Bool { users.values.contains { $0.name == name } }
+
+  /// Whose token this is or was, for the log. It lets nobody in.
+  func name(behind token: String) -> String? {
+    let digest = DeskOperator.digest(of: token)
+    return users[sessions[digest]?.digest ?? digest]?.name
+  }
+
   /// Whom a token stands for.
   /// - Parameter isActivity: False for what a page asks by itself, while nobody may sit there.
   mutating func admit(

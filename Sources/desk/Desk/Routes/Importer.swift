@@ -160,7 +160,7 @@ extension Importer {
       var rows: [Row] = []
       var records = RecordImport(
         try await RecordSubmitter<Domain>(
-          ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.name,
+          ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.person,
           updates: call.flag("update")))
       records.judged = { file, key, verdict in
         switch verdict {

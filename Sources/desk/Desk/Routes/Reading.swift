@@ -270,8 +270,11 @@ extension AssetKind {
     if isOfPersons, key.wholeMatch(of: #/[0-9a-f]{64}:[0-9]{4}/#) == nil {
       throw .invalid("key", "", remedy: "use a key that POST /v1/persons gave")
     }
-    if namespace.hasSuffix(".institution"), key.wholeMatch(of: #/[^:]+:[^:]+:[0-9]{8}/#) == nil {
-      throw .invalid("key", .text(key), remedy: "write it as INSTITUTION:INSURANCE:yyyymmdd")
+    guard namespace.hasSuffix(".institution") else { return }
+    // Claims are listed by year, settlements by day.
+    let period = namespace == "claim.institution" ? "yyyy" : "yyyymmdd"
+    guard key.wholeMatch(of: #/[^:]+:[^:]+:([0-9]+)/#)?.1.count == period.count else {
+      throw .invalid("key", .text(key), remedy: "write it as INSTITUTION:INSURANCE:\(period)")
     }
   }
 }

@@ -118,7 +118,7 @@ extension Call {
   func decision() throws -> Decision {
     let step = try read(RecordStep.self)
     return Decision(
-      reason: step.reason, by: user.name, basedOn: fields["version"].map { _ in step.version })
+      reason: step.reason, by: user.person, basedOn: fields["version"].map { _ in step.version })
   }
 }
 

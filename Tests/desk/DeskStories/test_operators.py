@@ -1,0 +1,96 @@
+"""Who stands behind a login, what the log says of refusals, and where notices go."""
+
+import http.server
+import json
+import threading
+import unittest
+
+from world import FIXTURES, Desk, World, eventually, run
+
+
+class Operators(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.world = World("--desks", "insurance")
+        cls.addClassCleanup(cls.world.end)
+        cls.world.start()
+        cls.desk = cls.world.desk("insurance")
+
+    def add(self, name, *options):
+        add = ["operator", "add", name, "--home", self.desk.home, "--program", "--roles", "handler"]
+        desk = Desk(self.desk.home, run("yilian-desk", *add, *options))
+        eventually(lambda: desk.ask("/v1/network").status == 200)
+        return desk
+
+    def submit(self, desk, number):
+        facts = {"business": "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310"}
+        facts |= {"date": 20251009, "askedFen": 100, "basis": f"filing/460000:F{number}"}
+        line = json.dumps({"name": f"460000:{number}", "person": f"X{number}", "facts": facts})
+        desk.done("/v1/claim", line.encode(), content_type="application/jsonl")
+
+    def test_the_ledger_names_the_staff_number_that_a_manager_assigned(self):
+        self.add("window", "--staff", "A7")
+        window = self.add("window")
+        self.submit(window, "C1")
+        change = {"operator": "window", "staff": "B8"}
+        self.assertEqual(window.refusal("/v1/staff", change), (403, "desk.not_permitted"))
+        manager = self.desk.admin()
+        manager.done("/v1/staff", change)
+        self.assertIn(change, manager.done("/v1/staff")["operators"])
+        for wrong in ({"staff": "B 8"}, {"staff": None}, {"operator": "../desk"}):
+            self.assertEqual(manager.ask("/v1/staff", change | wrong).status, 400)
+        window.done("/v1/claim/460000:C1/accept", {})
+        manager.done("/v1/staff", change | {"staff": ""})
+        window.done("/v1/claim/460000:C1/withdraw", {"reason": "twice"})
+
+        trail = self.world.yilian("claim", "trail", "460000:C1", "--json", "--as", "insurance")
+        events = [json.dumps(event) for event in json.loads(trail)["events"]]
+        self.assertEqual(len(events), 3)
+        for event, name in zip(events, ["staff:A7", "staff:B8", "window"]):
+            self.assertIn(f'"{name}"', event)
+
+    def test_refusals_are_logged_within_bounds_and_without_secrets(self):
+        reader = self.desk.program("curious", "reader")
+        for _ in range(30):
+            self.assertEqual(reader.ask("/v1/account/secret-pseudonym").status, 403)
+        for name in ("admin", "secret-typed-here"):
+            login = {"operator": name, "password": "secret-guess"}
+            self.assertEqual(self.desk.ask("/v1/sessions", login).status, 401)
+
+        def lines(*words):
+            log = (self.desk.home / "desk.log").read_text().splitlines()
+            return [line for line in log if all(word in line for word in words)]
+
+        eventually(lambda: lines("refused", "(unknown)", "logIn"))
+        self.assertEqual(len(lines("refused", "admin", "logIn")), 1)
+        # A minute may end among them.
+        self.assertIn(len(lines("refused", "curious", "accountShow")), range(10, 21))
+        self.assertEqual(lines("secret-"), [])
+
+    def test_a_webhook_follows_no_redirect(self):
+        paths = []
+
+        class Hook(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                self.rfile.read(int(self.headers["content-length"]))
+                paths.append(self.path)
+                self.send_response_only(307 if self.path == "/events" else 204)
+                self.send_header("location", "/elsewhere")
+                self.send_header("content-length", "0")
+                self.end_headers()
+
+        with http.server.HTTPServer(("127.0.0.1", 0), Hook) as server:
+            threading.Thread(target=server.serve_forever).start()
+            self.addCleanup(server.shutdown)
+            hook = {"url": f"http://127.0.0.1:{server.server_port}/events"}
+            self.desk.kill()
+            self.desk.configure(lambda settings: settings.update(webhooks=[hook]))
+            self.world.start()
+            self.world.yilian("invoice", "import", next(FIXTURES.glob("invoices/0011-*")))
+            eventually(lambda: len(paths) >= 2)
+        self.assertEqual(set(paths), {"/events"})
+
+    def test_claims_of_an_institution_are_listed_by_year(self):
+        self.assertTrue(self.desk.done("/v1/lists/claim.institution/H1:310:2025")["complete"])
+        for wrong in ("claim.institution/H1:310:20250915", "settlement.institution/H1:310:2025"):
+            self.assertEqual(self.desk.ask(f"/v1/lists/{wrong}").status, 400)
