@@ -76,8 +76,10 @@ import Workflows
     }
     #expect(read.payments.map(\.account) == ["9900000000000101", "9900000000000102"])
     try await report(codes: ["0000", "0099"])
+    #expect(try await state().failed.count == 0, "an unknown code waits")
+    try await report(codes: ["S", "F"])
     #expect(try await state().failed == FundTally(count: 1, fen: 10_200))
-    #expect(try await refusal { try await report(codes: ["0099", "0099"]) } == "fund.contradicts")
+    #expect(try await refusal { try await report(codes: ["F", "F"]) } == "fund.contradicts")
     #expect(try await refusal { _ = try await order() } == "record.wrong_status")
   }
 
