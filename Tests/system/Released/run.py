@@ -21,6 +21,7 @@ import demo
 import frozen
 import harness
 import interface
+import new_rules
 import self_test
 import stored_chains
 import stored_desks
@@ -29,10 +30,13 @@ import version
 # The slowest come first, so that the others run beside them.
 PARTS = {
     "demo": demo.check,
+    "rules-province": new_rules.province,
     "province": stored_chains.province,
     "chains": stored_chains.chains,
+    "rules-chains": new_rules.chains,
     "desks": stored_desks.check,
     "intl": stored_chains.intl,
+    "rules-new": new_rules.new,
     "interface": interface.check,
     "files": stored_chains.files,
     "format": data_format.check,

@@ -114,8 +114,8 @@ def check_operators():
     expect("a repeated step gets its first answer", found.get("transaction") == first, found)
 
 
-def check_callers():
-    """Programs that use the client libraries of the release, and the desk's webhook."""
+def check_clients(token):
+    """Programs that use the client libraries of the release."""
 
     def check(language, command, expected):
         paths = {"PYTHONPATH": "callers/python", "NODE_PATH": "/usr/share/nodejs"}
@@ -124,11 +124,15 @@ def check_callers():
         expect(f"the released {language} client", holds, done.stdout + done.stderr[-500:])
 
     Path("new.xml").write_bytes(sample("0011").read_bytes().replace(b"7766385917", b"7766385918"))
-    token = secret("billing.token")
     python = [sys.executable, "-B", "-c", PYTHON_CALLER, token, "new.xml"]
     check("Python", python, "recorded 1 True")
     javascript = ["node", "--input-type=module", "-e", JAVASCRIPT_CALLER, "--", token]
     check("JavaScript", javascript, "true 29290 null")
+
+
+def check_callers():
+    """The client libraries of the release, and the desk's webhook."""
+    check_clients(secret("billing.token"))
     events = webhook.events
     is_told = eventually(lambda: "7766385918" in str(events))
     expect("the webhook hears of the new invoice", is_told, events)
@@ -142,6 +146,11 @@ def chains():
         start(f"chains/{chain}")
     compare("chains")
     compare("chains-opened")
+    finish_packets()
+
+
+def finish_packets():
+    """Starts the routers: what was under way is settled, and new packets travel."""
     renew_expired_trust()
     bureau = ["callers/bureau.py", "bureau.key", "bureau.passphrase"]
     bureau += ["chains/province/keys/router.key", "20991"]
