@@ -94,6 +94,7 @@ extension CallScope {
     for name in held.facts.invoices {
       var (asset, invoice) = try record(name, of: InvoiceContract.invoices)
       try invoice.checkUsable()
+      try checkKeptHere(invoice)
       try checkPerson(of: asset, held)
       if let other = invoice.postings.first(where: { !$0.claim.isEmpty && $0.claim != held.holder })
       {
@@ -155,6 +156,14 @@ extension CallScope {
       let isNamed = invoice.names(name) || settlement.names(invoice.facts.name)
       guard invoice.hasLink ? isLinked : isNamed else { continue }
       guard settlement.isInForce else { throw differs("\(name) is \(settlement.status)") }
+      // Z8. Only version 2 of the rules gives a settlement a pair.
+      guard !settlement.isHeld else {
+        throw differs("\(name): \(settlement.pair.differing.joined(separator: ", "))")
+      }
+      let isOfOther = !settlement.partner.isEmpty && settlement.partner != invoice.facts.name
+      if settlement.hasPair, isOfOther || settlement.isReleased(from: invoice.facts.name) {
+        throw differs("\(name): \(PairFault.otherInvoice.rawValue)")
+      }
       let link = isLinked ? invoice.link : invoice.link(to: settlement.facts, named: name)
       guard link.differing.isEmpty else {
         throw differs("\(name): \(link.differing.joined(separator: ", "))")

@@ -48,13 +48,13 @@ public enum ClaimContract {
       claims.put(
         ClaimSubmit.self, named: "submit", by: handler, to: .submitted, besides: yearAssets,
         effect: submit, check: checkSubmitted
-      ).worked(on: claims, .makes) { (call: ClaimSubmit) in (call.draft.name, call.draft.operator)
-      },
+      ).worked(on: claims, .makes) { (call: ClaimSubmit) in (call.draft.name, call.draft.operator) }
+        .leavingOutHeld,
       claims.update(
         ClaimSubmit.self, by: handler, in: [.submitted], besides: yearAssets, effect: submit,
         check: checkSubmitted
       ).worked(on: claims, .makes) { (call: ClaimSubmit) in (call.draft.name, call.draft.operator) }
-        .endingConfirmations { (call: ClaimSubmit) in call.draft.name },
+        .endingConfirmations { (call: ClaimSubmit) in call.draft.name }.leavingOutHeld,
       claims.step(
         "accept", by: .role(handler), [.submitted], to: .accepted, besides: claimantAssets,
         effect: accept),
@@ -68,7 +68,7 @@ public enum ClaimContract {
       claims.step(
         "approve", by: reviewer, [.reviewed], to: .approved, needsAnother: true,
         besides: heldAssets, effect: approve
-      ).worked(on: claims, .reviews),
+      ).worked(on: claims, .reviews).approvingWithoutHeld,
       claims.step(
         "return", by: reviewer, open, to: .submitted,
         effect: { _, claim, _ in claim.head.hands = [] }

@@ -22,6 +22,26 @@ extension ClaimContract {
   ) -> [AssetID] { claim.facts.yearAssets }
 }
 
+extension Method {
+  /// CL8. `submit` and `update` leave out of a month the settlements that are held back.
+  var leavingOutHeld: Method {
+    amended(
+      in: 2, ClaimSubmit.self, touches: { call in call.facts.heldBack },
+      perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+  }
+
+  /// CL8. So does `approve`.
+  var approvingWithoutHeld: Method {
+    amended(
+      in: 2, RecordStep.self,
+      derives: { call, state in
+        let claim = ClaimContract.claims.record(in: state(ClaimContract.asset(call.record)))
+        return claim?.facts.heldBack ?? []
+      },
+      perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+  }
+}
+
 extension ClaimYear {
   /// What approved MONTH claims have asked for of a month.
   /// - Parameter month: As yyyymm.
@@ -48,6 +68,11 @@ extension ClaimFacts {
       ? SettlementContract.lists(of: institution, insurance: insurance, in: period) : []
   }
 
+  fileprivate var heldBack: [AssetID] {
+    business == .month
+      ? [SettlementContract.held(of: institution, insurance: insurance, in: period)] : []
+  }
+
   var yearAssets: [AssetID] { institution.isEmpty ? [] : [year] + days }
 }
 
@@ -61,7 +86,9 @@ extension CallScope {
     }
     guard facts.business == .month else { return year }
     // CL8. What was revoked after the month was claimed makes this negative.
-    let open = settled("pooledFen", in: facts.days).fen - Int128(year.claimed(in: facts.period))
+    let held = rules > 1 ? settled("pooledFen", in: facts.heldBack).fen : 0
+    let open =
+      settled("pooledFen", in: facts.days).fen - held - Int128(year.claimed(in: facts.period))
     guard Int128(facts.askedFen) == open else {
       throw Refusal(
         ClaimContract.ledgerDiffers, field: "facts.asked_fen",

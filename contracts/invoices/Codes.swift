@@ -10,7 +10,9 @@ extension InvoiceContract {
   ]
 
   /// I17, I18. Codes of invoices that more than one chain has.
-  public static let relayedCodes: [Refusal.Code] = [underWay, otherOrigin, notSettled, notPlace]
+  public static let relayedCodes: [Refusal.Code] = [
+    underWay, otherOrigin, notSettled, notPlace, ceded,
+  ]
 
   static let blueNotFound = Refusal.Code(
     "invoice.blue_not_found", "record the blue invoice that this red one reverses first")
@@ -64,6 +66,9 @@ extension InvoiceContract {
     "invoice.not_settled", "pay only after the named external system has acknowledged the posting")
   static let notPlace = Refusal.Code(
     "invoice.not_place", "send reports and comparisons over a channel to an external system")
+  static let ceded = Refusal.Code(
+    "invoice.ceded",
+    "its range belongs to another chain: have that chain share the invoice, then send it a packet")
   static let otherOrigin = Refusal.Code(
     "invoice.other_origin",
     "only the chain that recorded the invoice changes this: send it a packet if you are on another")

@@ -15,7 +15,12 @@ public enum InvoiceContract {
 
   /// Bounds, each far above what an invoice meets in its life.
   public enum Limit {
+    /// Postings of all units together, in version 1 of the rules.
     public static let postings = 256
+    /// Postings of one unit.
+    public static let postingsOfUnit = 32
+    /// Postings of all units of one other chain, and as many readers.
+    public static let ofOtherChain = 128
     /// Revoked postings that wait to be reported to their place; the comparison finds older ones.
     public static let revoked = 64
     /// Postings that one packet compares: a bit for each fits the answer.
@@ -42,10 +47,10 @@ public enum InvoiceContract {
   public static let contract = Contract(
     name,
     methods: [
-      putBlue, putRed, putDetail, print, exchangePaper, lock, unlock, post, unpost, annul, ask,
-      reply, reportPayment,
+      reservingPutBlue, namingPutRed, putDetail, print, exchangePaper, lock, unlock, post, unpost,
+      annul, ask, reply, reportPayment,
     ] + invoices.common, codes: codes + relayedCodes,
-    assets: invoices.assets + messageAssets + [questions], registers: [(name, issuer)],
+    assets: invoices.assets + messageAssets + [questions, names], registers: [(name, issuer)],
     messages: [
       ShareMessage.self, RefuseMessage.self, StatusMessage.self, RequestMessage.self,
       CheckMessage.self, LockMessage.self, UnlockMessage.self, PostMessage.self, UnpostMessage.self,

@@ -12,7 +12,7 @@ extension InvoiceState {
   /// A posting that is being revoked is not settled. Neither is that of another chain's unit, since
   /// only its own chain asks the place.
   public func isSettled(_ posting: InvoicePosting) -> Bool {
-    posting.chain.isEmpty && !posting.hasPassage
+    posting.chain.isEmpty && !posting.hasPassage && posting.transfer == .none
       && (!posting.hasPlace || posting.place.status == .acknowledged)
   }
 
@@ -22,7 +22,11 @@ extension InvoiceState {
     guard posting.place.wasAcknowledged || posting.place.hasPassage else { return }
     var kept = InvoicePosting()
     (kept.postingID, kept.unit, kept.place) = (posting.postingID, posting.unit, posting.place)
-    revoked = revoked.suffix(InvoiceContract.Limit.revoked - 1) + [kept]
+    let own = revoked.indices.filter { !revokedByUnit || revoked[$0].unit == kept.unit }
+    for index in own.dropLast(InvoiceContract.Limit.revoked - 1).reversed() {
+      revoked.remove(at: index)
+    }
+    revoked.append(kept)
   }
 
   /// Where a unit's revoked posting is kept.

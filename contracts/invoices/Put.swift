@@ -8,18 +8,40 @@ extension InvoiceContract {
   /// I4. A blue invoice is not negative, of the issuer's region and register, and recorded once.
   static let putBlue = Method(
     "putBlue", roles: [issuer], arguments: InvoicePutBlue.self,
+    touches: assets(ofBlue:),
+    perform: { (call, scope) throws(Refusal) in try scope.putBlue(call) })
+
+  /// I31, Z7. The invoice takes its name in all spellings, and meets its settlement. This is a form
+  /// of its own, as an amendment would decode each call twice.
+  static let reservingPutBlue = Method(
+    "putBlue", roles: [issuer], arguments: InvoicePutBlue.self,
     touches: { call in
-      [invoices.asset(call.facts.name), Member.asset(call.owner)]
-        + invoices.lists(of: call.subjects, call.facts)
+      assets(ofBlue: call) + spellings(of: call.facts.name)
+        + (SettlementContract.number(statedBy: call.facts).map { [$0] } ?? [])
     },
+    derives: { call, state in SettlementContract.partners(of: call.facts, state) },
     perform: { (call, scope) throws(Refusal) in
-      guard call.facts.amountFen >= 0 else {
-        throw Refusal(
-          Records.malformed, field: "facts.amount_fen", value: "\(call.facts.amountFen)")
-      }
-      let invoice = try scope.newInvoice(
-        call.facts, owner: call.owner, call.content, call.subjects)
-      try scope.put(invoice, "putBlue", call.subjects)
+      let annulled = scope.value(of: invoices.asset(call.facts.name), as: InvoiceState.self)
+      try scope.putBlue(call)
+      try scope.checkKeeper(naming: call.subjects)
+      try scope.takeName(call.facts.name)
+      try scope.reserve(for: call.facts, formerly: annulled?.link.settlement ?? "")
+    }
+  ).since(2, replacing: putBlue)
+
+  @Sendable private static func assets(ofBlue call: InvoicePutBlue) -> [AssetID] {
+    [invoices.asset(call.facts.name), Member.asset(call.owner)]
+      + invoices.lists(of: call.subjects, call.facts)
+  }
+
+  /// I31. A red invoice takes its name as a blue one does.
+  static let namingPutRed = putRed.amended(
+    in: 2, InvoicePutRed.self, touches: { call in spellings(of: call.facts.name) },
+    derives: { call, state in otherSpelling(of: call.facts.name, state) },
+    perform: { (call, scope, former) throws(Refusal) in
+      try former(&scope)
+      try scope.checkKeeper(naming: call.subjects)
+      try scope.takeName(call.facts.name)
     })
 
   /// I5. A red invoice reverses a blue one of the same institution, payer, owner and amount, once,
@@ -77,6 +99,21 @@ extension InvoiceContract {
 }
 
 extension CallScope {
+  fileprivate mutating func putBlue(_ call: InvoicePutBlue) throws(Refusal) {
+    guard call.facts.amountFen >= 0 else {
+      throw Refusal(Records.malformed, field: "facts.amount_fen", value: "\(call.facts.amountFen)")
+    }
+    let invoice = try newInvoice(call.facts, owner: call.owner, call.content, call.subjects)
+    try put(invoice, "putBlue", call.subjects)
+  }
+
+  /// J5. Without the index key a member can only make tags up.
+  fileprivate func checkKeeper(naming subjects: RecordSubjects) throws(Refusal) {
+    guard caller.isKeeper || subjects.subjects.isEmpty && subjects.elements.isEmpty else {
+      throw Refusal(Records.notKeeper, field: "subjects", value: caller.id)
+    }
+  }
+
   fileprivate func newInvoice(
     _ facts: InvoiceFacts, owner: String, _ content: RecordContent, _ subjects: RecordSubjects
   ) throws(Refusal) -> InvoiceState {
@@ -104,6 +141,8 @@ extension CallScope {
     invoice.facts = facts
     invoice.head.after = known.map { $0.head.after + 1 } ?? 0
     invoice.revoked = known?.revoked ?? []
+    invoice.revokedByUnit = known?.revokedByUnit ?? false
+    if let known, known.hasUpload { invoice.upload = known.upload }
     invoice.head.owner = owner.id
     invoice.head.contents = [content.sealed(by: caller)]
     return invoice

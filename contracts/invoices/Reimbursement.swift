@@ -52,9 +52,13 @@ extension InvoiceContract {
     touches: { call in [asset(code: call.code, number: call.number)] },
     perform: { (call, scope) throws(Refusal) in
       var (asset, state) = try scope.invoice(call.code, call.number)
-      // I12. See `UnpostMessage`.
-      if state.head.hasOrigin, call.postingID.namesClaim { throw state.isOfOtherChain }
       let unit = scope.unit(ofPosting: call.postingID, in: state)
+      // I12. See `UnpostMessage`.
+      if state.head.hasOrigin, call.postingID.namesClaim,
+        !state.isOnlyHere(call.postingID, of: unit)
+      {
+        throw state.isOfOtherChain
+      }
       state.revokePosting(at: try state.revocablePosting(call.postingID, of: unit))
       try scope.write(state, of: invoices, at: asset, "unpost", details: call)
     })
@@ -73,6 +77,7 @@ extension CallScope {
         value: "\(expiry), the block has \(timeMs)")
     }
     try invoice.checkUsable()
+    try checkKeptHere(invoice)
     try checkNotHeld(invoice, except: unit)
     if let hold = hold(of: invoice) {
       if hold.hasPassage { throw hold.passage.isUnderWay }
@@ -118,12 +123,11 @@ extension CallScope {
       throw invoice.postings[index].isPosted(again: amount)
     }
     try invoice.checkUsable()
+    try checkKeptHere(invoice)
     try checkSubject(invoice)
     try checkNotHeld(invoice, except: unit)
     try invoice.checkRemaining(amount)
-    guard invoice.postings.count < InvoiceContract.Limit.postings else {
-      throw Refusal(.tooLarge, field: "postings", value: "\(invoice.postings.count)")
-    }
+    try checkRoom(forPostingOf: unit, in: invoice)
     _ = try invoice.takeTurn(of: unit)
     var posting = InvoicePosting()
     posting.postingID = id
@@ -136,6 +140,7 @@ extension CallScope {
     let register = standing.registers.register(InvoiceContract.name, for: invoice.facts.name)
     if unit.chain.isEmpty, let place = register?.place, !place.isEmpty {
       posting.place.name = place
+      if rules > 1 { invoice.revokedByUnit = true }
     }
     invoice.postings.append(posting)
   }

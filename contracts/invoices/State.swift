@@ -25,11 +25,13 @@ extension InvoiceState: Recorded {
   public var postedFen: Int64 { postings.reduce(0) { $0 + $1.amountFen } }
 
   /// What the pooled fund paid when the treatment was settled: nobody reimburses that again. The
-  /// invoice states it, or else the settlement that it was linked to.
+  /// invoice states it, or else the settlement that it was linked to. A reservation or an upload
+  /// with a larger share counts instead.
   public var fundFen: Int64 {
     let stated = facts.hasSettled && facts.settled.pooledFen != 0
     let fen = stated ? facts.settled.pooledFen : link.pooledFen
-    return min(max(0, fen), max(0, facts.amountFen))
+    let reserved = max(link.reserved ? link.pooledFen : 0, upload.pooledFen)
+    return min(max(0, fen, reserved), max(0, facts.amountFen))
   }
 
   /// What can still be posted, by all units together.

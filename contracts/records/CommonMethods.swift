@@ -30,9 +30,7 @@ extension RecordKind {
           throw Refusal(Records.alreadyReader, field: "member", value: member.id)
         }
         record.head.removeReader(Party(id: member.id))
-        guard record.head.readers.count < Records.Limit.readers else {
-          throw Refusal(.tooLarge, field: "readers", value: "\(record.head.readers.count)")
-        }
+        try scope.checkRoom(forReaderOf: [], in: record.head)
         var reader = RecordReader()
         reader.member = member.id
         reader.by = scope.caller.id

@@ -272,7 +272,7 @@ extension CallScope {
   }
 
   /// J6. Takes out of a list's sums what a record gave before, and adds what it gives now.
-  private mutating func change(
+  mutating func change(
     _ list: AssetID, _ operation: String, _ record: AssetID, from old: [Int64]?, to new: [Int64]?
   ) throws(Refusal) {
     var totals = value(of: list, as: RecordTotals.self) ?? RecordTotals()

@@ -90,7 +90,7 @@ extension RelayContract {
   }
 
   /// The packet that a proof is about, if it can be read at all.
-  private static func arriving(_ proof: [UInt8]) -> [RelayPacket] {
+  static func arriving(_ proof: [UInt8]) -> [RelayPacket] {
     guard let proof = try? WireValueProof(relayed: proof, field: "proof"),
       let sent = try? RelaySentPacket(relayed: proof.value.octets, field: "proof.value")
     else { return [] }

@@ -131,12 +131,12 @@ extension InvoiceState {
   fileprivate var isSettled: Bool { !link.settlement.isEmpty && link.differing.isEmpty }
 
   /// Whether the invoice states the number of a settlement.
-  func names(_ settlement: String) -> Bool {
+  public func names(_ settlement: String) -> Bool {
     !facts.settled.id.isEmpty && settlement.split(separator: ":").last == facts.settled.id[...]
   }
 
   /// Z5. What comparing both gives. What the invoice does not state, nobody can compare.
-  func link(to settlement: SettlementFacts, named name: String) -> InvoiceLink {
+  public func link(to settlement: SettlementFacts, named name: String) -> InvoiceLink {
     let stated = facts.settled
     let number = name.split(separator: ":").last.map(String.init) ?? ""
     let comparisons: [(name: String, isStated: Bool, agrees: Bool)] = [

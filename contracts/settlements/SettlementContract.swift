@@ -3,7 +3,7 @@ internal import Wire
 
 /// Settlements (结算): what the fund and the person each paid for a treatment.
 ///
-/// Rules Z1 to Z6 are in docs/spec/27-settlements.md; README.md lists methods, roles and codes.
+/// Rules Z1 to Z10 are in docs/spec/27-settlements.md; README.md lists methods, roles and codes.
 public enum SettlementContract {
   /// What calls name.
   public static let name = "settlement"
@@ -28,19 +28,25 @@ public enum SettlementContract {
   public static let contract = Contract(
     name,
     methods: [
-      settlements.put(
-        SettlementPut.self, by: settler, to: .settled, effect: checkPayer,
-        check: { facts throws(Refusal) in try facts.check() }),
+      reserving(
+        settlements.put(
+          SettlementPut.self, by: settler, to: .settled, effect: checkPayer,
+          check: { facts throws(Refusal) in try facts.check() })),
       settlements.step("confirm", by: .role(settler), [.settled], to: .confirmed),
       end("void", [.settled], to: .void),
       end("revoke", valid, to: .revoked),
       end("refund", valid, to: .refunded),
-      link,
-      settlements.annul(besides: { _, state, _ in invoice(of: state) }, effect: freeInvoice),
+      reservingLink, reserve, decide, confirmDecision,
+      releasing(
+        settlements.annul(besides: { _, state, _ in invoice(of: state) }, effect: freeInvoice),
+        RecordAnnul.self),
       settlements.adopt,
     ] + settlements.common,
-    codes: [sharesDiffer, otherInvoice, posted, claimed, known, unknown],
-    assets: settlements.assets
+    codes: [
+      sharesDiffer, otherInvoice, posted, claimed, known, unknown, shareOutside, exceedsInvoice,
+      notProposed, notReserved,
+    ],
+    assets: settlements.assets + reservationAssets
       + ["settlement.sent", "settlement.received"].map { namespace in
         .restricted(namespace, permits: { $0.asker.carriesPackets })
       },
@@ -68,9 +74,10 @@ public enum SettlementContract {
   private static func end(
     _ step: String, _ statuses: [SettlementState.Status], to status: SettlementState.Status
   ) -> Method {
-    settlements.step(
-      step, by: .role(settler), statuses, to: status,
-      besides: { _, state, _ in invoice(of: state) }, effect: endInvoice)
+    releasing(
+      settlements.step(
+        step, by: .role(settler), statuses, to: status,
+        besides: { _, state, _ in invoice(of: state) }, effect: endInvoice), RecordStep.self)
   }
 
   /// The lists of an institution's days in a month.
@@ -99,6 +106,17 @@ public enum SettlementContract {
     "settlement.known", "a settlement of this id was uploaded: upload the next one")
   static let unknown = Refusal.Code(
     "settlement.unknown", "no settlement of this id is uploaded and in force")
+  static let shareOutside = Refusal.Code(
+    "settlement.share_outside",
+    "no share but 'other' is negative, and no fund pays more than the total: correct the amounts")
+  static let exceedsInvoice = Refusal.Code(
+    "settlement.exceeds_invoice",
+    "the fund's share and the postings exceed the invoice: revoke a posting or the settlement")
+  static let notProposed = Refusal.Code(
+    "settlement.not_proposed",
+    "no settler has proposed this since the last comparison: 'yilian settlement decide'")
+  static let notReserved = Refusal.Code(
+    "settlement.not_reserved", "have it compared first: 'yilian settlement reserve'")
 }
 
 extension SettlementState.Status: RecordStatus {}
@@ -150,4 +168,7 @@ package enum SettlementMethods {
   private static let contract = SettlementContract.contract
 
   package static let link = MethodHandle<SettlementLink>(contract, "link")
+  package static let reserve = MethodHandle<SettlementLink>(contract, "reserve")
+  package static let decide = MethodHandle<SettlementDecide>(contract, "decide")
+  package static let confirmDecision = MethodHandle<SettlementDecide>(contract, "confirmDecision")
 }

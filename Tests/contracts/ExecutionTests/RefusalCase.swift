@@ -29,6 +29,6 @@ struct RefusalCase: CustomTestStringConvertible, Sendable {
 
   static let all =
     recording + wellFormedness + reimbursement + authorisation + uses + status + governance
-    + changes + evidence + settlements
+    + changes + evidence + settlements + pairs
     + publications + accounts + consents + archives + statements + claims + funds + fourEyes
 }

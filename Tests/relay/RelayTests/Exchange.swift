@@ -26,12 +26,15 @@ final class Exchange {
 
   /// Joins a further chain, which takes all invoices from there, to the finance chain of another
   /// exchange.
-  init(joining third: RelayChain, to exchange: Exchange, over channel: String) throws {
+  init(joining third: RelayChain, to exchange: Exchange, over channel: String, range: String = "")
+    throws
+  {
     crossing = exchange.crossing
     self.channel = channel
     finance = exchange.finance
     province = third
-    let register = WireRegister.with { ($0.kind, $0.chain) = ("invoice", finance.id.data) }
+    var register = WireRegister.with { ($0.kind, $0.chain) = ("invoice", finance.id.data) }
+    register.prefix = range
     for (chain, other) in [(finance, third), (third, finance)] {
       var terms = crossing.terms(from: chain, to: other)
       terms.id = channel

@@ -699,6 +699,8 @@ extension Schema {
       11 use yilian.invoices.v1.Use of an invoice of another chain: as that told last
       12 link yilian.invoices.v1.Link 票据关联: to the settlement that paid a part of it
       13 revoked *yilian.invoices.v1.Posting postings that ended here, and that their place still holds
+      14 upload yilian.invoices.v1.Upload the settlement that another chain uploaded, until it is revoked
+      15 revokedByUnit bool `revoked` has a bound for each unit
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
       1 REVERSED - 已冲红: a red invoice ended it
@@ -708,6 +710,15 @@ extension Schema {
       2 differing *string fields that do not agree, as JSON names them
       3 pooledFen sint64 what the pooled fund paid, as the settlement has it
       4 ended bool the settlement was revoked, refunded or voided since
+      5 reserved bool the larger of both fund's shares limits postings
+      6 accepted *string differences that a settler and a reviewer accepted
+    message yilian.invoices.v1.Upload
+      1 id string
+      2 chain bytes
+      3 pooledFen sint64
+    message yilian.invoices.v1.SharedName
+      1 spelling string the invoice's name, if it is spelt otherwise
+      2 settlements *string that named the invoice before it came, one of each institution
     message yilian.invoices.v1.Turn
       1 unit string organisation
       2 count uint32
@@ -748,6 +759,11 @@ extension Schema {
       8 place yilian.invoices.v1.Place if the invoice's register named one when a unit of this chain posted
       9 payment yilian.invoices.v1.Payment once the unit has reported it
       10 claim string the approved claim that rests on it; of a MAKE_UP, the claim that it corrects
+      11 transfer yilian.invoices.v1.Posting.Transfer if it was made before the origin's share replaced this chain's record
+    enum yilian.invoices.v1.Posting.Transfer
+      0 NONE -
+      1 DUE - 待移交: the invoice's origin has yet to acknowledge it
+      2 OVERPAID - 多付: the origin refused it
     message yilian.invoices.v1.Place
       1 name string
       2 status yilian.invoices.v1.Place.Status
@@ -1245,12 +1261,35 @@ extension Schema {
     message yilian.settlements.v1.Link
       1 record string the settlement
       2 invoice string CODE:NUMBER
+    message yilian.settlements.v1.Decide
+      1 record string the settlement
+      2 invoice string CODE:NUMBER; empty to accept that another settlement has the same number
+      3 verdict yilian.settlements.v1.Decide.Verdict
+      4 reason string
+      5 operator string
+    enum yilian.settlements.v1.Decide.Verdict
+      0 NONE -
+      1 ACCEPT - 认可: they are a pair, and the settlement counts
+      2 RELEASE - 解除: they are no pair
+    message yilian.settlements.v1.Pair
+      1 invoice string that it was compared with last
+      2 differing *string why it counts in no month and no claim
+      3 named string the invoice that its settler named later, as from a voucher
+      4 released *string invoices that are not its own, in their ten-digit spelling
+      5 distinct bool it counts although another settlement has its number
+      6 proposal yilian.settlements.v1.Decide that waits for a reviewer
+      7 proposer string
+      8 linked bool `link` was called for this comparison
+    message yilian.settlements.v1.Number
+      1 settlement string that has the number
+      2 invoice string that states it
     message yilian.settlements.v1.State
       1 head yilian.records.v1.Head
       2 facts yilian.settlements.v1.Facts
       3 status yilian.settlements.v1.State.Status
       4 invoice string that agrees with it
       5 claims *string 已报销申报: an approved claim, once more for each MAKE_UP of it
+      6 pair yilian.settlements.v1.Pair absent until it has made its reservation
     enum yilian.settlements.v1.State.Status
       0 SETTLED - 已结算
       1 CONFIRMED - 确认交易

@@ -227,6 +227,8 @@ extension InvoiceState: WireMessage {
     if let value = reader.message(11, InvoiceUse.self) { self.use = value }
     if let value = reader.message(12, InvoiceLink.self) { self.link = value }
     while let value = reader.message(13, InvoicePosting.self) { self.revoked.append(value) }
+    if let value = reader.message(14, InvoiceUpload.self) { self.upload = value }
+    if let value = reader.bool(15) { self.revokedByUnit = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -243,6 +245,8 @@ extension InvoiceState: WireMessage {
     if self.hasUse { writer.message(11, self.use) }
     if self.hasLink { writer.message(12, self.link) }
     for value in self.revoked { writer.message(13, value) }
+    if self.hasUpload { writer.message(14, self.upload) }
+    writer.bool(15, self.revokedByUnit)
   }
 }
 
@@ -252,6 +256,8 @@ extension InvoiceLink: WireMessage {
     while let value = reader.string(2, evenEmpty: true) { self.differing.append(value) }
     if let value = reader.sint64(3) { self.pooledFen = value }
     if let value = reader.bool(4) { self.ended = value }
+    if let value = reader.bool(5) { self.reserved = value }
+    while let value = reader.string(6, evenEmpty: true) { self.accepted.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -259,6 +265,34 @@ extension InvoiceLink: WireMessage {
     for value in self.differing { writer.string(2, value, evenEmpty: true) }
     writer.sint64(3, self.pooledFen)
     writer.bool(4, self.ended)
+    writer.bool(5, self.reserved)
+    for value in self.accepted { writer.string(6, value, evenEmpty: true) }
+  }
+}
+
+extension InvoiceUpload: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.id = value }
+    if let value = reader.data(2) { self.chain = value }
+    if let value = reader.sint64(3) { self.pooledFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.id)
+    writer.data(2, self.chain)
+    writer.sint64(3, self.pooledFen)
+  }
+}
+
+extension InvoiceSharedName: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.spelling = value }
+    while let value = reader.string(2, evenEmpty: true) { self.settlements.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.spelling)
+    for value in self.settlements { writer.string(2, value, evenEmpty: true) }
   }
 }
 
@@ -362,6 +396,7 @@ extension InvoicePosting: WireMessage {
     if let value = reader.message(8, InvoicePlace.self) { self.place = value }
     if let value = reader.message(9, InvoicePayment.self) { self.payment = value }
     if let value = reader.string(10) { self.claim = value }
+    if let value = reader.enumeration(11, Swift.type(of: self.transfer)) { self.transfer = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -375,6 +410,7 @@ extension InvoicePosting: WireMessage {
     if self.hasPlace { writer.message(8, self.place) }
     if self.hasPayment { writer.message(9, self.payment) }
     writer.string(10, self.claim)
+    writer.enumeration(11, self.transfer)
   }
 }
 

@@ -514,6 +514,22 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
     set {_uniqueStorage()._revoked = newValue}
   }
 
+  /// the settlement that another chain uploaded, until it is revoked
+  public var upload: InvoiceUpload {
+    get {_storage._upload ?? InvoiceUpload()}
+    set {_uniqueStorage()._upload = newValue}
+  }
+  /// Returns true if `upload` has been explicitly set.
+  public var hasUpload: Bool {_storage._upload != nil}
+  /// Clears the value of `upload`. Subsequent reads from it will return its default value.
+  public mutating func clearUpload() {_uniqueStorage()._upload = nil}
+
+  /// `revoked` has a bound for each unit
+  public var revokedByUnit: Bool {
+    get {_storage._revokedByUnit}
+    set {_uniqueStorage()._revokedByUnit = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -579,6 +595,46 @@ public nonisolated struct InvoiceLink: Sendable {
 
   /// the settlement was revoked, refunded or voided since
   public var ended: Bool = false
+
+  /// the larger of both fund's shares limits postings
+  public var reserved: Bool = false
+
+  /// differences that a settler and a reviewer accepted
+  public var accepted: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The fund's share by a settlement that another chain recorded.
+public nonisolated struct InvoiceUpload: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var id: String = String()
+
+  public var chain: Data = Data()
+
+  public var pooledFen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `invoice.name`, whose key is the ten-digit spelling.
+public nonisolated struct InvoiceSharedName: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the invoice's name, if it is spelt otherwise
+  public var spelling: String = String()
+
+  /// that named the invoice before it came, one of each institution
+  public var settlements: [String] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -778,7 +834,55 @@ public nonisolated struct InvoicePosting: @unchecked Sendable {
     set {_uniqueStorage()._claim = newValue}
   }
 
+  /// if it was made before the origin's share replaced this chain's record
+  public var transfer: InvoicePosting.Transfer {
+    get {_storage._transfer}
+    set {_uniqueStorage()._transfer = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated enum Transfer: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+    case none // = 0
+
+    /// 待移交: the invoice's origin has yet to acknowledge it
+    case due // = 1
+
+    /// 多付: the origin refused it
+    case overpaid // = 2
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .none
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .none
+      case 1: self = .due
+      case 2: self = .overpaid
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .none: return 0
+      case .due: return 1
+      case .overpaid: return 2
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [InvoicePosting.Transfer] = [
+      .none,
+      .due,
+      .overpaid,
+    ]
+
+  }
 
   public init() {}
 
@@ -1680,7 +1784,7 @@ nonisolated extension InvoicePayment: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1696,6 +1800,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _use: InvoiceUse? = nil
     var _link: InvoiceLink? = nil
     var _revoked: [InvoicePosting] = []
+    var _upload: InvoiceUpload? = nil
+    var _revokedByUnit: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1719,6 +1825,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _use = source._use
       _link = source._link
       _revoked = source._revoked
+      _upload = source._upload
+      _revokedByUnit = source._revokedByUnit
     }
   }
 
@@ -1750,6 +1858,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 11: try { try decoder.decodeSingularMessageField(value: &_storage._use) }()
         case 12: try { try decoder.decodeSingularMessageField(value: &_storage._link) }()
         case 13: try { try decoder.decodeRepeatedMessageField(value: &_storage._revoked) }()
+        case 14: try { try decoder.decodeSingularMessageField(value: &_storage._upload) }()
+        case 15: try { try decoder.decodeSingularBoolField(value: &_storage._revokedByUnit) }()
         default: break
         }
       }
@@ -1801,6 +1911,12 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       if !_storage._revoked.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._revoked, fieldNumber: 13)
       }
+      try { if let v = _storage._upload {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 14)
+      } }()
+      if _storage._revokedByUnit != false {
+        try visitor.visitSingularBoolField(value: _storage._revokedByUnit, fieldNumber: 15)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1823,6 +1939,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._use != rhs_storage._use {return false}
         if _storage._link != rhs_storage._link {return false}
         if _storage._revoked != rhs_storage._revoked {return false}
+        if _storage._upload != rhs_storage._upload {return false}
+        if _storage._revokedByUnit != rhs_storage._revokedByUnit {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1838,7 +1956,7 @@ nonisolated extension InvoiceState.Status: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Link"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}differing\0\u{3}pooled_fen\0\u{1}ended\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}differing\0\u{3}pooled_fen\0\u{1}ended\0\u{1}reserved\0\u{1}accepted\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1850,6 +1968,8 @@ nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._Message
       case 2: try { try decoder.decodeRepeatedStringField(value: &self.differing) }()
       case 3: try { try decoder.decodeSingularSInt64Field(value: &self.pooledFen) }()
       case 4: try { try decoder.decodeSingularBoolField(value: &self.ended) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.reserved) }()
+      case 6: try { try decoder.decodeRepeatedStringField(value: &self.accepted) }()
       default: break
       }
     }
@@ -1868,6 +1988,12 @@ nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._Message
     if self.ended != false {
       try visitor.visitSingularBoolField(value: self.ended, fieldNumber: 4)
     }
+    if self.reserved != false {
+      try visitor.visitSingularBoolField(value: self.reserved, fieldNumber: 5)
+    }
+    if !self.accepted.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.accepted, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1876,6 +2002,83 @@ nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.differing != rhs.differing {return false}
     if lhs.pooledFen != rhs.pooledFen {return false}
     if lhs.ended != rhs.ended {return false}
+    if lhs.reserved != rhs.reserved {return false}
+    if lhs.accepted != rhs.accepted {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceUpload: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Upload"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}chain\0\u{3}pooled_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.id) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.pooledFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.id.isEmpty {
+      try visitor.visitSingularStringField(value: self.id, fieldNumber: 1)
+    }
+    if !self.chain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 2)
+    }
+    if self.pooledFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.pooledFen, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceUpload, rhs: InvoiceUpload) -> Bool {
+    if lhs.id != rhs.id {return false}
+    if lhs.chain != rhs.chain {return false}
+    if lhs.pooledFen != rhs.pooledFen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".SharedName"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}spelling\0\u{1}settlements\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.spelling) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.settlements) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.spelling.isEmpty {
+      try visitor.visitSingularStringField(value: self.spelling, fieldNumber: 1)
+    }
+    if !self.settlements.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.settlements, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceSharedName, rhs: InvoiceSharedName) -> Bool {
+    if lhs.spelling != rhs.spelling {return false}
+    if lhs.settlements != rhs.settlements {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2132,7 +2335,7 @@ nonisolated extension InvoiceHold: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Posting"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}posting_id\0\u{1}unit\0\u{1}member\0\u{3}amount_fen\0\u{3}time_ms\0\u{1}chain\0\u{1}passage\0\u{1}place\0\u{1}payment\0\u{1}claim\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}posting_id\0\u{1}unit\0\u{1}member\0\u{3}amount_fen\0\u{3}time_ms\0\u{1}chain\0\u{1}passage\0\u{1}place\0\u{1}payment\0\u{1}claim\0\u{1}transfer\0")
 
   fileprivate class _StorageClass {
     var _postingID: String = String()
@@ -2145,6 +2348,7 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
     var _place: InvoicePlace? = nil
     var _payment: InvoicePayment? = nil
     var _claim: String = String()
+    var _transfer: InvoicePosting.Transfer = .none
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2165,6 +2369,7 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
       _place = source._place
       _payment = source._payment
       _claim = source._claim
+      _transfer = source._transfer
     }
   }
 
@@ -2193,6 +2398,7 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
         case 8: try { try decoder.decodeSingularMessageField(value: &_storage._place) }()
         case 9: try { try decoder.decodeSingularMessageField(value: &_storage._payment) }()
         case 10: try { try decoder.decodeSingularStringField(value: &_storage._claim) }()
+        case 11: try { try decoder.decodeSingularEnumField(value: &_storage._transfer) }()
         default: break
         }
       }
@@ -2235,6 +2441,9 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
       if !_storage._claim.isEmpty {
         try visitor.visitSingularStringField(value: _storage._claim, fieldNumber: 10)
       }
+      if _storage._transfer != .none {
+        try visitor.visitSingularEnumField(value: _storage._transfer, fieldNumber: 11)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2254,6 +2463,7 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
         if _storage._place != rhs_storage._place {return false}
         if _storage._payment != rhs_storage._payment {return false}
         if _storage._claim != rhs_storage._claim {return false}
+        if _storage._transfer != rhs_storage._transfer {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -2261,6 +2471,10 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
+}
+
+nonisolated extension InvoicePosting.Transfer: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0NONE\0\u{1}DUE\0\u{1}OVERPAID\0")
 }
 
 nonisolated extension InvoicePlace: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -81,7 +81,7 @@ extension InvoiceAct {
     _ origin: InvoiceState, _ packet: RelayPacket, _ outcome: RelayAcknowledgement
   ) -> InvoiceState {
     var invoice = origin
-    conclude(&invoice, packet)
+    if !invoice.settleTransfer(packet, outcome) { conclude(&invoice, packet) }
     invoice.settleReport(packet, outcome)
     return invoice
   }
@@ -90,7 +90,7 @@ extension InvoiceAct {
     _ origin: InvoiceState, _ packet: RelayPacket, because outcome: RelayAcknowledgement
   ) -> InvoiceState {
     var invoice = origin
-    release(&invoice, packet)
+    if !invoice.settleTransfer(packet, outcome) { release(&invoice, packet) }
     invoice.settleReport(packet, outcome)
     return invoice
   }

@@ -94,11 +94,12 @@ enum ShareMessage: PlainMessage {
       // The origin gave the name to the right invoice, which may concern somebody else. Postings
       // that are under way end at the new one.
       (invoice.postings, invoice.revoked) = (former.postings, former.revoked)
+      invoice.revokedByUnit = former.revokedByUnit
       former.status = .annulled
       try scope.append(
         to: asset(share.facts), Annulment.method, value: former, closed: RecordSubjects(),
         details: packet.name)
-    } else if let before {
+    } else if let before, before.head.hasOrigin || scope.rules == 1 {
       let isSame = before.facts.encoded == share.facts.encoded
       guard share.again > 0, isSame, before.head.origin.chain == packet.sourceChain else {
         throw Refusal(
@@ -115,6 +116,7 @@ enum ShareMessage: PlainMessage {
       let blue = try scope.reverse((share.blueCode, share.blueNumber), by: &invoice)
       try scope.putReversed(blue, by: invoice)
     }
+    if let before, !before.head.hasOrigin { try scope.replace(before, by: &invoice, packet) }
     return invoice
   }
 

@@ -35,9 +35,7 @@ enum AuthoriseMessage: InvoiceAct {
     if invoice.head.reader(grantee) != nil {
       throw Refusal(Records.alreadyReader, field: "grantee", value: "\(grantee)")
     }
-    guard invoice.head.readers.count < Records.Limit.readers else {
-      throw Refusal(.tooLarge, field: "readers", value: "\(invoice.head.readers.count)")
-    }
+    try scope.checkRoom(forReaderOf: chain, in: invoice.head)
     var kept = RecordReader()
     kept.by = packet.sender
     kept.member = grant.grantee

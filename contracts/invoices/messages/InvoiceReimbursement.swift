@@ -131,9 +131,14 @@ enum PostMessage: InvoiceAct {
     try packet.checkUnit(post.unit, scope)
     let unit = Party(id: post.unit)
     if invoice.posting(post.postingID, of: unit) != nil {
-      let posting = invoice.postings[try invoice.ownPosting(post.postingID, of: unit)]
+      let index = try invoice.ownPosting(post.postingID, of: unit)
+      let posting = invoice.postings[index]
       guard posting.amountFen == post.amountFen else {
         throw Refusal(InvoiceContract.duplicatePosting, field: "posting_id", value: post.postingID)
+      }
+      if posting.transfer != .none {
+        try packet.checkHub(invoice)
+        invoice.postings[index].passage = packet.passage(ending: false)
       }
       return
     }
@@ -193,6 +198,10 @@ enum UnpostMessage: InvoiceAct {
     let mustCount = invoice.head.hasOrigin && unpost.postingID.namesClaim
     guard mustCount || invoice.posting(unpost.postingID, of: unit) != nil else { return }
     let index = try invoice.revocablePosting(unpost.postingID, of: unit)
+    // I32. The origin does not have it: `unpost` ends it here.
+    guard invoice.postings[index].transfer == .none else {
+      throw Refusal(RelayContract.otherFacts, field: "packet.body", value: unpost.postingID)
+    }
     invoice.postings[index].passage = packet.passage(ending: true)
   }
 

@@ -64,6 +64,60 @@ extension SettlementLink: WireMessage {
   }
 }
 
+extension SettlementDecide: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.string(2) { self.invoice = value }
+    if let value = reader.enumeration(3, Swift.type(of: self.verdict)) { self.verdict = value }
+    if let value = reader.string(4) { self.reason = value }
+    if let value = reader.string(5) { self.operator = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.string(2, self.invoice)
+    writer.enumeration(3, self.verdict)
+    writer.string(4, self.reason)
+    writer.string(5, self.operator)
+  }
+}
+
+extension SettlementPair: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.invoice = value }
+    while let value = reader.string(2, evenEmpty: true) { self.differing.append(value) }
+    if let value = reader.string(3) { self.named = value }
+    while let value = reader.string(4, evenEmpty: true) { self.released.append(value) }
+    if let value = reader.bool(5) { self.distinct = value }
+    if let value = reader.message(6, SettlementDecide.self) { self.proposal = value }
+    if let value = reader.string(7) { self.proposer = value }
+    if let value = reader.bool(8) { self.linked = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.invoice)
+    for value in self.differing { writer.string(2, value, evenEmpty: true) }
+    writer.string(3, self.named)
+    for value in self.released { writer.string(4, value, evenEmpty: true) }
+    writer.bool(5, self.distinct)
+    if self.hasProposal { writer.message(6, self.proposal) }
+    writer.string(7, self.proposer)
+    writer.bool(8, self.linked)
+  }
+}
+
+extension SettlementNumber: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.settlement = value }
+    if let value = reader.string(2) { self.invoice = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.settlement)
+    writer.string(2, self.invoice)
+  }
+}
+
 extension SettlementState: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.message(1, RecordHead.self) { self.head = value }
@@ -71,6 +125,7 @@ extension SettlementState: WireMessage {
     if let value = reader.enumeration(3, Swift.type(of: self.status)) { self.status = value }
     if let value = reader.string(4) { self.invoice = value }
     while let value = reader.string(5, evenEmpty: true) { self.claims.append(value) }
+    if let value = reader.message(6, SettlementPair.self) { self.pair = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -79,5 +134,6 @@ extension SettlementState: WireMessage {
     writer.enumeration(3, self.status)
     writer.string(4, self.invoice)
     for value in self.claims { writer.string(5, value, evenEmpty: true) }
+    if self.hasPair { writer.message(6, self.pair) }
   }
 }

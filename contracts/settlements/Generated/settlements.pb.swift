@@ -122,6 +122,131 @@ public nonisolated struct SettlementLink: Sendable {
   public init() {}
 }
 
+/// What a settler proposes and a reviewer confirms about a settlement and an invoice.
+public nonisolated struct SettlementDecide: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the settlement
+  public var record: String = String()
+
+  /// CODE:NUMBER; empty to accept that another settlement has the same number
+  public var invoice: String = String()
+
+  public var verdict: SettlementDecide.Verdict = .none
+
+  public var reason: String = String()
+
+  public var `operator`: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated enum Verdict: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+    case none // = 0
+
+    /// 认可: they are a pair, and the settlement counts
+    case accept // = 1
+
+    /// 解除: they are no pair
+    case release // = 2
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .none
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .none
+      case 1: self = .accept
+      case 2: self = .release
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .none: return 0
+      case .accept: return 1
+      case .release: return 2
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [SettlementDecide.Verdict] = [
+      .none,
+      .accept,
+      .release,
+    ]
+
+  }
+
+  public init() {}
+}
+
+/// How a settlement stands with its invoice (票实核对).
+public nonisolated struct SettlementPair: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// that it was compared with last
+  public var invoice: String = String()
+
+  /// why it counts in no month and no claim
+  public var differing: [String] = []
+
+  /// the invoice that its settler named later, as from a voucher
+  public var named: String = String()
+
+  /// invoices that are not its own, in their ten-digit spelling
+  public var released: [String] = []
+
+  /// it counts although another settlement has its number
+  public var distinct: Bool = false
+
+  /// that waits for a reviewer
+  public var proposal: SettlementDecide {
+    get {_proposal ?? SettlementDecide()}
+    set {_proposal = newValue}
+  }
+  /// Returns true if `proposal` has been explicitly set.
+  public var hasProposal: Bool {self._proposal != nil}
+  /// Clears the value of `proposal`. Subsequent reads from it will return its default value.
+  public mutating func clearProposal() {self._proposal = nil}
+
+  public var proposer: String = String()
+
+  /// `link` was called for this comparison
+  public var linked: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _proposal: SettlementDecide? = nil
+}
+
+/// The value of an asset in namespace `settlement.number`, whose key is INSTITUTION:NUMBER.
+public nonisolated struct SettlementNumber: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// that has the number
+  public var settlement: String = String()
+
+  /// that states it
+  public var invoice: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 /// The value of an asset in namespace `settlement`.
 public nonisolated struct SettlementState: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -162,6 +287,16 @@ public nonisolated struct SettlementState: @unchecked Sendable {
     get {_storage._claims}
     set {_uniqueStorage()._claims = newValue}
   }
+
+  /// absent until it has made its reservation
+  public var pair: SettlementPair {
+    get {_storage._pair ?? SettlementPair()}
+    set {_uniqueStorage()._pair = newValue}
+  }
+  /// Returns true if `pair` has been explicitly set.
+  public var hasPair: Bool {_storage._pair != nil}
+  /// Clears the value of `pair`. Subsequent reads from it will return its default value.
+  public mutating func clearPair() {_uniqueStorage()._pair = nil}
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -443,9 +578,167 @@ nonisolated extension SettlementLink: SwiftProtobuf.Message, SwiftProtobuf._Mess
   }
 }
 
+nonisolated extension SettlementDecide: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Decide"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}invoice\0\u{1}verdict\0\u{1}reason\0\u{1}operator\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
+      case 3: try { try decoder.decodeSingularEnumField(value: &self.verdict) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if !self.invoice.isEmpty {
+      try visitor.visitSingularStringField(value: self.invoice, fieldNumber: 2)
+    }
+    if self.verdict != .none {
+      try visitor.visitSingularEnumField(value: self.verdict, fieldNumber: 3)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 4)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementDecide, rhs: SettlementDecide) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.invoice != rhs.invoice {return false}
+    if lhs.verdict != rhs.verdict {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementDecide.Verdict: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0NONE\0\u{1}ACCEPT\0\u{1}RELEASE\0")
+}
+
+nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Pair"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.differing) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.named) }()
+      case 4: try { try decoder.decodeRepeatedStringField(value: &self.released) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.distinct) }()
+      case 6: try { try decoder.decodeSingularMessageField(value: &self._proposal) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.proposer) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.linked) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.invoice.isEmpty {
+      try visitor.visitSingularStringField(value: self.invoice, fieldNumber: 1)
+    }
+    if !self.differing.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.differing, fieldNumber: 2)
+    }
+    if !self.named.isEmpty {
+      try visitor.visitSingularStringField(value: self.named, fieldNumber: 3)
+    }
+    if !self.released.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.released, fieldNumber: 4)
+    }
+    if self.distinct != false {
+      try visitor.visitSingularBoolField(value: self.distinct, fieldNumber: 5)
+    }
+    try { if let v = self._proposal {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+    } }()
+    if !self.proposer.isEmpty {
+      try visitor.visitSingularStringField(value: self.proposer, fieldNumber: 7)
+    }
+    if self.linked != false {
+      try visitor.visitSingularBoolField(value: self.linked, fieldNumber: 8)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementPair, rhs: SettlementPair) -> Bool {
+    if lhs.invoice != rhs.invoice {return false}
+    if lhs.differing != rhs.differing {return false}
+    if lhs.named != rhs.named {return false}
+    if lhs.released != rhs.released {return false}
+    if lhs.distinct != rhs.distinct {return false}
+    if lhs._proposal != rhs._proposal {return false}
+    if lhs.proposer != rhs.proposer {return false}
+    if lhs.linked != rhs.linked {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Number"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}invoice\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.settlement) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.settlement.isEmpty {
+      try visitor.visitSingularStringField(value: self.settlement, fieldNumber: 1)
+    }
+    if !self.invoice.isEmpty {
+      try visitor.visitSingularStringField(value: self.invoice, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementNumber, rhs: SettlementNumber) -> Bool {
+    if lhs.settlement != rhs.settlement {return false}
+    if lhs.invoice != rhs.invoice {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}invoice\0\u{1}claims\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}invoice\0\u{1}claims\0\u{1}pair\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -453,6 +746,7 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _status: SettlementState.Status = .settled
     var _invoice: String = String()
     var _claims: [String] = []
+    var _pair: SettlementPair? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -468,6 +762,7 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _status = source._status
       _invoice = source._invoice
       _claims = source._claims
+      _pair = source._pair
     }
   }
 
@@ -491,6 +786,7 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 3: try { try decoder.decodeSingularEnumField(value: &_storage._status) }()
         case 4: try { try decoder.decodeSingularStringField(value: &_storage._invoice) }()
         case 5: try { try decoder.decodeRepeatedStringField(value: &_storage._claims) }()
+        case 6: try { try decoder.decodeSingularMessageField(value: &_storage._pair) }()
         default: break
         }
       }
@@ -518,6 +814,9 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
       if !_storage._claims.isEmpty {
         try visitor.visitRepeatedStringField(value: _storage._claims, fieldNumber: 5)
       }
+      try { if let v = _storage._pair {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -532,6 +831,7 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._status != rhs_storage._status {return false}
         if _storage._invoice != rhs_storage._invoice {return false}
         if _storage._claims != rhs_storage._claims {return false}
+        if _storage._pair != rhs_storage._pair {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -70,6 +70,7 @@ enum UploadMessage: SettlementMessage {
     guard before == nil else {
       throw Refusal(SettlementContract.known, field: "packet.body.id", value: settlement.id)
     }
+    try scope.reserveShare(of: settlement, in: invoice, packet)
     var state = SettlementUploadState()
     state.facts = settlement
     state.origin = packet.sourceChain
@@ -122,6 +123,7 @@ enum UploadRevocation: SettlementMessage {
     else {
       throw Refusal(SettlementContract.unknown, field: "packet.body.id", value: settlement.id)
     }
+    try scope.freeShare(of: settlement, packet)
     state.status = .revoked
     state.channel = packet.channel
     state.sequence = packet.sequence

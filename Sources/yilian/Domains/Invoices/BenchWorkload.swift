@@ -73,7 +73,8 @@ struct BenchWorkload: Sendable {
     var put = InvoicePutBlue()
     put.facts.code = "BENCH\(run)"
     let number = Self.numbers.next()
-    put.facts.number = "\(number)"
+    // Ten digits, as national numbers have.
+    put.facts.number = "\(1_000_000_000 + number)"
     // Four amounts, each with a day of its own: searches have common values that never meet.
     put.facts.amountFen = 94_860 + Int64(number % 4)
     put.facts.issueDate = 20_250_810 + UInt32(number % 4)
