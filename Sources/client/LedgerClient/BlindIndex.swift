@@ -58,10 +58,23 @@ public struct BlindIndex: Sendable {
       return nil
     }
     let long = digits[..<6] + [1, 9] + digits[6...]
+    return long.map(String.init).joined() + checkDigit(of: Array(long))
+  }
+
+  /// Whether a text has the form of an identity number, but not its check digit.
+  package static func hasWrongCheckDigit(_ identifier: String) -> Bool {
+    let text = normalised(identifier)
+    let digits = text.utf8.dropLast().map { Int($0) - 0x30 }
+    guard digits.count == 17, digits.allSatisfy({ 0...9 ~= $0 }),
+      18...20 ~= digits[6] * 10 + digits[7]
+    else { return false }
+    return !text.hasSuffix(checkDigit(of: digits))
+  }
+
+  private static func checkDigit(of digits: [Int]) -> String {
     let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2]
-    let rest = zip(long, weights).reduce(0) { $0 + $1.0 * $1.1 } % 11
-    return long.map(String.init).joined()
-      + ["1", "0", "X", "9", "8", "7", "6", "5", "4", "3", "2"][rest]
+    let rest = zip(digits, weights).reduce(0) { $0 + $1.0 * $1.1 } % 11
+    return ["1", "0", "X", "9", "8", "7", "6", "5", "4", "3", "2"][rest]
   }
 
   /// C7. The identifier without blanks and what cannot be seen, in upper case, and with ordinary

@@ -46,6 +46,7 @@ struct OpenChannel: AsyncParsableCommand {
       let terms = try change.terms(id, await ledger.terms(id).terms, of: ledger.genesis)
       let isCompared = options.chain != nil || !other.other.isEmpty
       let registers = isCompared ? try await missingRegisters(of: terms, on: ledger) : []
+      let ceded = try await ceded(by: registers, on: ledger)
       let decision = try await JointDecision(on: ledger, json: json).set(
         terms, with: registers, hours: deadline
       ) {
@@ -53,8 +54,37 @@ struct OpenChannel: AsyncParsableCommand {
         for register in registers where !json { Terminal.print(register.words) }
         return try await connection.governors(on: ledger)
       }
-      try show(terms, decision, json: json)
+      try show(terms, decision, ceded: ceded, json: json)
     }
+  }
+
+  /// Lists the invoices that this chain recorded in the ranges that it is about to accept.
+  private func ceded(by registers: [WireRegister], on ledger: RemoteLedger) async throws
+    -> CededInvoices?
+  {
+    guard !registers.isEmpty else { return nil }
+    let own = try await ledger.registers().registers
+    guard CededInvoices.arePossible(by: registers, among: own) else { return nil }
+    let tell: (Words) -> Void = { json ? Terminal.error($0) : Terminal.print($0) }
+    if connection.namesMember {
+      let member = try await ledger.member(connection.identity().member)
+      guard member.roles.contains(ExportOptions.auditor) || !member.wrappedIndexKey.isEmpty else {
+        tell(
+          "not checked: this chain may have recorded invoices in the other chain's ranges. Only an "
+            + "auditor or an index-key holder sees them")
+        return nil
+      }
+    }
+    let ceded = try await CededInvoices(by: registers, among: own, on: ledger)
+    guard ceded.count > 0 else { return ceded }
+    for name in ceded.names where !json { Terminal.print("ceded", "invoice/\(name)") }
+    tell(
+      try await ledger.hasReservations()
+        ? "\(ceded.count) invoices of this chain are in the other chain's ranges: they cannot be "
+          + "reimbursed here until that chain shares them"
+        : "\(ceded.count) invoices of this chain are in the other chain's ranges: version 1 of "
+          + "the rules lets both chains reimburse them")
+    return ceded
   }
 
   /// Ranges that the other chain records and this one does not know of: as that chain has them now
@@ -189,8 +219,11 @@ struct TermsOptions: ParsableArguments {
 }
 
 /// Shows what became of a channel's terms.
-private func show(_ terms: WireChannelRecord, _ decision: DecisionView?, json: Bool) throws {
+private func show(
+  _ terms: WireChannelRecord, _ decision: DecisionView?, ceded: CededInvoices? = nil, json: Bool
+) throws {
   var view = TermsView(terms)
+  view.ceded = ceded
   view.decision = decision
   if json { return try Terminal.json(view) }
   if let missing = decision?.missing { Terminal.print(missing) }

@@ -28,6 +28,8 @@ struct TermsView: Encodable {
   var gateway: String?
   /// Set by the command that has the terms decided.
   var decision: DecisionView?
+  /// The invoices of this chain in the ranges that the decision accepts.
+  var ceded: CededInvoices?
 
   init(_ terms: WireChannelRecord) {
     channel = terms.id

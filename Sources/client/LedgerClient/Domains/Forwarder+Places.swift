@@ -16,6 +16,12 @@ public struct PlaceComparison: Sendable {
   public var disputed: [InvoiceComparedPosting] = []
   /// Those of which the place said nothing in time, or whose report could not be sent.
   public var unanswered = 0
+  /// How many the place confirmed.
+  public var confirmed: Int = 0
+  /// Those that it did not confirm, whether their new reports were answered or not.
+  public var differing: [InvoiceComparedPosting] = []
+  /// Those that it gave no verdict on: it was silent, or a report is due or under way.
+  public var notCompared: [InvoiceComparedPosting] = []
 }
 
 extension Forwarder {
@@ -144,6 +150,7 @@ extension Forwarder {
       let page = Array(reported[start...].prefix(Self.pageCount))
       guard found.unanswered == 0 else {
         found.unanswered += page.count
+        found.notCompared += page
         continue
       }
       try await compare(page, as: "\(name)-\(start / Self.pageCount)", patience, into: &found)
@@ -160,13 +167,19 @@ extension Forwarder {
     var differing = expected.filter(isDisputed).map(\.report.entry)
     let asked = expected.filter { !isDisputed($0) }.map(\.report.entry)
     found.compared += expected.count
+    let known = Set(expected.map { Self.name(of: $0.report.entry) })
+    found.notCompared += names.filter { !known.contains(Self.name(of: $0)) }
     for question in InvoiceComparison.asking(about: asked, as: name) {
       guard found.unanswered == 0, let answer = try await ask(question, patience) else {
         found.unanswered += question.entries.count
+        found.notCompared += question.entries
         continue
       }
-      differing += question.differing(by: answer)
+      let unconfirmed = question.differing(by: answer)
+      found.confirmed += question.entries.count - unconfirmed.count
+      differing += unconfirmed
     }
+    found.differing += differing
     let repairs = try await repair(differing, patience)
     found.unanswered += repairs.unanswered
     for repaired in try await expectations(repairs.answered) {
@@ -176,6 +189,10 @@ extension Forwarder {
         found.repaired.append(repaired.report.entry)
       }
     }
+  }
+
+  private static func name(of entry: InvoiceComparedPosting) -> [String] {
+    [entry.code, entry.number, entry.unit, entry.postingID]
   }
 
   /// The place's answer; `nil` if it refuses the question or is silent.

@@ -174,6 +174,9 @@ package struct RecordImport<Kind: RecordDomain> {
         refuse(place, FileFault(refused), record: record.call.draft.name)
       }
       for note in record.notes { show("note", note) }
+      for person in record.persons where person.part != .unit {
+        if let note = person.identifier.checkDigitNote { show("note", "\(place): \(note)") }
+      }
     }
     if submitter.rehearsalMs == nil {
       let there = batch.indices.filter { verdicts[$0] == nil || agreed[$0] }.map {

@@ -132,12 +132,29 @@ package struct InvoiceRecorder: Sendable {
   /// Records invoices; one that is there with another file is for the last round.
   private func submit(_ batch: [Sealed], _ done: inout Done) async throws {
     let calls = batch.map(\.call)
-    let links = await ledger.links(of: batch.map(\.invoice))
+    let links = ledger.mayHaveUnreserved ? await ledger.links(of: batch.map(\.invoice)) : []
     let receipts = try await ledger.submit(
       calls.map(\.call) + links, attachments: calls.flatMap(\.attachments), by: identity)
     let outcomes = zip(batch, receipts).map { ($0, ReceiptOutcome($1)) }
     for start in stride(from: 0, to: outcomes.count, by: Self.openedCount) {
       await note(outcomes[start...].prefix(Self.openedCount), &done)
+    }
+    await noteDifferences(of: outcomes.filter(\.1.done).map(\.0.invoice), &done)
+  }
+
+  /// Notes where invoices differ from the settlements whose numbers they state.
+  private func noteDifferences(of invoices: [Invoice], _ done: inout Done) async {
+    let stating = invoices.map { ledger.facts(of: $0) }.filter { !$0.settled.id.isEmpty }
+    // A member may record invoices that it may not ask for.
+    guard !stating.isEmpty,
+      let states = try? await ledger.messages(InvoiceState.self, of: stating.map(\.asset))
+    else { return }
+    for case let state? in states {
+      guard let difference = state.link.words(state.asset.key) else { continue }
+      let name = "\(state.facts.code) \(state.facts.number)"
+      for index in done.rows.indices where done.rows[index].invoice == name {
+        done.rows[index].notes.append("they differ: \(difference)")
+      }
     }
   }
 
@@ -302,6 +319,7 @@ package struct InvoiceRecorder: Sendable {
     row.yuan = invoice.map { "\($0.totalAmount)" }
     row.issueDate = invoice.map { "\($0.issueDate)" }
     row.notes = invoice?.notes.map(\.description) ?? []
+    if let note = invoice?.payer.identifier?.checkDigitNote { row.notes.append("\(note)") }
     if outcome.done { row.height = outcome.height } else { row.fault = FileFault(outcome) }
     return row
   }

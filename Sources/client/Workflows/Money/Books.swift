@@ -11,6 +11,8 @@ package protocol Books: Sendable {
   func bytes(of assets: [AssetID]) async throws -> [[UInt8]?]
   /// All events of an asset from a height on, the oldest first.
   func events(of asset: AssetID, since height: UInt64) async throws -> [AssetEvent]
+  /// For each settlement the tag of its person, where invoices may exist that never met it.
+  func persons(ofUnpaired settlements: [AssetID]) async throws -> [[UInt8]?]
 }
 
 extension RemoteLedger: Books {
@@ -29,9 +31,28 @@ extension RemoteLedger: Books {
     }
     return []
   }
+
+  package func persons(ofUnpaired settlements: [AssetID]) async throws -> [[UInt8]?] {
+    guard mayHaveUnreserved, !settlements.isEmpty else { return [] }
+    return try await allValues(of: settlements).map { value in
+      value?.subjects?.subjects.first { $0.part == .person }?.tag.octets
+    }
+  }
+
+  /// Whether the chain began with rules under which records made no reservations.
+  package var mayHaveUnreserved: Bool { genesis.settings.rulesVersion == 1 }
 }
 
 extension Books {
+  /// Books without tags find no invoice by its person.
+  package func persons(ofUnpaired settlements: [AssetID]) async throws -> [[UInt8]?] { [] }
+
+  /// Whether the chain's rules have invoices and settlements reserve each other.
+  package func hasReservations() async throws -> Bool {
+    let settings = try await bytes(of: [ChainSettings.asset]).first ?? nil
+    return try settings.map { try ChainSettings(decoding: $0).rulesVersion > 1 } ?? false
+  }
+
   /// The assets as messages, each under its key. Those that do not exist are left out.
   func read<Value: WireMessage>(
     _ type: Value.Type, _ assets: [AssetID]
@@ -56,7 +77,7 @@ extension Books {
   }
 }
 
-/// What an institution settled and claimed in a month, from 32 values.
+/// What an institution settled and claimed in a month, from 33 values.
 package struct InstitutionMonth: Sendable {
   /// The names of a list's sums, in their order.
   static let sums = BuiltinContracts.assets(in: "settlement.institution")?.sums ?? []
@@ -68,6 +89,8 @@ package struct InstitutionMonth: Sendable {
   let days: [(list: AssetID, totals: RecordTotals)]
   /// What approved monthly claims have asked for.
   let claimedFen: Int64
+  /// The list of the settlements that are held back; `nil` if none ever was.
+  let held: (list: AssetID, totals: RecordTotals)?
 
   /// - Parameter period: As yyyymm.
   package init(
@@ -76,7 +99,13 @@ package struct InstitutionMonth: Sendable {
     (self.institution, self.insurance, self.period) = (institution, insurance, period)
     let lists = SettlementContract.lists(of: institution, insurance: insurance, in: period)
     let year = ClaimContract.year(period / 100, of: institution, insurance: insurance)
-    let values = try await books.bytes(of: lists + [year])
+    let heldLists =
+      try await books.hasReservations()
+      ? [SettlementContract.held(of: institution, insurance: insurance, in: period)] : []
+    let values = try await books.bytes(of: lists + [year] + heldLists)
+    held = try zip(heldLists, values.suffix(1)).compactMap { list, bytes in
+      try bytes.map { (list, try RecordTotals(strict: $0, limit: Limits.valueBytes)) }
+    }.first
     days = try zip(lists, values).compactMap { list, bytes in
       try bytes.map { (list, try RecordTotals(strict: $0, limit: Limits.valueBytes)) }
     }
@@ -93,8 +122,16 @@ package struct InstitutionMonth: Sendable {
     return days.reduce(0) { $0 &+ ($1.totals.fen.dropFirst(place).first ?? 0) }
   }
 
+  /// The part of a sum that is held back.
+  func heldFen(_ sum: String) -> Int64 {
+    Self.sums.firstIndex(of: sum).flatMap { held?.totals.fen.dropFirst($0).first } ?? 0
+  }
+
+  /// A sum without the settlements that are held back.
+  func claimableFen(_ sum: String) -> Int64 { fen(sum) &- heldFen(sum) }
+
   /// What a further monthly claim asks for; below zero after settlements were revoked.
-  package var unclaimedFen: Int64 { fen("pooledFen") &- claimedFen }
+  package var unclaimedFen: Int64 { claimableFen("pooledFen") &- claimedFen }
 }
 
 extension InvoiceState {

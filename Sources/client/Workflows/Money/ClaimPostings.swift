@@ -109,7 +109,7 @@ extension RemoteLedger {
 }
 
 extension InvoiceState {
-  var asset: AssetID { InvoiceContract.asset(code: facts.code, number: facts.number) }
+  var asset: AssetID { facts.asset }
 
   /// The amount that can still be posted, as far as this chain knows of postings elsewhere.
   var postableFen: Int64 { max(0, remainingFen - max(0, use.postedFen - postedFen)) }

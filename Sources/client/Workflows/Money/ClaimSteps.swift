@@ -11,12 +11,14 @@ extension Session {
   private static let claimsAtOnce = 1_024
 
   /// Claims what an institution has settled in a month and not claimed yet (月结).
-  /// - Parameter updates: Replaces the figures of a claim that was returned.
+  /// - Parameters:
+  ///   - updates: Replaces the figures of a claim that was returned.
+  ///   - reserves: First has the month's settlements compared, which submits calls.
   package func claimMonth(
-    _ name: String, institution: String, insurance: String, period: UInt32, updates: Bool
+    _ name: String, institution: String, insurance: String, period: UInt32, updates: Bool,
+    reserves: Bool = true
   ) async throws -> (plan: Plan, askedFen: Int64) {
-    let month = try await InstitutionMonth(
-      institution, insurance: insurance, period: period, in: ledger)
+    let month = try await month(of: institution, insurance, period, reserving: reserves)
     let known = try await ledger.record(Claims.asset(name)).record as? ClaimState
     guard month.unclaimedFen != 0 || known != nil else {
       throw Objection("\(institution) has nothing left to claim for \(period)")
@@ -31,7 +33,7 @@ extension Session {
       $0.facts.insurance = insurance
       $0.facts.institution = institution
       $0.facts.period = period
-      $0.facts.totalFen = month.fen("totalFen")
+      $0.facts.totalFen = month.claimableFen("totalFen")
       $0.facts.askedFen = month.unclaimedFen
       $0.facts.date = known?.facts.date ?? today.number
     }

@@ -24,7 +24,8 @@ extension MoneyCheck {
         from: Funds.name, batches.filter { $0.value.facts.date == day }.tally(\.facts.totalFen))
     }
     try await check(batches)
-    if let form { try await check(form: form, batches.map(\.value)) }
+    guard let form else { return skip(Statements.name, words: "no payment form is named") }
+    try await check(form: form, batches.map(\.value))
   }
 
   /// Follows granted claims to their payments, and these to their batches.
@@ -78,6 +79,7 @@ extension MoneyCheck {
       compare(
         "claim/\(name)", "granted", claim.grantedFen, from: InvoiceContract.name,
         valid.reduce(0) { $0 + $1.postedFen(for: name) })
+      checkTransfers(of: valid, for: name)
     }
   }
 
@@ -92,7 +94,11 @@ extension MoneyCheck {
       Funds.name,
       words: "\(batches.count) with \(paid.count) payments made for \(Fen(rawValue: paid.fen)) "
         + "yuan, and \(waiting.count) waiting for \(Fen(rawValue: waiting.fen))")
-    if readsRecords { conclude(Payments.name, words: "each has the amount that its claims grant") }
+    if readsRecords {
+      conclude(Payments.name, words: "each has the amount that its claims grant")
+    } else {
+      skip(Payments.name, words: "the single payments of these batches: add --records")
+    }
     let budgets = batches.flatMap { name, batch in
       batch.items.map { batch.budget(of: $0, named: name) }
     }

@@ -20,9 +20,13 @@ package struct MoneyCheck: Sendable {
     /// The record or list, as `KIND/NAME`; the kind alone for many.
     package let record: String
     package let words: Words
+    /// Whether it is open because something was not compared.
+    package var notCompared: Bool = false
   }
 
   package private(set) var findings: [Finding] = []
+  /// The month's settlements, by what comparing each with its invoice gave.
+  package internal(set) var pairs: ComparisonCounts?
 
   let books: any Books
   let insurance: String
@@ -43,6 +47,18 @@ package struct MoneyCheck: Sendable {
 
   mutating func note(_ verdict: Finding.Verdict, _ record: String, words: Words) {
     findings.append(Finding(verdict: verdict, record: record, words: words))
+  }
+
+  /// The findings by their verdicts. Steps that are still to come are in none of the counts.
+  package var counts: ComparisonCounts {
+    ComparisonCounts(
+      agree: findings.count { $0.verdict == .agree }, differ: differences.count,
+      notCompared: findings.count(where: \.notCompared))
+  }
+
+  /// Names what the check could not compare, or was not asked to.
+  mutating func skip(_ record: String, words: Words) {
+    findings.append(Finding(verdict: .open, record: record, words: words, notCompared: true))
   }
 
   /// Says that a kind agrees, unless one of its records or lists differs.
@@ -86,24 +102,30 @@ extension MoneyCheck {
   package mutating func check(institution: String, today: CalendarDate) async throws {
     let month = try await InstitutionMonth(
       institution, insurance: insurance, period: period, in: books)
+    var settlements: Named<SettlementState> = []
     for day in month.days {
       let fen = day.totals.fen + Array(repeating: 0, count: InstitutionMonth.sums.count)
       let shares = fen[1...4].reduce(0, &+)
       compare("\(day.list)", "total", fen[0], from: "shares", shares)
-      if readsRecords || fen[0] != shares { try await check(day: day.list, day.totals) }
+      if readsRecords || fen[0] != shares {
+        settlements += try await check(day: day.list, day.totals)
+      }
     }
     conclude(
       Settlements.name,
       words: "\(month.count) in force for \(Fen(rawValue: month.fen("totalFen"))) yuan, of which "
         + "the pooled fund pays \(Fen(rawValue: month.fen("pooledFen")))")
-    if readsRecords { conclude(InvoiceContract.name, words: "each agrees with its settlement") }
+    try await checkInvoices(of: settlements, in: month)
     let claims = try await checkClaims(of: month)
     try await checkStatements(of: month, today: today)
     try await check(paymentsOf: claims)
   }
 
-  /// Adds up a day's settlements again, and compares each with its invoice.
-  private mutating func check(day list: AssetID, _ totals: RecordTotals) async throws {
+  /// Adds up a day's settlements again.
+  /// - Returns: Those in force.
+  private mutating func check(day list: AssetID, _ totals: RecordTotals) async throws
+    -> Named<SettlementState>
+  {
     let settlements = try await books.read(
       SettlementState.self, books.listed(in: [list]).map(Settlements.asset)
     ).filter { name, settlement in
@@ -121,30 +143,7 @@ extension MoneyCheck {
         from: Settlements.name,
         settlements.tally { $0.facts[keyPath: sum] })
     }
-    let named = settlements.map { name, settlement in
-      (
-        name, settlement.facts,
-        settlement.invoice.isEmpty ? settlement.facts.invoice : settlement.invoice
-      )
-    }.filter { !$0.2.isEmpty }
-    let invoices = Dictionary(
-      uniqueKeysWithValues: try await books.read(
-        InvoiceState.self, named.map { AssetID(namespace: InvoiceContract.name, key: $0.2) }))
-    for (name, facts, paper) in named {
-      let (record, settlement) = ("invoice/\(paper)", "settlement/\(name)")
-      guard let invoice = invoices[paper], !invoice.isAnnulled else {
-        note(.open, record, words: "\(settlement) names it, and it is not on this chain")
-        continue
-      }
-      compare(record, "amount", invoice.facts.amountFen, from: settlement, facts.totalFen)
-      if invoice.facts.hasSettled {
-        compare(
-          record, "pooled", invoice.facts.settled.pooledFen, from: settlement, facts.pooledFen)
-      }
-      if invoice.status == .reversed {
-        note(.differ, record, words: "it is reversed, and \(settlement) is in force")
-      }
-    }
+    return settlements
   }
 
   /// - Returns: The institution's granted claims of the month.
@@ -189,14 +188,17 @@ extension MoneyCheck {
         .open, Claims.name, words: "\(Fen(rawValue: month.unclaimedFen)) yuan are not claimed yet")
     }
     let record = "claim/\(claim)"
-    compare(record, "claimed", month.claimedFen, from: Settlements.name, month.fen("pooledFen"))
-    let changed = try await books.listed(in: month.days.map(\.list), since: height)
+    let claimable = month.claimableFen("pooledFen")
+    compare(record, "claimed", month.claimedFen, from: Settlements.name, claimable)
+    let lists = month.days.map(\.list) + (month.held.map { [$0.list] } ?? [])
+    let changed = try await books.listed(in: lists, since: height)
     for (name, settlement) in try await books.read(
       SettlementState.self, changed.map(Settlements.asset))
     {
+      let status: Words = settlement.isHeld ? "held back" : "\(settlement.statusName)"
       note(
         .differ, "settlement/\(name)",
-        words: "it is \(settlement.statusName) since \(record) was approved; the pooled fund's "
+        words: "it is \(status) since \(record) was approved; the pooled fund's "
           + "share is \(Fen(rawValue: settlement.facts.pooledFen)) yuan")
     }
   }
@@ -216,14 +218,21 @@ extension MoneyCheck {
         && facts.recipient == month.institution && facts.period == period
         && facts.insurance == insurance
     }
-    guard let (name, statement) = newest else { return }
+    guard let (name, statement) = newest else {
+      return skip(Statements.name, words: "there is no ledger statement of this month")
+    }
+    let unstated = InstitutionMonth.sums.filter { statement.tally(under: $0) == nil }
+    if !unstated.isEmpty {
+      skip("statement/\(name)", words: "it does not state \(unstated.joined(separator: ", "))")
+    }
+    guard unstated != InstitutionMonth.sums else { return }
     for sum in InstitutionMonth.sums {
       guard let stated = statement.tally(under: sum) else { continue }
       compare(
         "statement/\(name)", String(sum.dropLast(3)), stated, from: Settlements.name,
         FundTally(count: month.count, fen: month.fen(sum)))
     }
-    conclude(Statements.name, words: "\(name) has the sums of the settlements")
+    conclude(Statements.name, words: "the sums that \(name) states are those of the settlements")
   }
 }
 

@@ -22,6 +22,12 @@ package struct ReconciliationReport: Encodable {
   /// Settlements that differ, or that only one side has.
   package var settlements: [Difference] = []
   package var proven: ProvenState?
+  /// The sums that the file does not state.
+  package var unstated: [String] = []
+  /// Settlements in force that no file has a line for, and lines of another insurance.
+  package var notCompared: [String] = []
+  package var sumCounts: ComparisonCounts = ComparisonCounts()
+  package var settlementCounts: ComparisonCounts = ComparisonCounts()
 
   /// Compares sums. What the pooled fund and others paid is what funds paid (基金支付总额).
   mutating func compare(_ stated: Reconciliation, with totals: RecordTotals) {
@@ -30,6 +36,8 @@ package struct ReconciliationReport: Encodable {
     let fen = Dictionary(zip(sums ?? [], totals.fen)) { first, _ in first }
     if stated.count.map(UInt64.init(clamping:)) != count + cancelled {
       compare("结算笔数", stated.count.map { "\($0)" }, "\(totals.records)")
+    } else {
+      sumCounts.agree += 1
     }
     compare("医疗费总额", stated.total, fen["totalFen"] ?? 0)
     compare("基金支付总额", stated.fund, (fen["pooledFen"] ?? 0) + (fen["otherFen"] ?? 0))
@@ -41,7 +49,12 @@ package struct ReconciliationReport: Encodable {
   }
 
   private mutating func compare(_ name: String, _ stated: String?, _ ledger: String) {
-    guard let stated, stated != ledger else { return }
+    guard let stated else {
+      sumCounts.notCompared += 1
+      return unstated.append(name)
+    }
+    guard stated != ledger else { return sumCounts.agree += 1 }
+    sumCounts.differ += 1
     differing.append(Difference(name: name, stated: stated, ledger: ledger))
   }
 
@@ -59,8 +72,10 @@ package struct ReconciliationReport: Encodable {
         let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
           as? SettlementState
       else { continue }
-      ledger[String(number)] = record.isInForce ? record.facts.totalFen : 0
+      // Two regions may each have recorded the number.
+      ledger[String(number), default: 0] += record.isInForce ? record.facts.totalFen : 0
     }
+    settlementCounts.agree = stated.count { $0.value == ledger[$0.key] ?? 0 }
     for number in Set(stated.keys).union(ledger.keys).sorted()
     where stated[number] ?? 0 != ledger[number] ?? 0 {
       settlements.append(
@@ -92,9 +107,18 @@ extension RemoteLedger {
     let lists = Settlements.dailyLists(
       of: "institution", institution, insurance: insurance, from: from, to: stated.until ?? from)
     let listed = try await records(of: Settlements.name, in: lists)
-    guard let header = listed.header else { return report }
+    guard let header = listed.header else {
+      throw Objection("the file's period has no day: it ends before it begins")
+    }
     report.proven = ProvenState(header)
-    if let lines { try report.compare(lines, with: listed.records) }
+    if let lines {
+      try report.compare(lines, with: listed.records)
+    } else {
+      report.notCompared = listed.records.filter { value in
+        let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
+        return (record as? SettlementState)?.isInForce == true
+      }.map(\.asset.key)
+    }
     report.compare(stated, with: listed.totals)
     // Details may have all insurances of the day.
     for place in Set(listed.records.map { $0.asset.key.prefix(6) }) {
@@ -107,8 +131,11 @@ extension RemoteLedger {
         && "\(Fen(rawValue: other.facts.totalFen))" == line.stated
       {
         report.settlements.removeAll { $0.name == line.name }
+        report.notCompared.append("\(place):\(line.name)")
       }
     }
+    report.settlementCounts.differ = report.settlements.count
+    report.settlementCounts.notCompared = report.notCompared.count
     return report
   }
 }

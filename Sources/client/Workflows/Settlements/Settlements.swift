@@ -103,12 +103,51 @@ package enum Settlements: RecordDomain {
   package static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws
     -> [Words]
   {
-    let names = records.compactMap { ($0.call as? SettlementPut)?.facts.invoice }
+    let puts = records.compactMap { $0.call as? SettlementPut }
+    guard try await !ledger.hasReservations() else { return try await held(puts, on: ledger) }
     // A record that was refused may name anything.
-    let assets = names.compactMap { AssetID(named: "\(InvoiceContract.name)/\($0)") }
+    let assets = puts.compactMap { AssetID(named: "\(InvoiceContract.name)/\($0.facts.invoice)") }
     guard !assets.isEmpty else { return [] }
     return try await ledger.allValues(of: assets).compactMap(\.self).compactMap { value in
       try ledger.invoiceState(value.value).link.words(value.asset.key)
+    }
+  }
+
+  private static func held(_ puts: [SettlementPut], on ledger: RemoteLedger) async throws -> [Words]
+  {
+    let assets = puts.compactMap { AssetID(named: "\(name)/\($0.draft.name)") }
+    do {
+      return try await zip(assets, ledger.messages(SettlementState.self, of: assets))
+        .compactMap { asset, state in state?.difference(named: asset.key) }
+    } catch  where error.isNotPermitted {
+      return ["this member may not see all of these settlements: 'statement check' compares them"]
+    }
+  }
+}
+
+extension SettlementState {
+  /// Why it is held back; `nil` if it is not.
+  package func difference(named name: String) -> Words? {
+    guard isHeld else { return nil }
+    let labels = SettlementFacts.labels(of: pair.differing).listed
+    return pair.invoice.isEmpty
+      ? "settlement \(name): \(labels)" : "invoice \(pair.invoice) and settlement \(name): \(labels)"
+  }
+}
+
+extension SettlementFacts {
+  /// What forms call the fields that differ, and the other reasons in words.
+  package static func labels(of differing: [String]) -> [Words] {
+    let fields = Schema.fields(of: protoMessageName)
+    return differing.map { name in
+      switch PairFault(rawValue: name) {
+      case .otherInvoice: "the settlement belongs to another invoice"
+      case .otherSettlement: "another settlement has the invoice"
+      case .invoiceEnded: "the invoice is reversed, or its settlement has ended"
+      case .numberTwice: "another settlement of the institution has its number"
+      case .shares: "a share lies outside the total"
+      case nil: "\(fields.first { $0.name == name }?.label ?? name)"
+      }
     }
   }
 }
@@ -116,13 +155,10 @@ package enum Settlements: RecordDomain {
 extension InvoiceLink {
   /// Where the invoice of this name and its settlement differ; `nil` if they agree.
   package func words(_ invoice: String) -> Words? {
-    differing.isEmpty
-      ? nil : "invoice \(invoice) and settlement \(settlement): \(labels.joined(separator: ", "))"
+    let labels = SettlementFacts.labels(of: differing).listed
+    return differing.isEmpty ? nil : "invoice \(invoice) and settlement \(settlement): \(labels)"
   }
 
   /// What forms call the fields that differ.
-  package var labels: [String] {
-    let fields = Schema.fields(of: SettlementFacts.protoMessageName)
-    return differing.map { name in fields.first { $0.name == name }?.label ?? name }
-  }
+  package var labels: [String] { SettlementFacts.labels(of: differing).map { "\($0)" } }
 }

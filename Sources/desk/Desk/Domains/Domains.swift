@@ -55,13 +55,14 @@ extension Desk {
   ]
 
   func domainFollowers(_ rules: Rules) -> [Follower] {
-    [answeringUses] + (rules.linkLate ? [linkingLate] : [])
+    [answeringUses, transferring] + (rules.linkLate ? [linkingLate] : [])
+      + (rules.linkLate && ledger.mayHaveUnreserved ? [reserving] : [])
       + (rules.feedback == nil ? [] : [feedingBack])
   }
 }
 
 extension Rule {
-  static let ofDomains = [answerUses, linkLate, feedback]
+  static let ofDomains = [answerUses, linkLate, feedback, transfer]
 }
 
 extension Importer {

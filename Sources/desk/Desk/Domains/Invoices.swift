@@ -76,11 +76,12 @@ extension Desk {
   }
 
   /// Z4. Compares the member's invoices with their settlements where only the earlier of the two
-  /// names the other. An import links what it names itself.
+  /// names the other. An import links what it names itself, and version 2 of the rules links all.
   var linkingLate: Follower {
     follower("links", of: [Settlements.name, InvoiceContract.name]) { [self] events in
       let arrived = events.filter { ["put", "putBlue"].contains($0.event.operation) }
-      guard let last = arrived.last else { return }
+      guard let last = arrived.last, ledger.mayHaveUnreserved, try await !ledger.hasReservations()
+      else { return }
       while health.withLock({ $0.projected }) <= last.position {
         try await Task.sleep(for: .milliseconds(200))
       }

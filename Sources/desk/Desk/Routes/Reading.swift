@@ -24,6 +24,11 @@ extension Kind {
         filters[column.name + ending] = .schema(of: column.field)
       }
     }
+    if hasComparison {
+      filters[Self.comparison] = [
+        "type": "string", "enum": .texts(InvoiceVerdict.allCases.map(\.rawValue)),
+      ]
+    }
     return [
       Route(
         method: "GET", path: "/v1/\(name)", name: "\(name)Search",
@@ -64,6 +69,8 @@ extension Kind {
 extension Desk {
   /// Events of one answer.
   private static let eventsMax = 16_384
+  /// Records that one search by comparison reads. Its cursor leads on from there.
+  private static let comparedMax: Int = 16_384
 
   fileprivate func show(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let answer = try await ledger.value(of: kind.asset(call.key))
@@ -141,15 +148,36 @@ extension Desk {
       throw Problem.invalid(
         "text", "", remedy: "this desk keeps no texts of this kind: see rules.index")
     }
-    let hits = try await blocking { [projection] in
+    let wanted = try kind.comparison(of: call)
+    let most = wanted == nil ? limit : Self.comparedMax
+    var hits = try await blocking { [projection] in
       try projection.search(
-        kind.name, filters: filters, text: text?.text, before: cursor, limit: limit)
+        kind.name, filters: filters, text: text?.text, before: cursor, limit: most)
+    }
+    var next = hits.count == most ? hits.last?.position : nil
+    if let wanted {
+      hits = try await first(limit, of: hits, kind, that: wanted)
+      if hits.count == limit { next = hits.last?.position }
     }
     let (values, bundles) = try await visible(hits.map { kind.asset($0.key) })
     // The projection only suggests: it may be behind, or altered.
     let records = values.filter { filters.isEmpty || filters.allSatisfy(kind.row($0).passes) }
       .filter { text == nil || !readableContents(of: $0).isEmpty }
-    return (records, bundles, hits.count == limit ? "\(hits[limit - 1].position)" : nil)
+      .filter { wanted == nil || $0.comparison == wanted }
+    return (records, bundles, next.map { "\($0)" })
+  }
+
+  /// The projection has no column for a comparison, so the proven values decide.
+  private func first(
+    _ limit: Int, of hits: [Projection.Hit], _ kind: Kind, that wanted: InvoiceVerdict
+  ) async throws -> [Projection.Hit] {
+    var found: [Projection.Hit] = []
+    for page in hits.chunks(of: 1_024) where found.count < limit {
+      let values = try await visible(page.map { kind.asset($0.key) }).values
+      let keys = Set(values.filter { $0.comparison == wanted }.map(\.asset.key))
+      found += page.filter { keys.contains($0.key) }
+    }
+    return Array(found.prefix(limit))
   }
 
   fileprivate func list(_ list: AssetKind, of kind: Kind, _ call: Call) async throws -> WebResponse

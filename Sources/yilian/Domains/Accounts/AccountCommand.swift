@@ -66,6 +66,7 @@ struct OpenAccount: AsyncParsableCommand {
   var insurance = ""
 
   func run() async throws {
+    if let note = account.owner.person?.checkDigitNote { Terminal.error(note) }
     try await account.run(.open(region: place, insurance: insurance), done: "opened the account")
   }
 }

@@ -12,7 +12,7 @@ struct InvoiceCommand: ParsableCommand {
       ImportInvoices.self, ShowInvoice.self, ListInvoices.self, InvoiceTrail.self,
       AuthenticateInvoice.self, VoucherForInvoice.self,
       LockInvoice.self, UnlockInvoice.self, PostInvoice.self, UnpostInvoice.self,
-      ReportPayment.self, CheckInvoice.self, CompareInvoices.self,
+      ReportPayment.self, CheckInvoice.self, CompareInvoices.self, TransferPostings.self,
       PrintInvoice.self, ExchangePaper.self, AnnulInvoice.self, AuthoriseInvoice.self,
       RevokeInvoice.self, AttributeInvoice.self,
       ShareInvoices.self, RefuseInvoice.self, RequestInvoices.self, DialectCommand.self,

@@ -53,6 +53,8 @@ struct InvoiceView: Encodable {
   var settlement: String?
   var differs: [String]?
   var isSettlementEnded: Bool?
+  /// Differences that a settler and a reviewer accepted.
+  var accepted: [Words]?
   var postings: [Posting]
   var readers: [String]
   var proven: ProvenState
@@ -91,6 +93,7 @@ struct InvoiceView: Encodable {
       settlement = state.link.settlement
       differs = state.link.labels
       isSettlementEnded = state.link.ended
+      if !state.link.accepted.isEmpty { accepted = SettlementFacts.labels(of: state.link.accepted) }
     }
     postings = state.postings.map { posting in
       let payment = posting.payment
@@ -139,7 +142,9 @@ struct InvoiceView: Encodable {
     }
     if let fundYuan { rows.append(["paid by fund", "\(fundYuan) yuan"]) }
     rows.append(["posted", "\(postedYuan) yuan, \(remainingYuan) remain"])
-    if let settlement {
+    if let settlement, let accepted, isSettlementEnded != true {
+      rows.append(["settlement", "\(settlement) differs, which was accepted: \(accepted.listed)"])
+    } else if let settlement {
       let differing = (differs ?? []).joined(separator: ", ")
       rows.append([
         "settlement",
@@ -247,6 +252,8 @@ extension InvoicePosting {
   /// Why it is not settled; `nil` if nothing is in the way.
   fileprivate var obstacle: Words? {
     if hasPassage { return "packet \(passage.channel):\(passage.sequence) is under way" }
+    if transfer == .due { return "its origin has yet to get it: 'yilian invoice transfer'" }
+    if transfer == .overpaid { return "overpaid: its origin refused it" }
     guard hasPlace else { return nil }
     switch place.status {
     case .acknowledged: return nil

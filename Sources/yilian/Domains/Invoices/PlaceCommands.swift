@@ -116,7 +116,7 @@ struct CompareInvoices: LedgerCommand {
   @Flag(help: .json) var json = false
 
   private struct View: Encodable {
-    struct Posting: Encodable {
+    struct Posting: Encodable, Hashable {
       var invoice: String
       var unit: String
       var posting: String
@@ -130,6 +130,9 @@ struct CompareInvoices: LedgerCommand {
     var repaired: [Posting]
     var disputed: [Posting]
     var unanswered: Int
+    var differing: [Posting]
+    var notCompared: [Posting]
+    var counts: ComparisonCounts
   }
 
   func run(on ledger: RemoteLedger) async throws {
@@ -146,7 +149,12 @@ struct CompareInvoices: LedgerCommand {
     try show(
       View(
         compared: found.compared, repaired: found.repaired.map(View.Posting.init),
-        disputed: found.disputed.map(View.Posting.init), unanswered: found.unanswered))
+        disputed: found.disputed.map(View.Posting.init), unanswered: found.unanswered,
+        differing: found.differing.map(View.Posting.init),
+        notCompared: found.notCompared.map(View.Posting.init),
+        counts: ComparisonCounts(
+          agree: found.confirmed, differ: found.differing.count,
+          notCompared: found.notCompared.count)))
   }
 
   private func show(_ view: View) throws {
@@ -159,6 +167,14 @@ struct CompareInvoices: LedgerCommand {
       for one in view.disputed {
         Terminal.print("disputed: posting \(one.posting) of \(one.invoice) by \(one.unit)")
       }
+      let told = Set(view.repaired + view.disputed)
+      for one in view.differing where !told.contains(one) {
+        Terminal.print("differs: posting \(one.posting) of \(one.invoice) by \(one.unit)")
+      }
+      for one in view.notCompared {
+        Terminal.print("not compared: posting \(one.posting) of \(one.invoice) by \(one.unit)")
+      }
+      Terminal.print(view.counts.words)
       Terminal.print(
         "\(view.compared) compared, \(view.repaired.count) reported again, "
           + "\(view.disputed.count) disputed, \(view.unanswered) without an answer")

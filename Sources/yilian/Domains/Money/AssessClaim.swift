@@ -10,7 +10,10 @@ struct ClaimMonth: RecordCommand {
     commandName: "month",
     abstract: "Submits an institution's monthly claim (月结), as its proven lists make it.",
     discussion:
-      "It requests the pooled fund's share, less the amounts that approved claims requested.")
+      """
+      It requests the pooled fund's share, less the amounts that approved claims requested. \
+      Settlements that differ from their invoices are held back.
+      """)
 
   @OptionGroup var name: RecordName<Claims>
   @OptionGroup var connection: ConnectionOptions
@@ -27,7 +30,7 @@ struct ClaimMonth: RecordCommand {
   func run(in session: Session) async throws {
     let (plan, asked) = try await session.claimMonth(
       name.record, institution: institution, insurance: insurance, period: period.number,
-      updates: update)
+      updates: update, reserves: !options.rehearse)
     try await options.run(
       plan, in: session, done: "\(name.record) asks for \(Fen(rawValue: asked)) yuan")
   }

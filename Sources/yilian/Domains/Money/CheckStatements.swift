@@ -10,7 +10,8 @@ struct CheckStatements: LedgerCommand {
     discussion: """
       For an institution: settlements, claims, its ledger statement, payments and budgets. For a \
       bank: batches and budgets. Proven lists carry the sums, so single records are read only \
-      where sums differ, or with --records. Exit code 1: something differs.
+      where sums differ, or with --records. It counts what agrees, what differs and what it did \
+      not compare. Exit code 1: something differs.
       """)
 
   @OptionGroup var connection: ConnectionOptions
@@ -31,6 +32,9 @@ struct CheckStatements: LedgerCommand {
   private struct View: Encodable {
     var findings: [MoneyCheck.Finding]
     var proven: ProvenState
+    var counts: ComparisonCounts
+    /// An institution's settlements, each with its invoice.
+    var pairs: ComparisonCounts?
   }
 
   func validate() throws {
@@ -44,10 +48,15 @@ struct CheckStatements: LedgerCommand {
     // Records are read one after the other, so a step in between looks like a difference.
     if !check.differences.isEmpty { check = try await self.check(ledger) }
     let proven = ProvenState(try await ledger.registers().answer.header)
-    if json { try Terminal.json(View(findings: check.findings, proven: proven)) }
+    let view = View(
+      findings: check.findings, proven: proven, counts: check.counts, pairs: check.pairs)
+    if json { try Terminal.json(view) }
     for finding in check.findings where !json {
-      Terminal.print(finding.verdict.words, "\(finding.record): \(finding.words)")
+      let verdict = finding.notCompared ? "not compared" : finding.verdict.words
+      Terminal.print(verdict, "\(finding.record): \(finding.words)")
     }
+    if !json, let pairs = view.pairs { Terminal.print("pairs", pairs.words) }
+    if !json { Terminal.print("findings", view.counts.words) }
     if !json { Terminal.print("proven", proven.words) }
     guard check.differences.isEmpty else { throw Failure.refused("the sums do not agree") }
   }

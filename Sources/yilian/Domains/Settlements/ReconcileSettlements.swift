@@ -36,9 +36,13 @@ extension ReconciliationReport {
         "differ",
         "\(difference.name): \(difference.stated) stated, \(difference.ledger) on the ledger")
     }
-    if differing.isEmpty, settlements.isEmpty {
-      Terminal.print("agree", "\(count) settlements in force")
+    if differing.isEmpty, settlements.isEmpty, sumCounts.agree > 0 {
+      Terminal.print("agree", "the stated sums of \(count) settlements in force")
     }
+    for name in unstated { Terminal.print("not compared", "\(name): the file does not state it") }
+    for name in notCompared { Terminal.print("not compared", "settlement/\(name)") }
+    Terminal.print("sums", sumCounts.words)
+    Terminal.print("lines", settlementCounts.words)
     if let proven { Terminal.print("proven", proven.words) }
   }
 }

@@ -8,7 +8,10 @@ internal import Workflows
 struct SettlementCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "settlement", abstract: "Records, shows, compares and ends settlements (结算).",
-    subcommands: Settlements.commands + [LinkSettlement.self, ReconcileSettlements.self],
+    subcommands: Settlements.commands + [
+      LinkSettlement.self, ReserveSettlement.self, DecidePair.self, ConfirmPair.self,
+      UploadSettlement.self, ReconcileSettlements.self,
+    ],
     defaultSubcommand: StepRecord<Settlements>.self)
 }
 
@@ -29,6 +32,7 @@ struct LinkSettlement: RecordCommand {
       session.link(settlement: name.record, to: invoice.asset.key), in: session,
       done: "compared \(name.record) with \(invoice.text)", json: json)
     let state = try await session.ledger.invoice(code: invoice.code, number: invoice.number).state
+    if state == nil, !json { Terminal.print("not compared", "the invoice is reserved until it comes") }
     if let difference = state?.link.words(invoice.asset.key) {
       throw Failure.refused("they differ: \(difference)")
     }

@@ -1,0 +1,49 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wording
+
+extension Session {
+  /// An institution's month as a claim counts it.
+  /// - Parameter reserving: First makes the reservations that version 1 of the rules did not, and
+  ///   has the settlements compared again that are held back.
+  func month(
+    of institution: String, _ insurance: String, _ period: UInt32, reserving: Bool
+  ) async throws -> InstitutionMonth {
+    func read() async throws -> InstitutionMonth {
+      try await InstitutionMonth(institution, insurance: insurance, period: period, in: ledger)
+    }
+    var month = try await read()
+    if reserving, try await ledger.hasReservations() {
+      let lists = ledger.mayHaveUnreserved ? month.days.map(\.list) : month.held.map { [$0.list] }
+      for list in lists ?? [] { try await reserve(settlementsIn: list) }
+      if lists != nil { month = try await read() }
+    }
+    if let count = month.held?.totals.records, count > 0 {
+      let yuan = Fen(rawValue: month.heldFen("pooledFen"))
+      notify("\(count) settlements with \(yuan) yuan are held back: 'statement check' names them")
+    }
+    return month
+  }
+
+  private func reserve(settlementsIn list: AssetID) async throws {
+    let settlements = try await ledger.read(
+      SettlementState.self, ledger.listed(in: [list]).map(Settlements.asset)
+    ).filter { _, state in
+      state.isInForce && (!state.hasPair || state.invoice.isEmpty)
+    }
+    // Pairs that agreed come first, so that they keep their numbers.
+    let pairs = try await ledger.pairs(of: settlements).filter(\.needsReservation)
+    let sorted = pairs.filter(\.isLinked) + pairs.filter { !$0.isLinked }
+    try await reserve(sorted.map { ($0.name, $0.invoice?.facts.asset.key ?? "") })
+  }
+}
+
+extension SettlementPairing {
+  fileprivate var isLinked: Bool { !settlement.invoice.isEmpty }
+
+  fileprivate var needsReservation: Bool {
+    !settlement.hasPair || settlement.isHeld || invoice != nil
+  }
+}

@@ -1,0 +1,82 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+
+/// A settlement in force with its invoice, whether the ledger has linked them or not.
+struct SettlementPairing: Sendable {
+  let name: String
+  let settlement: SettlementState
+  /// `nil` if this chain has none.
+  var invoice: InvoiceState?
+
+  /// The invoice that it names or was compared with; empty if there is none.
+  var invoiceName: String {
+    invoice?.facts.asset.key
+      ?? (settlement.partner.isEmpty ? settlement.namedInvoice : settlement.partner)
+  }
+
+  /// What differs now, by the names that links have for it.
+  var differing: [String] {
+    guard !settlement.isHeld, let invoice else { return settlement.pair.differing }
+    let found = invoice.link(to: settlement.facts, named: name).differing
+    var differing = found.filter { !accepted.contains($0) }
+    let left = max(0, invoice.facts.amountFen - invoice.use.postedFen)
+    if settlement.facts.pooledFen > left, !found.contains("postings") { differing += ["postings"] }
+    if invoice.status == .reversed || invoice.isRed || invoice.link.ended {
+      differing.append(PairFault.invoiceEnded.rawValue)
+    } else if invoice.hasLink, invoice.link.settlement != name {
+      differing.append(PairFault.otherSettlement.rawValue)
+    }
+    return differing
+  }
+
+  /// The differences that a settler and a reviewer accepted.
+  var accepted: [String] { invoice?.link.settlement == name ? invoice?.link.accepted ?? [] : [] }
+}
+
+extension InvoiceFacts {
+  var asset: AssetID { InvoiceContract.asset(code: code, number: number) }
+}
+
+extension Books {
+  /// Finds each settlement's invoice: the one that it names, or one of its person's that names it.
+  func pairs(of settlements: Named<SettlementState>) async throws -> [SettlementPairing] {
+    var pairs = settlements.map { SettlementPairing(name: $0.name, settlement: $0.value) }
+    func spellings(_ name: String) -> [String] {
+      name.isEmpty ? [] : [name, InvoiceContract.tenDigitSpelling(of: name)]
+    }
+    let named = Dictionary(
+      uniqueKeysWithValues: try await invoices(pairs.flatMap { spellings($0.invoiceName) }))
+    for index in pairs.indices {
+      pairs[index].invoice = spellings(pairs[index].invoiceName).compactMap { named[$0] }.first
+    }
+    let unpaired = pairs.indices.filter { pairs[$0].invoice == nil }
+    let persons = try await persons(ofUnpaired: unpaired.map { Settlements.asset(pairs[$0].name) })
+    for case (let index, let person?) in zip(unpaired, persons) {
+      pairs[index].invoice = try await invoice(naming: pairs[index], of: person)
+    }
+    return pairs
+  }
+
+  private func invoices(_ names: [String]) async throws -> Named<InvoiceState> {
+    try await read(
+      InvoiceState.self, names.map { AssetID(namespace: InvoiceContract.name, key: $0) }
+    ).filter { !$0.value.isAnnulled }
+  }
+
+  /// An invoice is issued in the year of its settlement, or early in the next.
+  private func invoice(naming pair: SettlementPairing, of person: [UInt8]) async throws
+    -> InvoiceState?
+  {
+    let (facts, year) = (pair.settlement.facts, pair.settlement.facts.date / 10_000)
+    let lists = [year, year + 1].map {
+      Records.list(of: InvoiceContract.name, tag: person, year: $0)
+    }
+    let found = try await invoices(listed(in: lists)).filter { name, invoice in
+      let isNamed = invoice.names(pair.name) && invoice.facts.institution == facts.institution
+      return !invoice.isRed && !pair.settlement.isReleased(from: name)
+        && (isNamed || invoice.link.settlement == pair.name)
+    }.map(\.value)
+    return found.first { $0.status == .recorded } ?? found.first
+  }
+}

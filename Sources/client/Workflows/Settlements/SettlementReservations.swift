@@ -1,0 +1,144 @@
+package import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+package import LightVerifier
+internal import SwiftProtobuf
+internal import Wording
+
+/// How an invoice stands with its settlement (票实核对).
+package enum InvoiceVerdict: String, CaseIterable, Sendable {
+  case agrees = "AGREES"
+  case differs = "DIFFERS"
+  case notCompared = "NOT_COMPARED"
+
+  /// `nil` for an invoice that is red, reversed or annulled.
+  package init?(_ invoice: InvoiceState) {
+    guard invoice.status == .recorded, !invoice.isRed else { return nil }
+    let agrees = invoice.link.differing.isEmpty && !invoice.link.ended
+    self = !invoice.hasLink ? .notCompared : agrees ? .agrees : .differs
+  }
+
+  /// `nil` for a settlement that has ended.
+  package init?(_ settlement: SettlementState) {
+    guard settlement.isInForce else { return nil }
+    self = settlement.isHeld ? .differs : settlement.invoice.isEmpty ? .notCompared : .agrees
+  }
+}
+
+extension Session {
+  /// Calls under one signature: their derived assets fit an organisation's share of a block.
+  private static let reservationsAtOnce: Int = 256
+
+  /// Has a settlement, an invoice or both make their reservations, and be compared again.
+  package func reserve(settlement: String, invoice: String) -> Plan {
+    SettlementMethods.reserve {
+      $0.record = settlement
+      $0.invoice = invoice
+    }
+  }
+
+  /// The same for many. Records that have ended since they were read need no reservation.
+  func reserve(_ pairs: [(settlement: String, invoice: String)]) async throws {
+    for pairs in pairs.chunks(of: Self.reservationsAtOnce) {
+      let calls = pairs.flatMap { reserve(settlement: $0, invoice: $1).calls }
+      for case .refused(let refused) in try await ledger.submit(calls, by: identity).map(\.outcome)
+      where !refused.isDoneAlready
+        && !["record.not_found", "record.wrong_status"].contains(refused.code)
+      {
+        throw LedgerClientFault(refused)
+      }
+    }
+  }
+
+  /// Makes the reservations of the member's own records that version 1 of the rules recorded.
+  package func reserve(ownAmong records: [ProvenValue]) async throws {
+    var pairs: [(settlement: String, invoice: String)] = []
+    for value in records {
+      let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
+      guard record?.head.owner == identity.member else { continue }
+      if let settlement = record as? SettlementState, settlement.isInForce, !settlement.hasPair,
+        !settlement.head.hasOrigin
+      {
+        pairs.insert((value.asset.key, ""), at: settlement.invoice.isEmpty ? pairs.count : 0)
+      } else if let invoice = record as? InvoiceState, invoice.needsReservation {
+        pairs.append(("", value.asset.key))
+      }
+    }
+    try await reserve(pairs)
+  }
+
+  /// Proposes to accept a pair that differs, or to release its records from each other (差异处理).
+  /// - Parameter invoice: `nil` for the one that the settlement was compared with, or names.
+  package func decide(
+    _ verdict: SettlementDecide.Verdict, settlement name: String, invoice: String?,
+    _ decision: Decision
+  ) async throws -> Plan {
+    let settlement = try await ledger.existing(SettlementState.self, Settlements.asset(name))
+    let known = settlement.partner.isEmpty ? settlement.namedInvoice : settlement.partner
+    let isOfNumber = settlement.pair.differing == [PairFault.numberTwice.rawValue]
+    return SettlementMethods.decide {
+      $0.fill(verdict, name, invoice ?? (isOfNumber ? "" : known), decision)
+    }
+  }
+
+  /// Confirms a settler's proposal, which the reviewer must repeat (差异复核).
+  /// - Parameter invoice: `nil` for the one that the settlement was compared with, or names.
+  package func confirm(
+    _ verdict: SettlementDecide.Verdict, settlement name: String, invoice: String?,
+    _ decision: Decision
+  ) async throws -> Plan {
+    let proposal = try await decide(verdict, settlement: name, invoice: invoice, decision)
+    return try SettlementMethods.confirmDecision {
+      try $0.merge(serializedBytes: proposal.calls.first?.arguments ?? [])
+    }
+  }
+
+  /// Reserves a settlement's share of the fund at its invoice's origin (结算信息上传), or frees it.
+  package func upload(settlement name: String, revokes: Bool, over crossing: Crossing) async throws
+    -> Plan
+  {
+    let settlement = try await ledger.existing(SettlementState.self, Settlements.asset(name))
+    // An upload stands for a share that the fund has paid, and its revocation for one that it has not.
+    guard settlement.isInForce != revokes else {
+      throw LedgerClientFault.foreseen("record.wrong_status", "status", settlement.statusName)
+    }
+    let named = settlement.partner.isEmpty ? settlement.namedInvoice : settlement.partner
+    let invoice = named.split(separator: ":").map(String.init)
+    guard invoice.count == 2 else {
+      throw Objection("\(name) has no invoice: name it with 'yilian settlement link'")
+    }
+    var upload = SettlementUpload()
+    upload.id = String(name.drop { $0 != ":" }.dropFirst())
+    upload.unit = try await member().organisation
+    upload.code = invoice[0]
+    upload.number = invoice[1]
+    upload.amountFen = settlement.facts.pooledFen
+    let type = revokes ? "settlement.revoke" : "settlement.upload"
+    return try await packet(type, upload, over: crossing)
+  }
+}
+
+extension SettlementDecide {
+  fileprivate mutating func fill(
+    _ verdict: Verdict, _ settlement: String, _ invoice: String, _ decision: Decision
+  ) {
+    self.verdict = verdict
+    record = settlement
+    self.invoice = invoice
+    reason = decision.reason
+    self.operator = decision.person ?? ""
+  }
+}
+
+extension InvoiceState {
+  /// Whether a settlement can find it only after it has made a reservation.
+  fileprivate var needsReservation: Bool {
+    let name = "\(facts.code):\(facts.number)"
+    if InvoiceContract.tenDigitSpelling(of: name) != name { return !isAnnulled }
+    return switch InvoiceVerdict(self) {
+    case .notCompared: !facts.settled.id.isEmpty
+    case .differs: !link.reserved && !link.ended
+    case .agrees, nil: false
+    }
+  }
+}
