@@ -107,6 +107,11 @@ public enum ClaimContract {
   /// The asset of the claim with this name.
   public static func asset(_ claim: String) -> AssetID { claims.asset(claim) }
 
+  /// The asset that names the approved claim whose basis is this payment.
+  package static func basis(payment: String) -> AssetID {
+    AssetID(namespace: bases, key: "payment:\(payment)")
+  }
+
   static let listed = Refusal.Code(
     "claim.listed", "the claimant is on the black list: end that entry, or withdraw the claim")
   static let suspended = Refusal.Code(

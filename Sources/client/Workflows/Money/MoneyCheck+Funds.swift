@@ -34,6 +34,9 @@ extension MoneyCheck {
       note(
         .open, "claim/\(name)", words: "\(Fen(rawValue: claim.grantedFen)) yuan are not paid yet")
     }
+    for (name, claim) in claims {
+      for payment in claim.overpaid { try await check(overpaid: name, claim, by: payment) }
+    }
     let moved = claims.filter { $0.value.status != .approved }
     let payments = try await books.read(
       FundPaymentState.self, moved.map { Payments.asset($0.value.payment) })
@@ -60,7 +63,9 @@ extension MoneyCheck {
       for claim in payment.facts.claims {
         let state = byName[claim] ?? ClaimState()
         granted &+= state.grantedFen
-        if state.payment != name || !statuses.contains(state.status) {
+        if state.overpaid.contains(name) {
+          try await check(overpaid: claim, state, by: name)
+        } else if state.payment != name || !statuses.contains(state.status) {
           note(.differ, "claim/\(claim)", words: "it does not agree with payment/\(name)")
         }
       }
@@ -68,6 +73,7 @@ extension MoneyCheck {
     }
     // A recovered claim has freed its postings.
     let posted = claims.filter { !$0.value.facts.invoices.isEmpty && $0.value.status != .recovered }
+      .filter(\.value.isGranted)
     let invoices = Dictionary(
       uniqueKeysWithValues: try await books.read(
         InvoiceState.self,
@@ -120,7 +126,7 @@ extension MoneyCheck {
       let stated = FundTally(count: batch.facts.count, fen: batch.facts.totalFen)
       compare(record, "total", stated, from: Payments.name, batch.added)
     }
-    guard readsRecords || differences.count > known else { return }
+    guard readsRecords || differences.count > known || batch.warnings.corrections > 0 else { return }
     let payments = try await books.read(
       FundPaymentState.self, books.listed(in: [list]).map(Payments.asset))
     let tallies: [(FundPaymentState.Status, FundTally)] = [
@@ -131,6 +137,7 @@ extension MoneyCheck {
       let made = payments.filter { $0.value.status == status }.tally(\.facts.amountFen)
       compare(record, "\(status)", tally, from: Payments.name, made)
     }
+    checkCorrections(of: payments)
     try await check(payments)
   }
 

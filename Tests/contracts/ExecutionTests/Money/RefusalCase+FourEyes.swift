@@ -31,7 +31,7 @@ extension RefusalCase {
       given: { chain in
         try chain.givenApproved("1")
         try chain.given("treasurer", chain.generate("B", count: 1, 100))
-        try chain.givenDecision("p", .settings { $0.safeguards = ["payees"] })
+        try chain.givenDecision("p", .payees)
       }, when: { try $0.add(["1"], to: "B") }),
     second(
       "A batch without a table is not generated", FundContract.noTerms, "draft.contents",
@@ -62,7 +62,7 @@ extension RefusalCase {
     RefusalCase(
       "Version 1 knows no safeguards", .malformedArguments, field: "yilian.v1.Propose",
       value: "0 bytes", by: "g-fund",
-      when: { $0.propose("p", [.settings { $0.safeguards = ["payees"] }]) }),
+      when: { $0.propose("p", [.payees]) }),
   ]
 
   private static func second(
@@ -123,4 +123,8 @@ extension TestChain {
     file.commitment = [UInt8](repeating: 1, count: 32).data
     return call("fund", "receive", file)
   }
+}
+
+extension WireChange {
+  fileprivate static let payees = with { $0.setSettings.safeguards = ["payees"] }
 }

@@ -1,0 +1,32 @@
+internal import BuiltinContracts
+internal import Documents
+internal import Wording
+
+// What the bank or a treasurer said after a payment's first result.
+extension MoneyCheck {
+  mutating func checkCorrections(of payments: Named<FundPaymentState>) {
+    for (name, payment) in payments {
+      let record = "payment/\(name)"
+      if payment.hasProposed {
+        note(.open, record, words: "a treasurer's correction waits for the bank")
+      }
+      if payment.hasUnapplied {
+        note(.differ, record, words: "the bank says that it bounced, and a recovery rests on it")
+      }
+    }
+  }
+
+  /// A payment besides the claim's own differs until a claim with it as basis has the money back.
+  mutating func check(overpaid name: String, _ claim: ClaimState, by payment: String) async throws {
+    let (record, yuan) = ("claim/\(name)", Fen(rawValue: claim.grantedFen))
+    let basis = try await books.read(ClaimBasis.self, [ClaimContract.basis(payment: payment)])
+    let recovery = try await books.read(
+      ClaimState.self, basis.map(\.value.claim).filter { !$0.isEmpty }.map(Claims.asset)
+    ).first?.value
+    if let recovery, recovery.status == .paid, -recovery.grantedFen >= claim.grantedFen { return }
+    let words: Words = "it is paid twice or without a grant: \(yuan) yuan by payment/\(payment)"
+    if !differences.contains(where: { $0.record == record && $0.words == words }) {
+      note(.differ, record, words: words)
+    }
+  }
+}
