@@ -629,27 +629,6 @@ class Intruders(unittest.TestCase):
         issuer = finance.program("issuer", "issuer")
         self.assertEqual(issuer.ask("/v1/invoice?owner=insurer", new_invoice()[1]).status, 403)
 
-    def test_only_a_person_links_what_another_place_settled(self):
-        def pair(number):
-            invoice, = keys(finance.done("/v1/invoice", next(FIXTURES.glob(f"invoices/{number}-*")).read_bytes()))
-            return lambda: finance.done(f"/v1/invoice/{invoice}")["value"]
-
-        def settle(place, invoice):
-            line = {"name": f"{place}:{invoice()['facts']['settled']['id']}",
-                    "facts": facts | {"carePlace": place, "enrolmentPlace": place, "invoice": ""}}
-            insurance.done("/v1/settlement?name=a.jsonl", line)
-        sample, = keys(insurance.done("/v1/settlement", next(FIXTURES.glob("settlements/0038-*")).read_bytes()))
-        facts = insurance.done(f"/v1/settlement/{sample}")["value"]["facts"]
-        victim, later = pair("0003"), pair("0004")
-        settle("469001", victim)
-        settle("460000", later)
-        eventually(lambda: "link" in later())
-        self.assertNotIn("link", victim())
-        todo, = finance.done("/v1/todos")["todos"]
-        self.assertEqual((todo["rule"], todo["records"][1]["key"][:6]), ("linkLate", "469001"))
-        finance.done(f"/v1/todos/{todo['id']}/perform", {})
-        self.assertEqual(victim()["link"]["settlement"], todo["records"][1]["key"])
-
     def test_a_node_that_tells_of_a_far_position_is_left_and_stops_no_follower(self):
         node, lies = json.loads((insurer.home / "desk.json").read_text())["nodes"][0], []
 

@@ -40,7 +40,7 @@ extension Desk {
 extension Rule {
   /// Sends the unit's postings to the member who shared the invoice.
   static let transfer: Rule = Rule(
-    name: "transfer", role: .clerk, retries: true, isAutomatic: { _ in true },
+    name: "transferPostings", role: .clerk, retries: true, isAutomatic: { _ in true },
     isDue: { desk, job in try await desk.untransferred(job) != nil },
     perform: { desk, job in
       guard let invoice = try await desk.untransferred(job) else { return }

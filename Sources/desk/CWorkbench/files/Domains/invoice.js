@@ -3,7 +3,7 @@
 import { desk } from '../api.js';
 import { h, joined, svg } from '../dom.js';
 import { addressOf, kindNamed, linkTo, organisation } from '../kinds.js';
-import { message, note, recorded, section, table } from '../parts.js';
+import { button, message, note, recorded, section, table } from '../parts.js';
 import { go } from '../router.js';
 import { amount, DAY_MS, listed, t, time, word, yuan } from '../words.js';
 import { isIdentityNumber } from './account.js';
@@ -16,8 +16,9 @@ const stranger = () => t('他链单位', 'a unit of another chain');
 const holdOf = ({ value: { hold }, proof }) => (hold?.expiresMs > proof.timeMs ? hold : null);
 
 // As in contracts/invoices/State.swift. A copy also knows what was posted on its own chain.
-function shares({ facts, link, postings, use }) {
-  const fund = Math.min(Math.max(0, facts.settled?.pooledFen || link?.pooledFen || 0),
+function shares({ facts, link, postings, use, upload }) {
+  const reserved = Math.max(link?.reserved ? link.pooledFen : 0, upload?.pooledFen ?? 0);
+  const fund = Math.min(Math.max(0, facts.settled?.pooledFen || link?.pooledFen || 0, reserved),
     Math.max(0, facts.amountFen));
   const here = postings.reduce((sum, posting) => sum + posting.amountFen, 0);
   const posted = Math.max(here, use?.postedFen ?? 0);
@@ -110,8 +111,12 @@ const sections = ({ value: { postings } }) =>
     postings.map((one) =>
       [unitOf(one), recorded(one.postingId), time(one.timeMs), amount(one.amountFen)])));
 
-function comparison({ settlement, differing }) {
+function comparison({ settlement, differing, accepted = [] }) {
   const other = linkTo({ kind: kindNamed('settlement'), key: settlement });
+  if (accepted.length > 0) {
+    return note(t('与结算 ', 'Differs from settlement '), other,
+      t(' 不符，已经两人认可：', ', which two members accepted: '), listed(accepted.map((name) => word(name))));
+  }
   const fields = listed(differing.map((name) => word(name)));
   return fields
     ? message('wait',
@@ -154,6 +159,8 @@ export const invoice = {
     print: ['登记打印', 'Log a print'], exchangePaper: ['换开纸票', 'Exchange for paper'],
     reportPayment: ['登记支付', 'Report payment', 'Payment reported'],
     share: ['共享至他链', 'Share', 'Shared with another chain'],
+    replace: ['由来源链的票据取代', "Replaced by its origin's"],
+    transferPostings: ['向来源链移交入账', 'Send postings to the origin'],
     ask: ['查验'], reply: ['答复'], unsettle: ['结算已撤销', 'Settlement ended'],
     amountFen: ['金额'], postingId: ['凭证号', 'Voucher'], region: ['区划'], prints: ['打印次数'],
     institutionName: ['开票单位', 'Institution name'], paperCode: ['纸票代码'], paperNumber: ['纸票号码'],
@@ -167,6 +174,10 @@ export const invoice = {
     lock: 'yilian.invoices.v1.Lock', post: 'yilian.invoices.v1.Post',
     unpost: 'yilian.invoices.v1.Unpost', exchangePaper: 'yilian.invoices.v1.ExchangePaper',
   },
+  listActions: () => [
+    button(t('与结算不符', 'Differing'), () => go('/invoice?comparison=DIFFERS')),
+    button(t('未核对', 'Not compared'), () => go('/invoice?comparison=NOT_COMPARED')),
+  ],
   keys: { lock: 'L', unlock: 'U', post: 'B' },
   offers: (step, record) => ({
     lock: !ending(record.value) && !holdOf(record), unlock: isOurs(holdOf(record) ?? {}),

@@ -7,7 +7,7 @@ import {
 } from '../parts.js';
 import { list } from '../Proofs/ledger.js';
 import { go } from '../router.js';
-import { counted, day, t, word, yuan } from '../words.js';
+import { counted, day, listed, t, word, yuan } from '../words.js';
 
 /** As in Documents/Settlements/CodeList.swift. */
 const INSURANCES = {
@@ -21,9 +21,14 @@ const INSURANCES = {
 const address = (query) => `/reconciliation?${new URLSearchParams(query)}`;
 
 function verdict(record) {
-  const { status, facts } = record.value;
+  const { status, facts, pair } = record.value;
   if (!['SETTLED', 'CONFIRMED'].includes(status)) {
     return { tone: 'wait', answer: statusOf(record) + t('，不再计入。', '; it no longer counts.') };
+  }
+  if (pair?.differing.length > 0) {
+    const brief = t('暂不计入月结', 'Held back from its month');
+    const reasons = listed(pair.differing.map((name) => word(name)));
+    return { tone: 'wait', brief, answer: `${brief}${t('：', ': ')}${reasons}` };
   }
   const [total, pooled] = [facts.totalFen, facts.pooledFen].map(yuan);
   const shares = t(`。共 ${total}，统筹基金支付 ${pooled}。`, `. The fund paid ${pooled} of ${total}.`);
@@ -79,18 +84,38 @@ export const settlement = {
     settlement: ['结算'], reconciliation: ['日对账'], totalFen: ['总金额'],
     void: ['作废', 'Void', 'Voided'], refund: ['退费', 'Refund', 'Refunded'],
     link: ['票据与结算核对', 'Compare with an invoice', 'Invoice and settlement compared'],
+    reserve: ['重新核对', 'Compare again', 'Reservation made'],
+    decide: ['提出差异处理', 'Propose a decision', 'Decision proposed'],
+    confirmDecision: ['复核差异处理', 'Confirm the decision', 'Decision confirmed'],
+    ACCEPT: ['认可', 'Accept the pair'], RELEASE: ['解除', 'Release them'], verdict: ['处理意见'],
+    otherInvoice: ['结算属于另一张票据', 'The settlement belongs to another invoice'],
+    otherSettlement: ['票据已有另一笔结算', 'Another settlement has the invoice'],
+    invoiceEnded: ['票据已冲红或其结算已撤销', 'The invoice is reversed, or its settlement has ended'],
+    numberTwice: ['结算ID重复', 'Another settlement has its number'],
     linkLate: ['关联后到的结算', 'Link late settlements'],
     pooledFen: ['统筹基金支付', 'Pooled fund'], selfPaidFen: ['个人自付', 'Self-paid'],
     ...INSURANCES,
   },
   columns: ['institutionName', 'date', 'totalFen'],
   further: [],
-  sections: ({ value: { invoice, facts: { institution, insurance, date } } }) =>
+  sections: ({ value: { invoice, pair, facts: { institution, insurance, date } } }) =>
     section(t('相关', 'Related'), null, pairs([
       [t('核对一致的票据', 'Invoice that agrees'),
         invoice && linkTo({ kind: kindNamed('invoice'), key: invoice })],
+      [t('不符的票据', 'Invoice that differs'),
+        !invoice && pair?.invoice && linkTo({ kind: kindNamed('invoice'), key: pair.invoice })],
+      [t('待复核的意见', 'Proposed decision'), pair?.proposer
+        && `${word(pair.proposal.verdict)} ${pair.proposal.invoice} (${pair.proposer})`],
       [word('reconciliation'), link(address({ institution, insurance, date }), day(date))],
     ])),
+  offers: (step, { value: { pair } }) => ({
+    reserve: pair?.differing.length > 0, decide: Boolean(pair),
+    confirmDecision: Boolean(pair?.proposer),
+  })[step],
+  proposes: (step, { value: { pair, facts } }) => ({
+    decide: { invoice: pair?.invoice || facts.invoice },
+    confirmDecision: { invoice: pair?.proposal?.invoice, verdict: pair?.proposal?.verdict },
+  })[step] ?? {},
   decisions: {
     linkLate: () => [
       t('外地的结算指向本单位的票据。要关联吗？关联后，对方撤销结算会使票据不能再用。',
