@@ -3,13 +3,13 @@ internal import Wire
 
 // Z7, Z10. Invoices and settlements that come by packets make their reservations too.
 
-extension SettlementContract {
+extension Method {
   /// `relay.receive`, with the assets of reservations. A shared invoice meets its settlement.
-  static func reservingArrivals(_ receive: Method) -> Method {
-    receive.amended(
+  var reservingArrivals: Method {
+    amended(
       in: 2, RelayReceive.self,
       derives: { call, state in
-        RelayContract.arriving(call.proof.octets).flatMap { assets(arriving: $0, state) }
+        RelayContract.arriving(call.proof.octets).flatMap { Self.assets(arriving: $0, state) }
       },
       perform: { (call, scope, former) throws(Refusal) in
         guard let facts = RelayContract.arriving(call.proof.octets).first?.sharedInvoice else {
@@ -40,7 +40,7 @@ extension SettlementContract {
     let known = state(kind.asset(facts.name))
     // I32. An own record leaves the sums of its lists.
     let lists = known == nil ? [] : kind.lists(of: known) + kind.lists(of: known.subjects, facts)
-    return (lists + assets(reservingFor: facts, state)).distinct
+    return (lists + SettlementContract.assets(reservingFor: facts, state)).distinct
   }
 }
 
