@@ -1,5 +1,6 @@
 internal import Documents
 internal import Foundation
+internal import Workflows
 
 /// What files say as one JSON document, written while they are read: a table of any length needs no
 /// memory.
@@ -132,8 +133,13 @@ private struct ReconciliationView: Encodable {
   var leftOut: [String]
   var differing: [Sum]
   var suspects: [String]
+  var unstated: [String]
+  var counts: ComparisonCounts
 
   init(_ check: ReconciliationCheck) {
+    unstated = check.unstated
+    counts = ComparisonCounts(
+      agree: check.agreeing.count, differ: check.differing.count, notCompared: unstated.count)
     (stated, settlements, agrees) = (check.file, check.settlements, check.agrees)
     (count, total) = (check.totals.count, check.totals.total.yuan)
     (leftOut, suspects) = (check.leftOut, check.suspects)

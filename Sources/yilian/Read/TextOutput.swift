@@ -98,12 +98,15 @@ struct TextOutput: ReadOutput {
 
   private static func show(_ check: ReconciliationCheck) {
     let name = "\(check.file) = \(check.settlements)"
-    if check.agrees {
+    if check.agrees, !check.agreeing.isEmpty {
       Terminal.print(
         "agree", "\(name): \(check.totals.count) settlements, total \(check.totals.total.yuan)")
     }
     for (label, stated, found) in check.differing {
       Terminal.print("differ", "\(name): \(label): \(stated) stated, \(found) found")
+    }
+    for label in check.unstated {
+      Terminal.print("not compared", "\(name): \(label): the file does not state it")
     }
     if !check.leftOut.isEmpty {
       Terminal.print(

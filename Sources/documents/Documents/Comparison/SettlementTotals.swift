@@ -36,6 +36,10 @@ public struct ReconciliationCheck: Sendable {
   public private(set) var leftOut: [String] = []
   /// The sums that differ: their names, what is stated, and what the settlements make.
   public private(set) var differing: [(label: String, stated: String, found: String)] = []
+  /// The names of the sums that are stated and agree.
+  public private(set) var agreeing: [String] = []
+  /// The names of those that are not stated, and so not compared.
+  public private(set) var unstated: [String] = []
   /// Single settlements without which the sums would be the stated ones.
   public private(set) var suspects: [String] = []
 
@@ -73,7 +77,8 @@ public struct ReconciliationCheck: Sendable {
   }
 
   private mutating func compare(_ label: String, _ stated: String?, _ found: String) {
-    guard let stated, stated != found else { return }
+    guard let stated else { return unstated.append(label) }
+    guard stated != found else { return agreeing.append(label) }
     differing.append((label, stated, found))
   }
 
