@@ -44,15 +44,15 @@ struct PairTests {
 
   @Test("Nobody decides alone, nor confirms for a record of their own or of another organisation")
   mutating func fourEyes() throws {
-    try chain.given("platform", chain.settledBlue("7") { $0.settled.pooledFen = 7_000 })
-    try chain.given("centre", chain.settle("7"))
-    let confirm = chain.decision("confirmDecision", .accept, "7", "7")
-    try chain.given("centre-2", chain.decision("decide", .accept, "7", "7"))
+    try chain.given("platform", chain.settledBlue("8") { $0.settled.pooledFen = 7_000 })
+    try chain.given("centre", chain.settle("8"))
+    let confirm = chain.decision("confirmDecision", .accept, "8", "8")
+    try chain.given("centre-2", chain.decision("decide", .accept, "8", "8"))
 
     #expect(try chain.refusal("centre", confirm) == "record.same_member")
     #expect(try chain.refusal("platform", confirm) == "record.same_member")
     #expect(try chain.refusal("stray", confirm) == "contract.other_register")
-    let other = chain.decision("confirmDecision", .release, "7", "7")
+    let other = chain.decision("confirmDecision", .release, "8", "8")
     #expect(try chain.refusal("first", other) == "settlement.not_proposed")
     #expect(try chain.claimableFen() == 0)
     try chain.given("first", confirm)

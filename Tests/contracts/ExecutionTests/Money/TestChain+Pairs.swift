@@ -27,7 +27,10 @@ extension TestChain {
         }
         if id == "centre" { genesis.members[index].roles.append("reviewer") }
       }
-      genesis.registers += [.names("claim", "46", "fund"), .names("invoice", "46060226:7", "fund")]
+      genesis.registers += [
+        .names("claim", "", "fund"), .names("agency", "hospital", "fund"),
+        .names("invoice", "46060226:8", "fund"),
+      ]
     }
   }
 
