@@ -28,11 +28,17 @@ struct LinkSettlement: RecordCommand {
   @Flag(help: .json) var json = false
 
   func run(in session: Session) async throws {
+    let known = try await session.ledger.invoice(code: invoice.code, number: invoice.number).state
+    let done: Words =
+      known == nil
+      ? "\(name.record) has made its reservation" : "compared \(name.record) with \(invoice.text)"
     try await perform(
       session.link(settlement: name.record, to: invoice.asset.key), in: session,
-      done: "compared \(name.record) with \(invoice.text)", json: json)
+      done: done, json: json)
     let state = try await session.ledger.invoice(code: invoice.code, number: invoice.number).state
-    if state == nil, !json { Terminal.print("not compared", "the invoice is reserved until it comes") }
+    if state == nil, !json {
+      Terminal.print("not compared", "the invoice is reserved until it comes")
+    }
     if let difference = state?.link.words(invoice.asset.key) {
       throw Failure.refused("they differ: \(difference)")
     }
