@@ -5,7 +5,7 @@ internal import Wording
 
 // Each settlement of a month with its invoice (票实核对).
 extension MoneyCheck {
-  /// - Parameter read: The settlements that were read. Those that are held back are read in any case.
+  /// - Parameter read: The settlements that were read. Those held back are read in any case.
   mutating func checkInvoices(of read: Named<SettlementState>, in month: InstitutionMonth)
     async throws
   {

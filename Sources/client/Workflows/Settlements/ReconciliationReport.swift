@@ -53,7 +53,10 @@ package struct ReconciliationReport: Encodable {
       sumCounts.notCompared += 1
       return unstated.append(name)
     }
-    guard stated != ledger else { return sumCounts.agree += 1 }
+    guard stated != ledger else {
+      sumCounts.agree += 1
+      return
+    }
     sumCounts.differ += 1
     differing.append(Difference(name: name, stated: stated, ledger: ledger))
   }

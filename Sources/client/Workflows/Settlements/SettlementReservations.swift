@@ -98,7 +98,7 @@ extension Session {
     -> Plan
   {
     let settlement = try await ledger.existing(SettlementState.self, Settlements.asset(name))
-    // An upload stands for a share that the fund has paid, and its revocation for one that it has not.
+    // A share is reserved for as long as its settlement is in force.
     guard settlement.isInForce != revokes else {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", settlement.statusName)
     }

@@ -131,7 +131,8 @@ extension SettlementState {
     guard isHeld else { return nil }
     let labels = SettlementFacts.labels(of: pair.differing).listed
     return pair.invoice.isEmpty
-      ? "settlement \(name): \(labels)" : "invoice \(pair.invoice) and settlement \(name): \(labels)"
+      ? "settlement \(name): \(labels)"
+      : "invoice \(pair.invoice) and settlement \(name): \(labels)"
   }
 }
 
