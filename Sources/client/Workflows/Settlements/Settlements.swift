@@ -116,12 +116,10 @@ package enum Settlements: RecordDomain {
   private static func held(_ puts: [SettlementPut], on ledger: RemoteLedger) async throws -> [Words]
   {
     let assets = puts.compactMap { AssetID(named: "\(name)/\($0.draft.name)") }
-    do {
-      return try await zip(assets, ledger.messages(SettlementState.self, of: assets))
-        .compactMap { asset, state in state?.difference(named: asset.key) }
-    } catch  where error.isNotPermitted {
-      return ["this member may not see all of these settlements: 'statement check' compares them"]
+    guard let states = try? await ledger.messages(SettlementState.self, of: assets) else {
+      return ["the settlements could not be read again: 'statement check' compares them"]
     }
+    return zip(assets, states).compactMap { asset, state in state?.difference(named: asset.key) }
   }
 }
 
