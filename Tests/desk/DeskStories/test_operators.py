@@ -1,7 +1,9 @@
 """Who stands behind a login, what the log says of refusals, and where notices go."""
 
+import base64
 import http.server
 import json
+import re
 import threading
 import unittest
 
@@ -41,13 +43,11 @@ class Operators(unittest.TestCase):
             self.assertEqual(manager.ask("/v1/staff", change | wrong).status, 400)
         window.done("/v1/claim/460000:C1/accept", {})
         manager.done("/v1/staff", change | {"staff": ""})
-        window.done("/v1/claim/460000:C1/withdraw", {"reason": "twice"})
+        self.submit(window, "C2")
 
-        trail = self.world.yilian("claim", "trail", "460000:C1", "--json", "--as", "insurance")
-        events = [json.dumps(event) for event in json.loads(trail)["events"]]
-        self.assertEqual(len(events), 3)
-        for event, name in zip(events, ["staff:A7", "staff:B8", "window"]):
-            self.assertIn(f'"{name}"', event)
+        for claim, names in {"C1": [b"staff:A7", b"staff:B8"], "C2": [b"window"]}.items():
+            proof = base64.b64decode(window.done(f"/v1/claim/460000:{claim}/trail")["proof"])
+            self.assertEqual(re.findall(rb"staff:..|window", proof), names)
 
     def test_refusals_are_logged_within_bounds_and_without_secrets(self):
         reader = self.desk.program("curious", "reader")

@@ -14,30 +14,33 @@ struct BankWords {
 
   /// By their first character, longest first: 不成功 is found before 成功 could be.
   private static let phrases: [Unicode.Scalar: [Phrase]] = {
-    let lists: [(Sense, String)] = [
-      (.success, "成功 已入账 已到账 已支付 已付款 已发放 success successful succeeded paid"),
+    let lists: [(Sense, [String])] = [
+      (
+        .success,
+        ["成功", "已入账", "已到账", "已支付", "已付款", "已发放", "success", "successful", "succeeded", "paid"]
+      ),
       (
         .failure,
-        """
-        失败 失敗 不成功 未成功 未能成功 拒绝 拒付 退票 退汇 退回 退票成功 退汇成功 退回成功 销户 \
-        已注销 冻结 挂失 止付 余额不足 户名不符 名称不符 姓名不符 账号不符 户名不一致 户名不匹配 \
-        户名错误 户名有误 账号错误 账号有误 卡号错误 卡号有误 账号无效 卡号无效 无效账号 无效卡号 \
-        账号不存在 账户不存在 卡号不存在 无此账号 无此账户 账户状态异常 fail failed failure \
-        unsuccessful rejected refused returned
-        """
+        [
+          "失败", "失敗", "不成功", "未成功", "未能成功", "拒绝", "拒付", "退票", "退汇", "退回", "退票成功", "退汇成功", "退回成功",
+          "销户", "已注销", "冻结", "挂失", "止付", "余额不足", "户名不符", "名称不符", "姓名不符", "账号不符", "户名不一致", "户名不匹配",
+          "户名错误", "户名有误", "账号错误", "账号有误", "卡号错误", "卡号有误", "账号无效", "卡号无效", "无效账号", "无效卡号", "账号不存在",
+          "账户不存在", "卡号不存在", "无此账号", "无此账户", "账户状态异常", "fail", "failed", "failure", "unsuccessful",
+          "rejected", "refused", "returned",
+        ]
       ),
       (
         .doubt,
-        """
-        处理中 處理中 未知 超时 可疑 待处理 待确认 待查 不确定 不明 可能 疑似 是否 重复 部分 尚未 \
-        暂未 冲正 撤销成功 查询失败 通讯失败 通信失败 通知失败 短信发送失败 撤销失败 退票失败 \
-        退汇失败 退回失败 pending processing unknown timeout duplicate
-        """
+        [
+          "处理中", "處理中", "未知", "超时", "可疑", "待处理", "待确认", "待查", "不确定", "不明", "可能", "疑似", "是否", "重复",
+          "部分", "尚未", "暂未", "冲正", "撤销成功", "查询失败", "通讯失败", "通信失败", "通知失败", "短信发送失败", "撤销失败", "退票失败",
+          "退汇失败", "退回失败", "pending", "processing", "unknown", "timeout", "duplicate",
+        ]
       ),
-      (.nothing, "受理成功 提交成功 发送成功 接收成功 查询成功 通讯成功"),
+      (.nothing, ["受理成功", "提交成功", "发送成功", "接收成功", "查询成功", "通讯成功"]),
     ]
-    let all = lists.flatMap { sense, text in
-      text.split(separator: " ").map { Phrase(Array($0.unicodeScalars), sense) }
+    let all = lists.flatMap { sense, texts in
+      texts.map { Phrase(Array($0.unicodeScalars), sense) }
     }
     let sorted = all.sorted { $0.scalars.count > $1.scalars.count }
     return Dictionary(grouping: sorted) { $0.scalars[0] }
