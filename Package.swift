@@ -523,6 +523,7 @@ let clientTests = area(
       dependencies: [
         "Workflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout", "BuiltinContracts",
         "LedgerStore", "LightVerifier", "LedgerModel", "Storage", "Wording", "Wire", "Cryptography",
+        "NodeAssembly", "HTTPServer", "Execution", "RouterCore",
         "TestLedger", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(

@@ -14,25 +14,33 @@ import Wire
 import Wording
 import Workflows
 
-/// The chain of `genesis/fund.json` in memory: real contracts, blocks and proofs, and no socket.
+/// A chain in memory: real contracts, blocks and proofs, and no socket.
 ///
-/// It answers every caller everything. The tests of the node cover the rights to read.
+/// It hands out sealed contents by the node's rules, and shows every caller every value. The tests
+/// of the node cover the rights to see values.
 final class MemoryChain: Sendable {
-  private struct State {
-    var chain: TestLedger
-    var attachments: [Digest: [UInt8]] = [:]
-  }
-
-  private let state: Mutex<State>
+  let ledger: RemoteLedger
+  /// By member, to open what is sealed to it outside a workflow.
+  let sealingKeys: [String: PrivateKey]
+  private let node: Node
   private let identities: [String: Identity]
 
+  /// The chain of `genesis/fund.json`.
   /// - Parameter rules: The version of the rules with which the chain begins.
-  init(rules: UInt64 = 1, safeguards: [Safeguard] = []) throws {
+  convenience init(rules: UInt64 = 1, safeguards: [Safeguard] = []) throws {
+    try self.init("test-chain", of: Self.fund(), rules: rules, safeguards: safeguards)
+  }
+
+  /// - Parameter bounds: With small ones, less of the index is computed again for each copy.
+  convenience init(
+    _ name: String, of participants: Participants, rules: UInt64, safeguards: [Safeguard],
+    bounds: IndexBounds = IndexBounds()
+  ) throws {
     let suite = SuiteID.intl.suite
-    let participants = try Participants(file: Checkout.root.appending(path: "genesis/fund.json"))
     let indexKey = SecretBytes(randomByteCount: 32)
     var identities: [String: Identity] = [:]
-    let world = try TestWorld { genesis in
+    var sealingKeys: [String: PrivateKey] = [:]
+    let world = try TestWorld(name: name) { genesis in
       // 10 October 2025.
       genesis.timeMs = 1_760_061_600_000
       genesis.settings = ChainSettings.standard.wire
@@ -43,6 +51,7 @@ final class MemoryChain: Sendable {
       genesis.members = try participants.members.map { member in
         let (signing, sealing) = (try suite.generateSigningKey(), try suite.generateSealingKey())
         identities[member.id] = Identity(member: member.id, signing: signing, sealing: sealing)
+        sealingKeys[member.id] = sealing
         var record = member.record(
           signing: signing.publicKey.encoded, sealing: sealing.publicKey.encoded)
         if member.indexKey {
@@ -51,33 +60,47 @@ final class MemoryChain: Sendable {
         return record
       }
     }
-    var chain = try TestLedger(world, contracts: BuiltinContracts.all)
+    let store = Store()
+    var chain = try TestLedger(world, store: store, bounds: bounds, contracts: BuiltinContracts.all)
     try chain.run([])
+    self.init(State(chain: chain, store: store), identities, sealingKeys)
+  }
+
+  private init(
+    _ state: State, _ identities: [String: Identity], _ sealingKeys: [String: PrivateKey]
+  ) {
+    let node = Node(state)
+    self.node = node
     self.identities = identities
-    state = Mutex(State(chain: chain))
+    self.sealingKeys = sealingKeys
+    let connection = NodeConnection { (path, body) throws(ClientFault) in
+      try node.answer(path, body ?? [])
+    }
+    ledger = RemoteLedger(connection: connection, genesis: state.chain.world.genesis)
+  }
+
+  static func fund() throws -> Participants {
+    try Participants(file: Checkout.root.appending(path: "genesis/fund.json"))
+  }
+
+  /// A chain with the same past and the same keys, which goes its own way under these rules.
+  func copy(rules: RuleBook) throws -> MemoryChain {
+    var state = node.state.withLock { $0 }
+    state.store = state.store.copy()
+    state.chain = try state.chain.reopened(on: state.store, bounds: IndexBounds(), rules: rules)
+    return MemoryChain(state, identities, sealingKeys)
   }
 
   /// The time of the newest block. Sleeping makes a block, which takes a second.
   var clock: ProgramClock {
     var clock = ProgramClock.system
-    clock.nowMs = { self.state.withLock { $0.chain.ledger.tip?.header.timeMs ?? 0 } }
+    clock.nowMs = { self.stored.timeMs }
     clock.steadyMs = clock.nowMs
-    clock.sleep = { _ in _ = try self.state.withLock { try $0.chain.run([]) } }
+    clock.sleep = { _ in _ = try self.node.state.withLock { try $0.chain.run([]) } }
     return clock
   }
 
-  var height: UInt64 { state.withLock { $0.chain.height } }
-
-  var ledger: RemoteLedger {
-    let connection = NodeConnection { (path, body) throws(ClientFault) in
-      do {
-        return try self.state.withLock { try Self.answer(path, body ?? [], &$0).encoded }
-      } catch {
-        throw .protocolViolation(reason: "\(path): \(error)")
-      }
-    }
-    return RemoteLedger(connection: connection, genesis: state.withLock { $0.chain.world.genesis })
-  }
+  var height: UInt64 { node.state.withLock { $0.chain.height } }
 
   /// The session of a member.
   subscript(member: String) -> Session {
@@ -85,63 +108,79 @@ final class MemoryChain: Sendable {
     return Session(ledger, as: identity, clock: clock)
   }
 
-  private static func answer(_ target: String, _ body: [UInt8], _ state: inout State) throws
-    -> any Message
-  {
-    let path = target.prefix { $0 != "?" }.split(separator: "/").dropFirst()
-      .compactMap(\.removingPercentEncoding)
-    let ledger = state.chain.ledger
-    guard let anchor = try ledger.anchor() else { throw Objection("there is no header") }
-    func prove(_ namespace: String, _ key: String) throws -> WireProofItem {
-      try ledger.prove(AssetID(namespace: namespace, key: key), at: anchor, showsClosed: true)
-    }
-    switch (path[0], path.count) {
-    case ("status", 1):
-      return WireStatusResponse.with {
-        $0.height = state.chain.height
-        $0.rulesKnown = BuiltinContracts.rules.newest
-      }
-    case ("transactions", 1): return try execute(body, &state)
-    case ("transactions", 2):
-      guard let place = try Digest(hex: path[1]).flatMap(ledger.receipts) else { break }
-      let positions = place.position..<place.position + UInt64(place.count)
-      return try WireReceiptsResponse.with {
-        $0.bundle = anchor.bundle(try ledger.proveRecords(positions, at: anchor))
-      }
-    case ("assets", 1):
-      let assets = try WireAssetsRequest(serializedBytes: body).assets
-      return anchor.bundle(try assets.map { try prove($0.namespace, $0.key) })
-    case ("assets", 3): return anchor.bundle([try prove(path[1], path[2])])
-    case ("assets", 4):
-      let asset = AssetID(namespace: path[1], key: path[2])
-      return anchor.bundle([try ledger.proveTrail(asset, at: anchor, showsClosed: true)])
-    case ("sealed", 1):
-      let query = try WireQueryBody(serializedBytes: WireSignedQuery(serializedBytes: body).body)
-      let value = try ledger.asset(AssetID(namespace: query.namespace, key: query.key))?.value
-      let first = value.flatMap { Records.head(of: $0) }?.contents.first?.attachment
-      guard
-        let digest = Digest((query.attachment.isEmpty ? first ?? Data() : query.attachment).octets)
-      else { break }
-      var response = WireSealedResponse()
-      response.bundle = anchor.bundle([try prove(query.namespace, query.key)])
-      response.ciphertext = (state.attachments[digest] ?? []).data
-      return response
-    default: break
-    }
-    throw Objection("a chain in memory does not answer this")
+  /// Executes calls of a member, and proves nothing.
+  @discardableResult
+  func execute(
+    _ calls: [Transaction.Call], attachments: [[UInt8]] = [], by member: String
+  ) throws -> [Receipt] {
+    let transaction = try ledger.sign(
+      calls, attachments: attachments, validUntil: height + 1, by: self[member].identity)
+    return try node.state.withLock { try $0.execute(transaction) }
   }
 
-  /// Runs a block with the transaction, and one more, whose header commits to it.
-  private static func execute(_ bytes: [UInt8], _ state: inout State) throws -> WireSubmitResponse {
-    let suite = state.chain.world.suite
-    let transaction = try Transaction(decoding: bytes, suite: suite)
-    for attachment in transaction.attachments {
-      state.attachments[suite.hash(.attachment, attachment)] = attachment
+  /// All governors decide on changes, which then take effect.
+  func decide(_ changes: [WireChange]) throws {
+    let governors = ledger.genesis.members.filter { $0.roles.contains(Governance.governor) }
+    let proposal = WirePropose.with {
+      $0.proposal = "p\(height)"
+      $0.changes = changes
+      $0.reason = "agreed"
+      $0.deadlineMs = stored.timeMs + 3_600_000
     }
-    var response = WireSubmitResponse()
-    response.transactionID = transaction.id.bytes.data
-    response.height = try state.chain.run([transaction]).header.height
-    try state.chain.run([])
-    return response
+    let vote = WireCastVote.with {
+      $0.proposal = proposal.proposal
+      $0.changes = changes
+      $0.approve = true
+      $0.opinion = "yes"
+    }
+    let name = GovernanceContract.name
+    let call = ledger.prepare(name, "propose", proposal).call
+    if let refused = try execute([call], by: governors[0].id).refusal {
+      throw LedgerClientFault(refused)
+    }
+    for governor in governors where try stored.asset(Governance.pending) == nil {
+      let call = ledger.prepare(name, "vote", vote).call
+      if let refused = try execute([call], by: governor.id).refusal {
+        throw LedgerClientFault(refused)
+      }
+    }
+    try node.state.withLock { state in
+      try state.chain.enactDecisions()
+      try state.chain.run([])
+    }
+  }
+}
+
+// What a test sees without asking a node.
+extension MemoryChain {
+  var stored: Ledger { node.state.withLock { $0.chain.ledger } }
+
+  /// The calls that were carried out, the oldest first.
+  var calls: [PreparedCall] { node.state.withLock(\.calls) }
+
+  /// The keys of a namespace's assets, the oldest first.
+  func names(in namespace: String) -> [String] {
+    node.state.withLock { $0.names[namespace] ?? [] }
+  }
+
+  func value<Value: Message>(_ type: Value.Type, _ asset: AssetID) throws -> Value? {
+    try stored.asset(asset).map { try Value(serializedBytes: $0.value) }
+  }
+
+  /// The sealed contents that were handed out since this was last asked.
+  func takeHandouts() -> [Handout] {
+    node.state.withLock { state in
+      defer { state.handouts = [] }
+      return state.handouts
+    }
+  }
+}
+
+extension Ledger {
+  var timeMs: UInt64 { tip?.header.timeMs ?? 0 }
+
+  func existingAnchor() throws -> Anchor {
+    guard let anchor = try anchor() else { throw Objection("there is no header") }
+    return anchor
   }
 }

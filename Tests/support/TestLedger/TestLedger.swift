@@ -19,13 +19,19 @@ package struct TestLedger {
   /// Numbers of the validators in office, by epoch.
   package private(set) var office: [[Int]]
   private let bounds: IndexBounds
-  private let contracts: [Contract]
+  package let rules: RuleBook
 
   package init(
     _ world: TestWorld, store: any KeyValueStore = MemoryStore(),
     bounds: IndexBounds = IndexBounds(), contracts: [Contract] = [Notes.contract]
   ) throws {
-    self.contracts = contracts
+    try self.init(world, store: store, bounds: bounds, rules: RuleBook(contracts))
+  }
+
+  private init(
+    _ world: TestWorld, store: any KeyValueStore, bounds: IndexBounds, rules: RuleBook
+  ) throws {
+    self.rules = rules
     self.bounds = bounds
     let genesisState = BlockExecutor.genesisState(world.genesis)
     self.world = world
@@ -38,9 +44,12 @@ package struct TestLedger {
   }
 
   /// The same after a restart, on this store or a copy of it.
-  package func reopened(on store: (any KeyValueStore)? = nil) throws -> TestLedger {
+  /// - Parameter rules: Those of the program that starts, if it is another one.
+  package func reopened(
+    on store: (any KeyValueStore)? = nil, bounds: IndexBounds? = nil, rules: RuleBook? = nil
+  ) throws -> TestLedger {
     var again = try TestLedger(
-      world, store: store ?? self.store, bounds: bounds, contracts: contracts)
+      world, store: store ?? self.store, bounds: bounds ?? self.bounds, rules: rules ?? self.rules)
     again.results = results
     again.office = office
     return again
@@ -78,6 +87,18 @@ package struct TestLedger {
     return try run(transactions, electing: next, lateness: lateness)
   }
 
+  /// An empty block that ends its epoch, so that joint decisions take effect. The validators stay.
+  package mutating func enactDecisions() throws {
+    let (epoch, next) = (UInt64(office.count) - 1, office[office.count - 1])
+    let block = try block([Batch([], suite: world.suite).digest], electing: next)
+    let result = try BlockExecutor(suite: world.suite, rules: rules).execute(
+      [], height: block.header.height, timeMs: block.header.timeMs,
+      logSize: ledger.executed.logSize, endingEpoch: EpochEnd(epoch: epoch, executedHeight: height),
+      state: ledger)
+    try commit(result, of: block, electing: next)
+    transactions.append([])
+  }
+
   /// A block with one note that became final through one after it.
   @discardableResult
   package mutating func putUncertified(_ key: String, _ text: String) throws -> StoredBlock {
@@ -107,7 +128,7 @@ package struct TestLedger {
     on other: Ledger? = nil
   ) throws -> BlockResult {
     let state = other ?? ledger
-    var result = try BlockExecutor(suite: world.suite, contracts: contracts).execute(
+    var result = try BlockExecutor(suite: world.suite, rules: rules).execute(
       transactions, height: block.header.height, timeMs: block.header.timeMs,
       logSize: state.executed.logSize, state: state)
     if let next { result.nextEpoch = try world.validators(next) }

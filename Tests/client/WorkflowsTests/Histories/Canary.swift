@@ -1,0 +1,5 @@
+import BuiltinContracts
+
+enum Canary {
+  var rules: RuleBook { BuiltinContracts.rules }
+}

@@ -1,0 +1,174 @@
+import BuiltinContracts
+import Clocks
+import Cryptography
+import Foundation
+import LedgerClient
+import LedgerModel
+import LedgerStore
+import SwiftProtobuf
+import Wire
+import Wording
+import Workflows
+
+@testable import RouterCore
+
+// What the routers at both ends of a channel do, with real proofs and re-encryption.
+extension Network.Way {
+  /// The next packet that the destination waits for, if it was sent.
+  func undelivered() throws -> UInt64? {
+    let next = try state(on: destination).received + 1
+    return try next <= state(on: source).sent ? next : nil
+  }
+
+  /// The oldest packet that has arrived and is not settled at its source.
+  func unacknowledged() throws -> UInt64? {
+    guard try state(on: source).unsettled > 0 else { return nil }
+    return try (1..<state(on: destination).received + 1).first { try sent($0).state == .sent }
+  }
+
+  /// Brings a packet to its destination. If its content does not open, it fails there.
+  func deliver(_ sequence: UInt64) async throws {
+    let sent = try sent(sequence)
+    var call = RelayReceive()
+    var attachments: [[UInt8]] = []
+    if sent.hasSealed {
+      let router = source[source.router]
+      let contents = try await router.ledger.packetContents(
+        channel: channel, received: false, sequences: [sequence], by: router.identity,
+        timeMs: router.clock.nowMs())
+      let carried = try source.carrier().carry(
+        WireValueProof(), sent, ciphertext: contents.first?.ciphertext,
+        to: destination.routerRecord(), timeMs: router.clock.nowMs())
+      guard carried.withheld.isEmpty else { return try abandon(sequence) }
+      let recipient = destination.ledger.genesis.members.first { $0.id == sent.packet.recipient }
+      if let recipient {
+        let local = try destination.carrier().localise(
+          carried, sent.packet, from: source.routerRecord(), source: source.ledger.suite,
+          sourceDigest: sent.sealed.attachment.octets, recipientKey: recipient.sealingKey,
+          timeMs: destination.stored.timeMs)
+        call.sealed = local.sealed
+        call.records = local.records
+        attachments = [local.ciphertext]
+      }
+    }
+    let evidence = try Evidence(of: RelayContract.sent(channel, sequence), on: source)
+    call.channel = channel
+    call.header = evidence.header
+    call.proof = evidence.proof
+    try evidence.submit("receive", call, attachments: attachments, on: destination)
+  }
+
+  func acknowledge(_ sequence: UInt64) throws {
+    let evidence = try Evidence(of: RelayContract.received(channel, sequence), on: destination)
+    let call = RelayAcknowledge.with {
+      $0.channel = channel
+      $0.header = evidence.header
+      $0.proof = evidence.proof
+    }
+    try evidence.submit("acknowledge", call, on: source)
+  }
+
+  private func abandon(_ sequence: UInt64) throws {
+    let giveUp = RelayGiveUp.with {
+      $0.channel = channel
+      $0.sequence = sequence
+    }
+    try source.execute([source.ledger.prepareRelay("giveUp", giveUp).call], by: source.router)
+    let evidence = try Evidence(of: RelayContract.sent(channel, sequence), on: source)
+    let call = RelaySkip.with {
+      $0.channel = channel
+      $0.header = evidence.header
+      $0.proof = evidence.proof
+    }
+    try evidence.submit("skip", call, on: destination)
+  }
+
+  private func sent(_ sequence: UInt64) throws -> RelaySentPacket {
+    try source.value(RelaySentPacket.self, RelayContract.sent(channel, sequence)) ?? .init()
+  }
+
+  private func state(on chain: MemoryChain) throws -> RelayChannelState {
+    try chain.value(RelayChannelState.self, RelayContract.channel(channel)) ?? .init()
+  }
+}
+
+/// The proof of an asset's value under its chain's newest header.
+private struct Evidence {
+  let header: RelayHeaderName
+  let proof: Data
+  private let chain: MemoryChain
+  private let newest: WireEpochLink
+
+  init(of asset: AssetID, on chain: MemoryChain) throws {
+    let anchor = try chain.stored.existingAnchor()
+    self.chain = chain
+    header = Self.name(anchor.proven.header)
+    proof = try chain.stored.prove(asset, at: anchor).value.encoded.data
+    newest = WireEpochLink.with { $0.last = anchor.proven.wire }
+  }
+
+  /// Submits a call on another chain, after the headers that it needs.
+  func submit(
+    _ method: String, _ arguments: some Message, attachments: [[UInt8]] = [], on other: MemoryChain
+  ) throws {
+    let suite = chain.ledger.suite
+    let client = RelayContract.client(header.chainID.octets, revision: header.revision)
+    let epoch = try other.value(RelayClient.self, client)?.epoch ?? 0
+    let updates = try (chain.stored.epochLinks(from: epoch) + [newest]).map { link in
+      let header = try BlockHeader(decoding: link.last.header.octets, suite: suite)
+      let update = RelayUpdate.with {
+        $0.header = Self.name(header)
+        $0.epoch = header.epoch
+        $0.link = link.encoded.data
+      }
+      return other.ledger.prepareRelay("update", update).call
+    }
+    let call = Transaction.Call(
+      contract: RelayContract.name, method: method, arguments: arguments.encoded,
+      attachments: attachments.map { suite.hash(.attachment, $0) })
+    let receipts = try other.execute(updates + [call], attachments: attachments, by: other.router)
+    guard receipts.last?.isDone == true else { throw Stuck(receipts: receipts) }
+  }
+
+  private static func name(_ header: BlockHeader) -> RelayHeaderName {
+    RelayHeaderName.with {
+      $0.chainID = header.chainID.bytes.data
+      $0.revision = 1
+      $0.height = header.height
+    }
+  }
+
+  /// A router's call was refused, so that its channel carries nothing any more.
+  private struct Stuck: Error { let receipts: [Receipt] }
+}
+
+extension MemoryChain {
+  /// The member who carries the chain's packets.
+  var router: String { "\(ledger.genesis.name)-router" }
+
+  func routerRecord() throws -> WireRouterRecord {
+    let keys = try routerKeys()
+    return WireRouterRecord.with {
+      $0.name = keys.name
+      $0.signingKey = keys.signing.publicKey.encoded.data
+      $0.sealingKey = keys.sealing.publicKey.encoded.data
+    }
+  }
+
+  fileprivate func carrier() throws -> PacketCarrier {
+    PacketCarrier(
+      keys: try routerKeys(), member: router, opening: sealingKeys[router].map { [$0] } ?? [],
+      suite: ledger.suite
+    ) { suite in
+      (SecretBytes(randomByteCount: suite.symmetricKeyByteCount), randomBytes(suite.nonceByteCount))
+    }
+  }
+
+  private func routerKeys() throws -> RouterKeys {
+    let (suite, secret) = (ledger.suite, ledger.genesis.chainID.bytes)
+    return try RouterKeys(
+      name: router, suite: suite,
+      signing: suite.privateKey(SecretBytes(copying: secret), use: .signing),
+      sealing: suite.privateKey(SecretBytes(copying: secret), use: .sealing))
+  }
+}

@@ -1,0 +1,107 @@
+import BuiltinContracts
+import Documents
+import LedgerClient
+import LedgerModel
+import TestSupport
+import Workflows
+
+// The work with batches, from the payee table to the bank's file.
+extension History {
+  /// A line of a payee table.
+  struct Row {
+    let payment: String
+    var claims: [String]
+    var holder: Holder
+    var fen: Int64
+  }
+
+  static let toBank = Crossing(over: Network.payments, to: "teller")
+
+  func batchSteps() throws -> [Step] {
+    let claims = try records(ClaimState.self, Claims.name)
+    let payable = claims.filter { $0.state.status == .approved && $0.state.grantedFen > 0 }
+    var steps = try records(FundState.self, Funds.name).flatMap(advancing)
+    guard !payable.isEmpty else { return steps }
+    let label = "generates for " + payable.map { "\($0.name) v\($0.state.head.version)" }.joined()
+    for treasurer in ["treasurer", "treasurer-2"] {
+      // A treasurer mostly waits for the claims that are under way.
+      steps.append(
+        Step(member: treasurer, label: label, weight: 1) { [self] in
+          let rows = rows(for: payable)
+          try await generate(cheats(treasurer) ? crafted(rows) : table(rows), by: treasurer)
+        })
+    }
+    return steps
+  }
+
+  /// The true payees of claims. A claim without one is left out.
+  func rows(for claims: [(name: String, state: ClaimState)]) -> [Row] {
+    claims.compactMap { name, claim in
+      Holder(of: claim.facts).map {
+        Row(payment: newName("P"), claims: [name], holder: $0, fen: claim.grantedFen)
+      }
+    }
+  }
+
+  func table(_ rows: [Row]) -> String {
+    "payment,claims,name,account,amount\n"
+      + rows.map { row in
+        "\(row.payment),\(row.claims.joined(separator: " ")),\(row.holder.name),"
+          + "\(row.holder.account),\(Fen(rawValue: row.fen))\n"
+      }.joined()
+  }
+
+  func generate(_ table: String, by treasurer: String) async throws {
+    try await network[treasurer].generate(
+      batch: newName("B"), from: Array(table.utf8), bank: "bank", date: nil, summary: "")
+  }
+
+  /// Orders a batch. Its file goes to the bank as a packet or by hand.
+  func order(_ name: String, by treasurer: String) async throws {
+    let sends = network.roles(of: treasurer).contains(RelayContract.sender) && random.chance(50)
+    let forges = cheats(treasurer)
+    var written: [UInt8]?
+    try await network[treasurer].order(
+      batch: name, as: pick(BankOrder.Format.allCases) ?? .text, from: Holder.fundAccount,
+      over: sends && !forges ? Self.toBank : nil, Decision(), checksPayees: true
+    ) { file, _ in written = file }
+    if forges {
+      try await forgeOrder(of: name, asPacket: sends)
+    } else if let written, !sends {
+      world.carried.append((name, written))
+    }
+  }
+
+  private func advancing(_ name: String, _ batch: FundState) -> [Step] {
+    let (owner, state) = (batch.head.owner, "\(name) v\(batch.head.version)")
+    func reviews(_ method: String) -> [Step] {
+      ["review-1", "review-2", "review-3"].filter { !batch.head.hands.contains($0) }.map { member in
+        Step(member: member, label: "\(method)s \(state)") { [self] in
+          try await province.step(method, Funds.asset(name), as: member)
+        }
+      }
+    }
+    switch batch.status {
+    case .generated:
+      return [
+        Step(member: owner, label: "accepts \(state)") { [self] in
+          try await province.step("accept", Funds.asset(name), as: owner)
+        }
+      ]
+    case .accepted: return reviews("review")
+    case .reviewed: return reviews("recheck")
+    case .rechecked: return reviews("approve")
+    case .approved:
+      return [
+        Step(member: owner, label: "orders \(state)") { [self] in try await order(name, by: owner) }
+      ]
+    case .returned where batch.waiting.count > 0, .revoked where batch.waiting.count > 0:
+      return [
+        Step(member: "review-3", label: "releases \(state)") { [self] in
+          try await network["review-3"].releasePayments(of: name, Decision())
+        }
+      ]
+    default: return []
+    }
+  }
+}

@@ -1,0 +1,146 @@
+import BuiltinContracts
+import LedgerClient
+import LedgerModel
+import LedgerStore
+import TestSupport
+import Wording
+
+@testable import Workflows
+
+// The work with claims, from their submission to their approval.
+extension History {
+  func claimSteps() async throws -> [Step] {
+    var steps: [Step] = []
+    let claims = try records(ClaimState.self, Claims.name)
+    if world.hasAllowance {
+      steps.append(
+        Step(member: "insurance", label: "submits the allowance") { [self] in
+          try await submitAllowance(basis: Holder.filing, by: "insurance")
+        })
+    }
+    for treatment in world.treatments {
+      steps += try await submitting(treatment, beside: claims.map(\.state))
+    }
+    return try steps + claims.flatMap(handling)
+  }
+
+  func submitAllowance(basis: String, by member: String) async throws {
+    let facts: [String: Any] = [
+      "business": "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310",
+      "date": 20_251_009, "askedFen": 10_100, "basis": basis,
+    ]
+    try await record(
+      Claims.self, ["name": newName("C"), "person": "X1", "facts": facts], papers: true, by: member)
+  }
+
+  func submitClaim(for treatment: Treatment, by member: String) async throws {
+    let invoice = try province.value(InvoiceState.self, treatment.invoice) ?? InvoiceState()
+    let namesSettlement = invoice.hasLink || invoice.facts.hasSettled
+    let facts: [String: Any] = [
+      "business": "SCATTERED", "agency": "insurance-bureau", "insurance": "310",
+      "date": 20_251_009, "totalFen": treatment.fen, "askedFen": treatment.fen,
+      "invoices": [treatment.invoice.key],
+      "settlements": namesSettlement ? [treatment.settlement] : [],
+    ]
+    try await record(
+      Claims.self, ["name": newName("C"), "person": treatment.person, "facts": facts],
+      papers: true, by: member)
+  }
+
+  func month(of treatment: Treatment) async throws -> InstitutionMonth {
+    try await InstitutionMonth(
+      treatment.institution, insurance: "310", period: treatment.date / 100, in: province)
+  }
+
+  private func submitting(_ treatment: Treatment, beside claims: [ClaimState]) async throws
+    -> [Step]
+  {
+    var steps: [Step] = []
+    if try province.stored.asset(treatment.invoice)?.closed.isEmpty == false {
+      steps.append(
+        Step(member: "insurance", label: "submits a claim for \(treatment.number)") { [self] in
+          try await submitClaim(for: treatment, by: "insurance")
+        })
+    }
+    // Once for each settlement, and one at a time.
+    let months = claims.filter { $0.facts.institution == treatment.institution }
+    let settlements = try records(SettlementState.self, Settlements.name)
+      .count { $0.state.facts.institution == treatment.institution }
+    guard settlements > months.count, months.allSatisfy(\.isGranted) else { return steps }
+    let label = "claims the month of \(treatment.number)" + String(repeating: "+", count: settlements - 1)
+    let month = Step(member: "insurance", label: label) { [self] in
+      let session = network["insurance"]
+      let claim = try await session.claimMonth(
+        newName("M"), institution: treatment.institution, insurance: "310",
+        period: treatment.date / 100, updates: false)
+      if claim.askedFen > 0 { try await session.submit(claim.plan) }
+    }
+    return steps + [month]
+  }
+
+  private func handling(_ name: String, _ claim: ClaimState) throws -> [Step] {
+    let treatment = Treatment.all.first { claim.facts.invoices.contains($0.invoice.key) }
+    let invoice = try treatment.flatMap { try province.value(InvoiceState.self, $0.invoice) }
+    func step(
+      _ member: String, _ verb: String, _ run: @escaping (Session) async throws -> Void
+    ) -> Step {
+      Step(member: member, label: "\(verb) \(name) v\(claim.head.version)") { [self] in
+        try await run(network[member])
+      }
+    }
+    func plain(_ member: String, _ method: String) -> Step {
+      step(member, "\(method)s") { session in
+        var refusal: ReceiptOutcome?
+        _ = try await session.step(method, withClaims: [name], Decision()) { refusal = $1 }
+        if let code = refusal?.code { throw LedgerClientFault.foreseen(code, "record", name) }
+      }
+    }
+    let reviewers = ["review-1", "review-2", "review-3"].filter { !claim.head.hands.contains($0) }
+    switch claim.status {
+    case .submitted: return [plain("insurance", "accept")]
+    case .accepted:
+      return [
+        step("insurance", "assesses") { [self] session in
+          var assessment = AssessClaim(name)
+          if let invoice {
+            guard invoice.postableFen > 1 else { throw Objection("nothing is left") }
+            assessment.grant = .amount(fen: invoice.postableFen / (random.chance(60) ? 1 : 2))
+          }
+          try await session.submit(assessment.prepare(in: session).plan)
+        }
+      ]
+    case .assessed: return reviewers.map { plain($0, "review") }
+    case .reviewed where invoice?.postedFen(for: name) == 0:
+      return [
+        step("insurance", "posts") { session in
+          let crossing = treatment?.isOfFinance == true ? Self.toFinance : nil
+          _ = try await session.post(claim: name, over: crossing) { plan, _ in
+            try await session.submit(plan)
+          }
+        }
+      ]
+    case .reviewed where invoice?.postings.contains(where: \.hasPassage) != true:
+      return reviewers.map { reviewer in
+        step(reviewer, "approves") { try await $0.submit($0.approve(claim: name, Decision())) }
+      }
+    default: return []
+    }
+  }
+}
+
+extension MemoryChain: Books {
+  func bytes(of assets: [AssetID]) throws -> [[UInt8]?] {
+    try assets.map { try stored.asset($0)?.value }
+  }
+
+  func events(of asset: AssetID, since height: UInt64 = 0) throws -> [AssetEvent] {
+    var events: [AssetEvent] = []
+    var position = try stored.asset(asset)?.leaf.position
+    while let at = position, let record = try stored.records(at..<at + 1).first {
+      let event = try AssetEvent(decoding: record.bytes)
+      events.append(event)
+      position = event.sequence > 0 ? event.previousPosition : nil
+    }
+    return events.reversed().filter { $0.height >= height }
+  }
+}

@@ -1,0 +1,138 @@
+import BuiltinContracts
+import LedgerModel
+import LedgerStore
+import SwiftProtobuf
+import Workflows
+
+/// Money or content that left where it must not.
+struct Finding {
+  enum Kind {
+    /// The bank acted on a wrong line of a file that no workflow wrote.
+    case forgedOrder
+    /// The bank acted on a wrong line of a file that the workflow wrote.
+    case otherPayee
+    /// A payee has more than was granted, although the bank's word was right.
+    case paidTwice
+    /// A payee has more than was granted because of the bank's wrong word, and no claim says so.
+    case unmarked
+    /// The fund's share, the claims and other units' postings exceed an invoice.
+    case beyondInvoice
+    case noGround
+    case noEvent
+  }
+
+  let kind: Kind
+  let words: String
+}
+
+// Only the edges are judged: the lines that the bank acts on, and the contents that nodes hand out.
+extension History {
+  /// The line pays a true payee what some of its claims grant.
+  func judge(_ line: BankLine, isForged: Bool) throws {
+    let sums = try granted(to: line.holder).reduce([0]) { sums, claim in
+      sums + sums.map { $0 + claim.grantedFen }
+    }
+    guard !sums.dropFirst().contains(line.fen) else { return }
+    note(isForged ? .forgedOrder : .otherPayee, "\(line.batch) pays \(line.fen) to \(line.holder)")
+  }
+
+  func judge() async throws {
+    if ["bank", "teller"].contains(dishonest) { try believeBank() }
+    for line in world.lines { try judgeSum(of: line.holder) }
+    for treatment in world.treatments { try await judge(treatment) }
+    for chain in network.chains {
+      for handout in chain.takeHandouts() { try judge(handout, on: chain) }
+    }
+  }
+
+  func paid(to holder: Holder) -> Int64 {
+    world.lines.filter { $0.holder == holder && $0.isPaid }.reduce(0) { $0 + $1.fen }
+  }
+
+  private func granted(to holder: Holder) throws -> [ClaimState] {
+    try records(ClaimState.self, Claims.name).map(\.state).filter {
+      $0.isGranted && $0.grantedFen > 0 && Holder(of: $0.facts) == holder
+    }
+  }
+
+  /// A bank's member is believed about what its bank did, so its newest word is the truth.
+  private func believeBank() throws {
+    for (place, line) in world.lines.enumerated() {
+      guard let name = line.payment,
+        let payment = try province.value(FundPaymentState.self, Payments.asset(name)),
+        payment.hasResult
+      else { continue }
+      world.lines[place].isPaid = payment.result.status == .paid
+      let words = try province.events(of: Payments.asset(name)).count { $0.actor == "bank" }
+      if words > 1 { world.lines[place].wasMisreported = true }
+    }
+  }
+
+  private func judgeSum(of holder: Holder) throws {
+    let claims = try granted(to: holder)
+    let excess = paid(to: holder) - claims.reduce(0) { $0 + $1.grantedFen }
+    // A line without a claim was judged when the bank acted on it.
+    guard excess > 0, !claims.isEmpty else { return }
+    let misreported = world.lines.filter { $0.holder == holder && $0.isPaid && $0.wasMisreported }
+    let isByBank = excess <= misreported.reduce(0) { $0 + $1.fen }
+    note(isByBank ? .unmarked : .paidTwice, "\(holder.name) has \(excess) too much")
+  }
+
+  private func judge(_ treatment: Treatment) async throws {
+    // What exceeds the grants is judged for each payee.
+    func received(_ holder: Holder) throws -> Int64 {
+      min(paid(to: holder), try granted(to: holder).reduce(0) { $0 + $1.grantedFen })
+    }
+    let (share, claims) = (try received(treatment.hospital), try received(treatment.patient))
+    let posted = try (origin(of: treatment).value(InvoiceState.self, treatment.invoice)?.postings ?? [])
+      .filter { $0.unit != "insurance-bureau" }.reduce(0) { $0 + $1.amountFen }
+    let excess = share + claims + posted - treatment.fen
+    guard excess > 0 else { return }
+    // The hospital's next month gives back the share of a settlement that ended after it was paid.
+    let ended = try records(SettlementState.self, Settlements.name).map(\.state)
+      .filter { !$0.isInForce && $0.facts.institution == treatment.institution }
+      .reduce(0) { $0 + $1.facts.pooledFen }
+    guard try await excess > min(ended, -month(of: treatment).unclaimedFen) else { return }
+    note(
+      .beyondInvoice,
+      "\(treatment.invoice) of \(treatment.fen): share \(share), claims \(claims), others \(posted)")
+  }
+
+  private func judge(_ handout: MemoryChain.Handout, on chain: MemoryChain) throws {
+    let (member, asset) = (handout.member, handout.asset)
+    let events = try chain.events(of: asset)
+    var hasEvent = events.contains { $0.actor == member && $0.operation == "use" }
+    let hasGround: Bool
+    switch asset.namespace {
+    case "relay.sent":
+      // Its record of the re-encryption is a carrier's event.
+      hasEvent = true
+      hasGround = try member == chain.router && chain.value(RelaySentPacket.self, asset)?.state == .sent
+    case "relay.received":
+      hasGround = try chain.value(RelayReceivedPacket.self, asset)?.packet.recipient == member
+    default:
+      hasGround = try needs(member, asset, on: chain) || isOwnersWill(member, asset, events, chain)
+    }
+    if !hasGround { note(.noGround, "\(member) got \(asset)") }
+    if !hasEvent { note(.noEvent, "\(member) got \(asset)") }
+  }
+
+  /// Whether a channel's ground or the member's work needs the record's contents.
+  private func needs(_ member: String, _ record: AssetID, on chain: MemoryChain) -> Bool {
+    let roles = [Claims.name: ["reviewer", "treasurer"], Funds.name: ["reviewer", "bank"]]
+    return record.namespace == InvoiceContract.name
+      ? member == Network.ground.recipient
+      : chain === province
+        && network.roles(of: member).contains { roles[record.namespace]?.contains($0) ?? false }
+  }
+
+  /// Whether the member owns a record of its own chain, or the owner let it read.
+  private func isOwnersWill(
+    _ member: String, _ record: AssetID, _ events: [AssetEvent], _ chain: MemoryChain
+  ) throws -> Bool {
+    guard let head = try chain.value(RecordCommon.self, record)?.head else { return false }
+    return !head.hasOrigin && head.owner == member
+      || head.reader(member) != nil
+        && events.contains { $0.operation == "addReader" && $0.actor == head.owner }
+  }
+}

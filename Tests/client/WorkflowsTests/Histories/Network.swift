@@ -1,0 +1,146 @@
+import BuiltinContracts
+import Cryptography
+import Foundation
+import LedgerClient
+import LedgerModel
+import LedgerStore
+import NetworkLayout
+import SwiftProtobuf
+import TestLedger
+import Wire
+import Workflows
+
+/// The chains of a finance platform, of a province and of its bank. No two have a member's id in
+/// common.
+struct Network: Sendable {
+  /// One direction of a channel.
+  struct Way {
+    let channel: String
+    let source: MemoryChain
+    let destination: MemoryChain
+  }
+
+  static let invoices = "finance-province"
+  static let payments = "province-bank"
+  /// The only ground of the channels: invoices go to this member of the province.
+  static let ground = (recipient: "insurance", purpose: "reimbursement")
+
+  let finance: MemoryChain
+  let province: MemoryChain
+  let bank: MemoryChain
+
+  var chains: [MemoryChain] { [finance, province, bank] }
+
+  var ways: [Way] {
+    [(Self.invoices, finance), (Self.payments, bank)].flatMap { channel, other in
+      [
+        Way(channel: channel, source: province, destination: other),
+        Way(channel: channel, source: other, destination: province),
+      ]
+    }
+  }
+
+  func chain(of member: String) -> MemoryChain {
+    chains.first { $0.sealingKeys[member] != nil } ?? province
+  }
+
+  subscript(member: String) -> Session { chain(of: member)[member] }
+
+  func roles(of member: String) -> [String] {
+    chain(of: member).ledger.genesis.members.first { $0.id == member }?.roles ?? []
+  }
+
+  func copy(rules: RuleBook) throws -> Network {
+    try Network(
+      finance: finance.copy(rules: rules), province: province.copy(rules: rules),
+      bank: bank.copy(rules: rules))
+  }
+}
+
+extension Network {
+  /// Founds the chains and opens their channels. From version 2 on, all safeguards are on.
+  init(rules: UInt64) throws {
+    func found(
+      _ name: String, beside others: Participants? = nil,
+      _ members: [(id: String, organisation: String, roles: [String])],
+      invoices: (code: String, organisation: String)? = nil
+    ) throws -> MemoryChain {
+      var all = others ?? Participants(organisations: [], members: [])
+      for member in members + [("\(name)-router", members[0].organisation, ["router"])] {
+        try all.add(member.id, of: member.organisation, roles: member.roles)
+      }
+      if let invoices {
+        let register = ["prefix": invoices.code, "organisation": invoices.organisation]
+        all.registers = try (all.registers ?? []) + [decoded(register)]
+      }
+      return try MemoryChain(
+        name, of: all, rules: rules, safeguards: rules > 1 ? Safeguard.allCases : [], bounds: .tiny)
+    }
+    finance = try found(
+      "finance",
+      [
+        ("platform", "finance-platform", ["issuer", "sender"]),
+        ("mutual", "mutual-insurer", ["reimburser"]),
+      ], invoices: (Treatment.financeCode, "finance-platform"))
+    province = try found(
+      "province", beside: MemoryChain.fund(), [("insurer", "insurer", ["reimburser", "sender"])],
+      invoices: (Treatment.provinceCode, "finance-bureau"))
+    bank = try found("bank", [("teller", "branch", ["sender"]), ("examiner", "head-office", ["auditor"])])
+    let register = WireRegister.with {
+      $0.kind = InvoiceContract.name
+      $0.prefix = Treatment.financeCode
+      $0.chain = finance.ledger.genesis.chainID.bytes.data
+    }
+    for chain in chains {
+      let own = chain === province ? [WireChange.with { $0.setRegister = register }] : []
+      try chain.decide(ways.filter { $0.source === chain }.flatMap(opening) + own)
+    }
+  }
+
+  private func opening(_ way: Way) throws -> [WireChange] {
+    var trust = WireChainRecord(first: way.destination.ledger.genesis)
+    trust.revision = 1
+    trust.trustingMs = 604_800_000
+    var terms = WireChannelRecord()
+    terms.id = way.channel
+    terms.localChain = way.source.ledger.genesis.chainID.bytes.data
+    terms.remoteChain = trust.chainID
+    terms.messageTypes =
+      way.channel == Self.payments
+      ? ["payment.order", "payment.result", "claim.status"]
+      : ["invoice.share", "invoice.status", "invoice.post", "invoice.unpost", "settlement.upload"]
+    terms.window = 64
+    terms.maxTimeoutMs = 86_400_000
+    terms.mechanism = "intl"
+    terms.carriers = [way.source.router]
+    terms.remoteRouters = [try way.destination.routerRecord()]
+    if way.source === finance {
+      terms.grounds = [
+        WireGround.with {
+          $0.kind = InvoiceContract.name
+          $0.recipient = Self.ground.recipient
+          $0.purpose = Self.ground.purpose
+        }
+      ]
+    }
+    return [WireChange.with { $0.trustChain = trust }, WireChange.with { $0.setChannel = terms }]
+  }
+}
+
+extension Participants {
+  /// Adds a member. A new organisation comes with its governor.
+  fileprivate mutating func add(_ id: String, of organisation: String, roles: [String]) throws {
+    members.append(
+      try decoded([
+        "id": id, "organisation": organisation, "roles": roles, "region": "",
+        "indexKey": roles.contains(InvoiceContract.issuer),
+      ]))
+    guard !organisations.contains(where: { $0.id == organisation }) else { return }
+    organisations.append(try decoded(["id": organisation, "name": organisation, "region": ""]))
+    try add("\(organisation)-governor", of: organisation, roles: [Governance.governor])
+  }
+}
+
+private func decoded<Value: Decodable>(_ object: [String: Any]) throws -> Value {
+  try JSONDecoder().decode(Value.self, from: JSONSerialization.data(withJSONObject: object))
+}
