@@ -4,7 +4,7 @@ internal import Wire
 
 /// Who may read whose records, for which purpose and until when; and who did (统一授权).
 ///
-/// Rules U1 to U10 are in docs/spec/26-authorisations.md; README.md lists methods and codes.
+/// Rules U1 to U14 are in docs/spec/26-authorisations.md; README.md lists methods and codes.
 public enum AuthorisationContract {
   /// What calls name.
   public static let name = "authorisation"
@@ -25,11 +25,11 @@ public enum AuthorisationContract {
   }
 
   public static let contract = Contract(
-    name, methods: [issueCode, request, approve, accept, grant, refuse, use, answer, revoke],
+    name, methods: [issueCode, request, approve, accept, grant, refuse, use, hit, answer, revoke],
     codes: [
       cannotOpen, unverified, expired, usedUp, outsideScope, notAsked, unknownCode, otherPerson,
       levelsMissing, notGrantor,
-    ],
+    ] + safeguardCodes,
     assets: [
       .restricted(
         name, value: AuthorisationState.self, permits: permits,
@@ -48,6 +48,7 @@ public enum AuthorisationContract {
         }),
       .restricted(
         codeNamespace, value: AuthorisationCodeState.self, permits: { $0.asker.isKeeper }),
+      hits,
     ],
     messages: [
       DocumentMessage<AuthorisationNews>.self, DocumentMessage<AuthorisationRevocation>.self,

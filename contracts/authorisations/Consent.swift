@@ -17,6 +17,7 @@ extension AuthorisationContract {
         throw Refusal(Records.malformed, field: "facts.grantee", value: call.facts.grantee)
       }
       var state = try scope.newAuthorisation(call.name, call.facts)
+      try scope.checkLevels(of: call.facts)
       var person = RecordSubjects()
       if let code = call.facts.codeAsset {
         state.registrar = try scope.redeem(code, for: call.name)
@@ -34,6 +35,7 @@ extension AuthorisationContract {
     perform: { (call, scope) throws(Refusal) in
       var state = try scope.authorisation(decidedBy: call, .requested)
       try scope.checkNextReviewer(of: state)
+      state.facts.levels = scope.levels(of: state.facts)
       guard state.approvers.count < state.facts.levels else {
         throw Refusal(Records.duplicate, field: "facts.levels", value: "\(state.facts.levels)")
       }
@@ -130,14 +132,17 @@ extension CallScope {
     var person = RecordSubjects()
     if asked.facts.custodian.isEmpty {
       try checkGrantor(of: asked)
+      try checkRegistrar(of: asked.facts)
       person = try verified(account, for: name)
     } else {
       try checkNextReviewer(of: asked)
-      guard asked.approvers.count == asked.facts.levels else {
+      let levels = levels(of: asked.facts)
+      guard asked.approvers.count == levels else {
         throw Refusal(
           AuthorisationContract.levelsMissing, field: "facts.levels",
-          value: "\(asked.approvers.count)/\(asked.facts.levels)")
+          value: "\(asked.approvers.count)/\(levels)")
       }
+      try checkNamesRecords(asked.facts)
     }
     guard timeMs < asked.facts.expiresMs else {
       throw Refusal(
@@ -246,7 +251,10 @@ extension AuthorisationFacts {
     guard levels <= (custodian.isEmpty ? 0 : AuthorisationContract.Limit.levels) else {
       throw Refusal(Records.malformed, field: "facts.levels", value: "\(levels)")
     }
-    let known = kinds.allSatisfy { BuiltinContracts.assets(in: $0)?.hasContents ?? false }
+    // No consent covers the kinds of later versions.
+    let known = kinds.allSatisfy {
+      BuiltinContracts.assets(in: $0).map { $0.hasContents && $0.since == 1 } ?? false
+    }
     guard 1...8 ~= kinds.count, known else {
       throw Refusal(
         Records.malformed, field: "facts.kinds", value: kinds.joined(separator: ", "))

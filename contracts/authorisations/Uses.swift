@@ -8,114 +8,125 @@ internal import Wire
 extension AuthorisationContract {
   /// U1, U2. A member says which records it opens, and why (调阅). Each record's trail has that as
   /// an event.
-  static let use = Method(
-    "use", arguments: AuthorisationUse.self,
-    touches: { call in
-      [asset(ofUse: call.name)] + (call.authorisation.isEmpty ? [] : [asset(call.authorisation)])
-    },
-    // Looked up only when the call's turn comes: a block has room for so many (X9).
-    derives: { call, state in
-      let records = call.records.count <= Limit.records ? call.records.compactMap(record) : []
-      guard !call.authorisation.isEmpty else { return records }
-      // A custodian consents for what its own members own.
-      let owners = records.compactMap { state($0).flatMap { Records.head(of: $0.value) }?.owner }
-      return records + Set(owners).sorted().map(Member.asset)
-    },
-    perform: { (call, scope) throws(Refusal) in
-      try call.check()
-      let asset = asset(ofUse: call.name)
-      if let known = scope.value(of: asset, as: AuthorisationUseState.self) {
-        let isSame = known.member == scope.caller.id && known.use.encoded == call.encoded
-        throw Refusal(
-          isSame ? Records.duplicate : Records.conflict, field: "name", value: call.name)
-      }
-      var state = AuthorisationUseState()
-      state.use = call
-      state.member = scope.caller.id
-      state.status = call.authorisation.isEmpty ? .answered : .asked
-      state.timeMs = scope.timeMs
-      let consent = try call.authorisation.isEmpty ? nil : scope.takeConsent(for: call)
-      state.registrar = consent?.registrar ?? ""
-      var opened: Set<AssetID> = []
-      for (index, name) in call.records.enumerated() {
-        let field = "records[\(index)]"
-        guard let record = record(name), opened.insert(record).inserted else {
+  static let use: Method = use(in: 2).since(2, replacing: use(in: 1))
+
+  private static func use(in rules: UInt64) -> Method {
+    Method(
+      "use", arguments: AuthorisationUse.self,
+      touches: { call in
+        [asset(ofUse: call.name)] + (call.authorisation.isEmpty ? [] : [asset(call.authorisation)])
+      },
+      // Looked up only when the call's turn comes: a block has room for so many (X9).
+      derives: { call, state in
+        let records =
+          call.records.count <= Limit.records
+          ? call.records.compactMap { record($0, in: rules) } : []
+        guard !call.authorisation.isEmpty else { return records }
+        // A custodian consents for what its own members own.
+        let owners = records.compactMap { state($0).flatMap { Records.head(of: $0.value) }?.owner }
+        return records + Set(owners).sorted().map(Member.asset)
+      },
+      perform: { (call, scope) throws(Refusal) in
+        try call.check()
+        let asset = asset(ofUse: call.name)
+        if let known = scope.value(of: asset, as: AuthorisationUseState.self) {
+          let isSame = known.member == scope.caller.id && known.use.encoded == call.encoded
           throw Refusal(
-            record(name) == nil ? cannotOpen : Records.malformed, field: field,
-            value: record(name) == nil ? name : "\(name) twice")
+            isSame ? Records.duplicate : Records.conflict, field: "name", value: call.name)
         }
-        if let consent {
-          let content = try scope.ask(record, consent, details: call.reason, field: field)
-          state.contents.append(content.digest.bytes.data)
-          state.owners.append(content.owner)
-        } else {
-          guard let content = try scope.open(record, "use", details: call.reason) else {
-            throw Refusal(cannotOpen, field: field, value: name)
+        var state = AuthorisationUseState()
+        state.use = call
+        state.member = scope.caller.id
+        state.status = call.authorisation.isEmpty ? .answered : .asked
+        state.timeMs = scope.timeMs
+        let consent = try call.authorisation.isEmpty ? nil : scope.takeConsent(for: call)
+        state.registrar = consent?.registrar ?? ""
+        var opened: Set<AssetID> = []
+        for (index, name) in call.records.enumerated() {
+          let field = "records[\(index)]"
+          guard let record = record(name, in: rules), opened.insert(record).inserted else {
+            throw Refusal(
+              record(name, in: rules) == nil ? cannotOpen : Records.malformed, field: field,
+              value: record(name, in: rules) == nil ? name : "\(name) twice")
           }
-          state.contents.append(content.bytes.data)
+          if let consent {
+            let content = try scope.ask(record, consent, details: call.reason, field: field)
+            state.contents.append(content.digest.bytes.data)
+            state.owners.append(content.owner)
+          } else {
+            guard let content = try scope.open(record, "use", details: call.reason) else {
+              throw Refusal(cannotOpen, field: field, value: name)
+            }
+            state.contents.append(content.bytes.data)
+          }
         }
-      }
-      try scope.append(to: asset, "use", value: state, details: call)
-    })
+        try scope.append(to: asset, "use", value: state, details: call)
+      })
+  }
 
   /// U7. Owners release the keys of their records to who asked, or deny them.
-  static let answer = Method(
-    "answer", arguments: AuthorisationAnswer.self,
-    touches: { call in [asset(ofUse: call.name)] },
-    derives: { call, state in
-      guard let use = state(asset(ofUse: call.name)).flatMap({ useState($0.value) }) else {
-        return []
-      }
-      return use.use.records.compactMap(record)
-        + [asset(use.use.authorisation), Member.asset(use.member)]
-        + Set(use.owners).sorted().map(Member.asset)
-    },
-    perform: { (call, scope) throws(Refusal) in
-      let asset = asset(ofUse: call.name)
-      guard var state = scope.value(of: asset, as: AuthorisationUseState.self),
-        state.owners.contains(scope.caller.id)
-      else { throw Refusal(Records.notFound, field: "name", value: call.name) }
-      guard state.status == .asked, scope.timeMs - state.timeMs < Limit.useMs else {
-        throw Refusal(notAsked, field: "name", value: call.name)
-      }
-      guard call.denied.isEmpty else {
-        try call.denied.checkText("denied")
-        state.status = .denied
-        return try scope.append(to: asset, "answer", value: state, details: call)
-      }
-      // What was checked when it was asked for holds now as well.
-      let consent = try scope.consent(to: state.use.authorisation)
-      let reader = try scope.member(state.member, field: "member")
-      for (index, key) in call.keys.enumerated() {
-        let field = "keys[\(index)]"
-        guard let place = state.use.records.firstIndex(of: key.record),
-          state.owners[place] == scope.caller.id, let record = record(key.record),
-          scope.bytes(of: record).flatMap(Records.head)?.owner == scope.caller.id,
-          !state.keys.contains(where: { $0.record == key.record })
-        else { throw Refusal(notAsked, field: "\(field).record", value: key.record) }
-        let content = try scope.check(record, consent, field: "\(field).record")
-        guard content.digest.bytes == state.contents[place].octets else {
-          throw Refusal(notAsked, field: "\(field).record", value: key.record)
-        }
-        guard key.further.count < Limits.attachmentsPerCall else {
-          throw Refusal(.tooLarge, field: "\(field).further", value: "\(key.further.count)")
-        }
-        for key in [key.key] + key.further {
-          try scope.check(key, recipient: reader, field: "\(field).key")
-        }
-        state.keys.append(key)
-      }
-      if state.keys.count == state.use.records.count {
-        state.status = .answered
-        state.timeMs = scope.timeMs
-      }
-      try scope.append(to: asset, "answer", value: state, details: call)
-    })
+  static let answer: Method = answer(in: 2).since(2, replacing: answer(in: 1))
 
-  /// The record of this name, if there can be sealed content in it.
-  private static func record(_ name: String) -> AssetID? {
+  private static func answer(in rules: UInt64) -> Method {
+    Method(
+      "answer", arguments: AuthorisationAnswer.self,
+      touches: { call in [asset(ofUse: call.name)] },
+      derives: { call, state in
+        guard let use = state(asset(ofUse: call.name)).flatMap({ useState($0.value) }) else {
+          return []
+        }
+        return use.use.records.compactMap { record($0, in: rules) }
+          + [asset(use.use.authorisation), Member.asset(use.member)]
+          + Set(use.owners).sorted().map(Member.asset)
+      },
+      perform: { (call, scope) throws(Refusal) in
+        let asset = asset(ofUse: call.name)
+        guard var state = scope.value(of: asset, as: AuthorisationUseState.self),
+          state.owners.contains(scope.caller.id)
+        else { throw Refusal(Records.notFound, field: "name", value: call.name) }
+        guard state.status == .asked, scope.timeMs - state.timeMs < Limit.useMs else {
+          throw Refusal(notAsked, field: "name", value: call.name)
+        }
+        guard call.denied.isEmpty else {
+          try call.denied.checkText("denied")
+          state.status = .denied
+          return try scope.append(to: asset, "answer", value: state, details: call)
+        }
+        // What was checked when it was asked for holds now as well.
+        let consent = try scope.consent(to: state.use.authorisation)
+        let reader = try scope.member(state.member, field: "member")
+        for (index, key) in call.keys.enumerated() {
+          let field = "keys[\(index)]"
+          guard let place = state.use.records.firstIndex(of: key.record),
+            state.owners[place] == scope.caller.id, let record = record(key.record, in: rules),
+            scope.bytes(of: record).flatMap(Records.head)?.owner == scope.caller.id,
+            !state.keys.contains(where: { $0.record == key.record })
+          else { throw Refusal(notAsked, field: "\(field).record", value: key.record) }
+          let content = try scope.check(record, consent, field: "\(field).record")
+          guard content.digest.bytes == state.contents[place].octets else {
+            throw Refusal(notAsked, field: "\(field).record", value: key.record)
+          }
+          guard key.further.count < Limits.attachmentsPerCall else {
+            throw Refusal(.tooLarge, field: "\(field).further", value: "\(key.further.count)")
+          }
+          for key in [key.key] + key.further {
+            try scope.check(key, recipient: reader, field: "\(field).key")
+          }
+          state.keys.append(key)
+        }
+        if state.keys.count == state.use.records.count {
+          state.status = .answered
+          state.timeMs = scope.timeMs
+        }
+        try scope.append(to: asset, "answer", value: state, details: call)
+      })
+  }
+
+  /// The record of this name, if a version of the rules knows sealed content in it.
+  static func record(_ name: String, in rules: UInt64) -> AssetID? {
     guard let record = AssetID(named: name),
-      BuiltinContracts.assets(in: record.namespace)?.hasContents ?? false
+      let kind = BuiltinContracts.assets(in: record.namespace), kind.hasContents,
+      kind.since <= rules
     else { return nil }
     return record
   }
@@ -145,6 +156,7 @@ extension CallScope {
       throw Refusal(
         AuthorisationContract.expired, field: "authorisation", value: use.authorisation)
     }
+    try checkPurpose(use.reason.purpose, of: state.facts)
     guard state.facts.uses == 0 || state.used < state.facts.uses else {
       throw Refusal(AuthorisationContract.usedUp, field: "uses", value: "\(state.used)")
     }
@@ -152,6 +164,18 @@ extension CallScope {
     try append(
       to: AuthorisationContract.asset(use.authorisation), "use", value: state, details: use)
     return consent
+  }
+
+  /// R33. One use of a consent, for a record that leaves in a packet.
+  mutating func release(
+    _ record: AssetID, under authorisation: String, because reason: AuthorisationReason
+  ) throws(Refusal) {
+    var use = AuthorisationUse()
+    use.records = ["\(record)"]
+    use.reason = reason
+    use.authorisation = authorisation
+    let consent = try takeConsent(for: use)
+    _ = try check(record, consent, field: "packet.body")
   }
 
   /// U2. Whether a person consented to a record being read, and its main content.
@@ -200,8 +224,15 @@ extension AuthorisationUse {
     guard 1...AuthorisationContract.Limit.records ~= records.count else {
       throw Refusal(Records.malformed, field: "records", value: "\(records.count)")
     }
-    try reason.purpose.checkText("reason.purpose")
-    try reason.operator.checkText("reason.operator")
+    try reason.check()
+  }
+}
+
+extension AuthorisationReason {
+  /// U1. Both texts are well formed.
+  func check() throws(Refusal) {
+    try purpose.checkText("reason.purpose")
+    try self.operator.checkText("reason.operator")
   }
 }
 

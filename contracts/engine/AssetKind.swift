@@ -14,6 +14,11 @@ public struct AssetKind: Sendable {
     /// The open part of the asset's value; `nil` if there is no such asset.
     public let value: [UInt8]?
     public let standing: Standing
+    /// Whether the asker would learn of the asset without having named it, as in a stream.
+    package var isUnnamed = false
+
+    /// Whether the right to look the asset up is not enough for an answer.
+    var needsRightToList: Bool { isUnnamed && standing.settings.safeguards.contains(.listing) }
 
     public init(asker: Member, asset: AssetID, value: [UInt8]?, standing: Standing) {
       self.asker = asker

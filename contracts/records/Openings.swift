@@ -12,12 +12,16 @@ extension CallScope {
   mutating func open(
     _ record: AssetID, _ operation: String, details: some WireMessage
   ) throws(Refusal) -> Digest? {
-    guard let value = bytes(of: record),
-      let content = BuiltinContracts.assets(in: record.namespace)?
-        .contents(of: value, readableBy: caller.id)?.first
-    else { return nil }
+    guard let content = mainContent(of: record) else { return nil }
     try countOpening(of: record, operation, details: details)
     return content
+  }
+
+  /// The digest of a record's main content; `nil` if there is none that the caller can open.
+  func mainContent(of record: AssetID) -> Digest? {
+    bytes(of: record).flatMap {
+      BuiltinContracts.assets(in: record.namespace)?.contents(of: $0, readableBy: caller.id)?.first
+    }
   }
 
   /// Appends an opening to the trail of a record that is there.

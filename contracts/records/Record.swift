@@ -33,6 +33,11 @@ extension Recorded {
 
   /// Whether a joint decision ended it: for readers it is not there.
   public var isAnnulled: Bool { status == .annulled }
+
+  /// Of a copy: the digests, at its origin, of the contents that no packet has brought.
+  public var lackedContents: [[UInt8]] {
+    head.origin.sequence == 0 && !isAnnulled ? head.origin.contents.map(\.octets) : []
+  }
 }
 
 /// Arguments that bring contents for a record.

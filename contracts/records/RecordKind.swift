@@ -11,7 +11,8 @@ struct RecordKind<State: Recorded>: Sendable {
   /// Whether everybody may ask for its records, which then have no sealed contents.
   var isPublic = false
   var naming = RecordNaming<State>.number
-  /// Roles whose members may ask for any record of it.
+  /// Roles whose members may ask for any record of it. Under the safeguard `listing` they are told
+  /// unasked only of those that they have acted on.
   var askers: [String] = []
   /// Further kinds of registers whose holders may ask for the records that they speak for.
   var registers: [String] = []
@@ -120,7 +121,12 @@ struct RecordKind<State: Recorded>: Sendable {
   /// A record is shown to whom it names, to who speaks for its name, to keepers and to `askers`.
   private func permits(_ question: AssetKind.Question) -> Bool {
     let asker = question.asker
-    if asker.isKeeper || askers.contains(where: asker.roles.contains) { return true }
+    if asker.isKeeper { return true }
+    if askers.contains(where: asker.roles.contains),
+      !question.needsRightToList || hasActed(question)
+    {
+      return true
+    }
     if case .number = naming, holds(question.asset.key[...], question) { return true }
     guard let value = question.value, let head = Records.head(of: value) else { return false }
     if head.owner == asker.id || !head.contents(readableBy: asker.id).isEmpty { return true }
@@ -132,12 +138,29 @@ struct RecordKind<State: Recorded>: Sendable {
     }
   }
 
+  /// Whether the asker's organisation, or one that it speaks for, has opened or used the record.
+  private func hasActed(_ question: AssetKind.Question) -> Bool {
+    guard let value = question.value,
+      let record = try? State(strict: value, limit: Limits.valueBytes)
+    else { return false }
+    let actors = record.head.openings.map(\.organisation) + ((record as? any ActedOn)?.actors ?? [])
+    return actors.contains {
+      question.standing.registers.speaks(question.asker.organisation, for: $0)
+    }
+  }
+
   /// Whether the asker's organisation speaks for a name by one of the kind's registers.
   private func holds(_ record: Substring, _ question: AssetKind.Question) -> Bool {
     ([name] + registers).contains {
       question.standing.registers.speaks(question.asker.organisation, for: String(record), of: $0)
     }
   }
+}
+
+/// A record that organisations act on without being named in its facts.
+protocol ActedOn {
+  /// The organisations of this chain that did so.
+  var actors: [String] { get }
 }
 
 /// How records of a kind are named, and who gives the names.

@@ -40,6 +40,7 @@ extension RecordKind {
         try scope.checkDraft(call.draft, newRecord(call.facts), of: self)
         try check(call.facts)
         try call.draft.subjects.check("draft.subjects")
+        try scope.checkMayNameSubjects(in: call.draft, of: self)
         let known = scope.value(of: asset, as: State.self)
         if let known, known.status != .annulled, !statuses.contains(known.status) {
           throw known.isThere(as: call)
@@ -246,6 +247,15 @@ extension CallScope {
     try draft.name.checkRecordName("draft.name")
     try checkRegister(kind.name, draft.name, field: "draft.name")
     try checkRegion(draft.name.place, field: "draft.name")
+  }
+
+  /// J9. Only a holder of the index key can tell whose tag it names, also as a record's name.
+  fileprivate func checkMayNameSubjects<State: Recorded>(
+    in draft: RecordDraft, of kind: RecordKind<State>
+  ) throws(Refusal) {
+    guard rules > 1, !caller.isKeeper else { return }
+    if case .number = kind.naming, draft.subjects == RecordSubjects() { return }
+    throw Refusal(Records.notKeeper, field: "member", value: caller.id)
   }
 
   /// The head of a new version: who owns it, what is sealed in it, and who made it.

@@ -32,13 +32,16 @@ extension RelayContract {
     + [
       "relay.sent.key", "relay.received.key", "relay.blame", "relay.deposited", "message.sent",
       "notice.sent", "notice.confirmed.sent",
-    ].map { received($0) { _ in nil } }
+    ].map { received($0) { _ in nil } } + openingKinds
 
   private static func received(
     _ namespace: String, _ recipient: @escaping @Sendable ([UInt8]) -> String?
   ) -> AssetKind {
     .restricted(namespace) { question in
-      question.asker.carriesPackets || question.value.flatMap(recipient) == question.asker.id
+      let asker = question.asker
+      // Business keys name records.
+      let mayList = !question.needsRightToList || asker.isKeeper || asker.roles.contains(router)
+      return asker.carriesPackets && mayList || question.value.flatMap(recipient) == asker.id
     }
   }
 }

@@ -10,7 +10,7 @@ extension RelayContract {
       sealedContent, alreadyReceived, outOfOrder, late, notLate, unknownPacket, settled,
       otherPacket, notPassed, reencryption, undecided, decided, notRecipient, unsignedRecord,
       alreadyBlamed, tooManyBlames, otherIdentity, notSigned, olderStatement, notRecognised,
-      oldHeader, farVersion,
+      oldHeader, farVersion, cannotOpen,
     ] + gatewayCodes
 
   static let malformed = Refusal.Code(

@@ -60,8 +60,8 @@ public enum RelayContract {
   public static let contract = Contract(
     name,
     methods: [
-      update, send.askingDeciders, receive.reservingArrivals, skip, acknowledge, timeOut, decide,
-      lapse, blame, recognise, revoke, deposit, settle, giveUp,
+      update, send.withGrounds.askingDeciders, receive.reservingArrivals, skip, acknowledge,
+      timeOut, decide, lapse, blame, recognise, revoke, deposit, settle, giveUp, open,
     ], codes: codes + messageCodes,
     assets: assets,
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)

@@ -29,6 +29,6 @@ struct RefusalCase: CustomTestStringConvertible, Sendable {
 
   static let all =
     recording + wellFormedness + reimbursement + authorisation + uses + status + governance
-    + changes + evidence + settlements + pairs
+    + changes + evidence + settlements + pairs + privacy
     + publications + accounts + consents + archives + statements + claims + funds + fourEyes
 }

@@ -164,6 +164,32 @@ extension AuthorisationUse: WireMessage {
   }
 }
 
+extension AuthorisationHit: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.member = value }
+    while let value = reader.string(2, evenEmpty: true) { self.records.append(value) }
+    if let value = reader.message(3, AuthorisationReason.self) { self.reason = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.member)
+    for value in self.records { writer.string(2, value, evenEmpty: true) }
+    if self.hasReason { writer.message(3, self.reason) }
+  }
+}
+
+extension AuthorisationHitState: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint32(1) { self.day = value }
+    while let value = reader.string(2, evenEmpty: true) { self.operators.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint32(1, self.day)
+    for value in self.operators { writer.string(2, value, evenEmpty: true) }
+  }
+}
+
 extension AuthorisationAnswer: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.name = value }

@@ -404,6 +404,51 @@ public nonisolated struct AuthorisationUse: Sendable {
   fileprivate var _reason: AuthorisationReason? = nil
 }
 
+/// Records that a search of their texts showed to an operator. From version 2 of the rules on.
+public nonisolated struct AuthorisationHit: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the caller
+  public var member: String = String()
+
+  /// 1 to 64, each as NAMESPACE/KEY
+  public var records: [String] = []
+
+  public var reason: AuthorisationReason {
+    get {_reason ?? AuthorisationReason()}
+    set {_reason = newValue}
+  }
+  /// Returns true if `reason` has been explicitly set.
+  public var hasReason: Bool {self._reason != nil}
+  /// Clears the value of `reason`. Subsequent reads from it will return its default value.
+  public mutating func clearReason() {self._reason = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _reason: AuthorisationReason? = nil
+}
+
+/// The value of an asset in namespace `authorisation.hit`: one member's hits of one record.
+public nonisolated struct AuthorisationHitState: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// of the newest hit, as yyyymmdd
+  public var day: UInt32 = 0
+
+  /// who had a hit on that day
+  public var operators: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 /// The owners of the records release their keys to who asked.
 public nonisolated struct AuthorisationAnswer: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -1055,6 +1100,85 @@ nonisolated extension AuthorisationUse: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.records != rhs.records {return false}
     if lhs._reason != rhs._reason {return false}
     if lhs.authorisation != rhs.authorisation {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationHit: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Hit"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}records\0\u{1}reason\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.member) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.records) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._reason) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.member.isEmpty {
+      try visitor.visitSingularStringField(value: self.member, fieldNumber: 1)
+    }
+    if !self.records.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.records, fieldNumber: 2)
+    }
+    try { if let v = self._reason {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationHit, rhs: AuthorisationHit) -> Bool {
+    if lhs.member != rhs.member {return false}
+    if lhs.records != rhs.records {return false}
+    if lhs._reason != rhs._reason {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuthorisationHitState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".HitState"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}day\0\u{1}operators\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.day) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.operators) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.day != 0 {
+      try visitor.visitSingularUInt32Field(value: self.day, fieldNumber: 1)
+    }
+    if !self.operators.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.operators, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuthorisationHitState, rhs: AuthorisationHitState) -> Bool {
+    if lhs.day != rhs.day {return false}
+    if lhs.operators != rhs.operators {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

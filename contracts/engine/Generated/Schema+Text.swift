@@ -218,6 +218,13 @@ extension Schema {
       2 records *string 1 to 64, each as NAMESPACE/KEY
       3 reason yilian.authorisations.v1.Reason
       4 authorisation string 授权编号; empty for an owner or permanent reader
+    message yilian.authorisations.v1.Hit
+      1 member string the caller
+      2 records *string 1 to 64, each as NAMESPACE/KEY
+      3 reason yilian.authorisations.v1.Reason
+    message yilian.authorisations.v1.HitState
+      1 day uint32 of the newest hit, as yyyymmdd
+      2 operators *string who had a hit on that day
     message yilian.authorisations.v1.Answer
       1 name string
       2 keys *yilian.authorisations.v1.Key
@@ -1146,6 +1153,17 @@ extension Schema {
       1 channel string
       2 sequence uint64
       3 failure yilian.relay.v1.Failure NONE, CONTENT or REFUSED
+    message yilian.relay.v1.Open
+      1 channel string
+      2 sequence uint64
+      3 sent bool the packet was sent from here; else it was received
+      4 purpose string 用途
+      5 operator string 经办人: a staff number or a desk, not a person's name
+    message yilian.relay.v1.Openings
+      1 newest *yilian.relay.v1.Openings.Opening of each member that opened the content
+    message yilian.relay.v1.Openings.Opening
+      1 member string
+      2 timeMs uint64
     message yilian.relay.v1.Lapse
       1 channel string
       2 sequence uint64

@@ -68,6 +68,9 @@ enum ShareMessage: PlainMessage {
         invoice.head.reader(scope.caller.id) != nil
           || invoice.head.contents.first?.sealer == scope.caller.id
       else { throw Refusal(Records.notReader, field: "member", value: scope.caller.id) }
+    } else {
+      try scope.checkOwnersGround(
+        of: packet, kind: InvoiceContract.name, region: share.facts.region)
     }
   }
 
@@ -243,6 +246,24 @@ enum StatusMessage: PlainMessage {
   }
 
   static func answer(_ delivery: InvoiceState) -> [UInt8] { [] }
+
+  /// The asset of the invoice's first share with the same chain; `nil` if the packet is no status.
+  static func share(before packet: RelayPacket) -> AssetID? {
+    guard packet.messageType == name, let status = body(of: packet) else { return nil }
+    var share = packet
+    share.businessKey = packet.key(status.code, status.number)
+    return ShareMessage.origin(share)
+  }
+
+  /// R33. A copy follows its origin. A chain without a copy is told only on a ground.
+  static func checkGround(of packet: RelayPacket, _ scope: CallScope) throws(Refusal) {
+    guard let share = share(before: packet) else { return }
+    if let sent = scope.value(of: share, as: RelaySentMessage.self), sent.status != .undelivered {
+      return
+    }
+    let region = scope.value(of: asset(packet), as: InvoiceState.self)?.facts.region ?? ""
+    try scope.checkGround(of: packet, kind: InvoiceContract.name, region: region)
+  }
 
   private static func asset(_ packet: RelayPacket) -> AssetID {
     let status = body(of: packet) ?? InvoiceUpdate()

@@ -192,6 +192,46 @@ extension RelayDecide: WireMessage {
   }
 }
 
+extension RelayOpen: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.channel = value }
+    if let value = reader.uint64(2) { self.sequence = value }
+    if let value = reader.bool(3) { self.sent = value }
+    if let value = reader.string(4) { self.purpose = value }
+    if let value = reader.string(5) { self.operator = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.channel)
+    writer.uint64(2, self.sequence)
+    writer.bool(3, self.sent)
+    writer.string(4, self.purpose)
+    writer.string(5, self.operator)
+  }
+}
+
+extension RelayOpenings: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, RelayOpenings.Opening.self) { self.newest.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.newest { writer.message(1, value) }
+  }
+}
+
+extension RelayOpenings.Opening: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.member = value }
+    if let value = reader.uint64(2) { self.timeMs = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.member)
+    writer.uint64(2, self.timeMs)
+  }
+}
+
 extension RelayLapse: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.channel = value }

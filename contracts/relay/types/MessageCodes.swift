@@ -23,8 +23,8 @@ extension RelayContract {
     "message.other_unit", "a member acts for its own organisation: name that as the unit")
   static let noGround = Refusal.Code(
     "message.no_ground",
-    "contents leave their chain only if the owner sends them, or under a sharing rule in the "
-      + "channel's terms: propose one there")
+    "propose a sharing rule in the channel's terms, or let the owner send it; under the safeguard "
+      + "'grounds' the owner names a consent, with the policy authorisation/NUMBER")
   static let noDecision: Refusal.Code = Refusal.Code(
     "message.no_decision",
     "this type carries a decision of the ledger: send it with the command of its record")

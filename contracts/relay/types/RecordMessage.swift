@@ -70,9 +70,12 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
     let isEndOfCopy =
       body.copy == 0 && !Kind.records.isInForce(record)
       && record.head.destination(packet.destinationChain.octets)?.after == record.head.after
-    guard record.head.owner != scope.caller.id, !isEndOfCopy else { return }
-    try scope.checkGround(
-      of: packet, kind: Kind.records.name, region: Kind.place(of: record, named: body.record))
+    guard !isEndOfCopy else { return }
+    let region = Kind.place(of: record, named: body.record)
+    guard record.head.owner != scope.caller.id else {
+      return try scope.checkOwnersGround(of: packet, kind: Kind.records.name, region: region)
+    }
+    try scope.checkGround(of: packet, kind: Kind.records.name, region: region)
     let canOpen = Kind.records.isPublic || record.head.reader(scope.caller.id) != nil
     guard body.copy == 0 || canOpen else {
       throw Refusal(Records.notReader, field: "member", value: scope.caller.id)
