@@ -180,7 +180,7 @@ struct LedgerService: NodeService {
   }
 
   func trailPage(endingAt position: UInt64) async throws(Problem) -> WireTrailPage {
-    try await check(recordAt: position)
+    try await check(recordAt: position, continuesTrail: true)
     return try await read { () throws(LedgerFault) in try ledger.trailPage(endingAt: position) }
   }
 
@@ -242,7 +242,7 @@ struct LedgerService: NodeService {
     let question = try await work { () throws(Problem) in
       try PacketsQuery(decoding: query, admission: admission, ledger: ledger, nowMs: clock())
     }
-    return try await read { () throws(LedgerFault) in try question.contents(of: ledger) }
+    return try await read { () throws(LedgerFault) in try question.contents(of: ledger) }.get()
   }
 
   func feed(
@@ -287,7 +287,10 @@ struct LedgerService: NodeService {
   }
 
   /// What is asked of a record of the log is asked of its asset.
-  private func check(recordAt position: UInt64) async throws(Problem) {
+  /// - Parameter continuesTrail: Whether the earlier events of a trail are asked for.
+  private func check(
+    recordAt position: UInt64, continuesTrail: Bool = false
+  ) async throws(Problem) {
     guard !reader.isAuditor else { return }
     let record = try await read { () throws(LedgerFault) in
       try ledger.record(at: position)
@@ -298,8 +301,11 @@ struct LedgerService: NodeService {
     guard case .event(let bytes) = record, let event = try? AssetEvent(decoding: bytes) else {
       return try reader.checkAuditor(name)
     }
+    // Trying each position would list all records. Only a trail of several pages needs positions.
+    let state = try await read { () throws(LedgerFault) in try ledger.asset(event.asset) }
+    let isLookUp = continuesTrail && state?.leaf.sequence ?? 0 >= Limits.trailPageEvents
     try await work { () throws(Problem) -> Void in
-      try reader.check(event.asset, named: name)
+      try reader.check(event.asset, named: name, isUnnamed: !isLookUp)
     }
   }
 
@@ -308,7 +314,7 @@ struct LedgerService: NodeService {
     guard case .event(let bytes) = record, let event = try? AssetEvent(decoding: bytes) else {
       return false
     }
-    return try reader.maySee(event.asset)
+    return try reader.maySee(event.asset, isUnnamed: true)
   }
 
   // MARK: Steps

@@ -5,7 +5,7 @@ internal import LedgerModel
 internal import LedgerStore
 internal import Wire
 
-/// A member's question for the sealed contents of packets. What may be read of a packet stays so.
+/// A member's question for the sealed contents of packets.
 ///
 /// - Source: docs/spec/20-relay.md, rule R19.
 struct PacketsQuery: Sendable {
@@ -16,6 +16,9 @@ struct PacketsQuery: Sendable {
 
   private let body: WirePacketsQueryBody
   private let member: Member
+  /// Whether the rules ask for recorded openings, and end a carrier's right.
+  private let recordsOpenings: Bool
+  private let nowMs: UInt64
 
   /// Checks who asks, once for all the packets.
   init(
@@ -36,14 +39,24 @@ struct PacketsQuery: Sendable {
     member = try signed.asker(
       body.member, chainID: body.chainID.octets, timeMs: body.timeMs, admission: admission,
       ledger: ledger, nowMs: nowMs)
+    recordsOpenings = admission.rules.settings.rulesVersion > 1
+    self.nowMs = nowMs
   }
 
   /// The contents that the asker may open, in the order asked: as many as fit, and at least one.
-  func contents(of ledger: Ledger) throws(LedgerFault) -> WirePacketContents {
+  /// - Returns: A refusal if the asker has yet to record that it opens one of them.
+  func contents(of ledger: Ledger) throws(LedgerFault) -> Result<WirePacketContents, Problem> {
     var answer = WirePacketContents()
     var size = 0
+    let needsOpening = try needsOpening(ledger)
     for sequence in body.sequences {
       guard let digest = try attachment(sequence, ledger) else { continue }
+      if needsOpening, try !isOpened(sequence, ledger) {
+        return .failure(
+          Problem(
+            "query.not_opened", status: 403, field: "sequences", value: "\(sequence)",
+            remedy: "call 'relay.open' for this packet first: an access lasts for a day"))
+      }
       let ciphertext = try ledger.content(digest)
       size += ciphertext.count
       guard answer.contents.isEmpty || size <= LedgerService.batchBytes else { break }
@@ -52,7 +65,25 @@ struct PacketsQuery: Sendable {
       content.ciphertext = ciphertext.data
       answer.contents.append(content)
     }
-    return answer
+    return .success(answer)
+  }
+
+  /// A carrier to another chain leaves a record of re-encryption there. Nobody else does.
+  private func needsOpening(_ ledger: Ledger) throws(LedgerFault) -> Bool {
+    guard recordsOpenings else { return false }
+    guard !body.received else { return true }
+    let terms = try ledger.asset(Channel.asset(body.channel)).flatMap {
+      try? WireChannelRecord(strict: $0.value, limit: Limits.valueBytes)
+    }
+    return terms?.leadsToPlace ?? true
+  }
+
+  private func isOpened(_ sequence: UInt64, _ ledger: Ledger) throws(LedgerFault) -> Bool {
+    let asset = RelayContract.openings(body.channel, sequence, sent: !body.received)
+    let openings = try ledger.asset(asset).flatMap {
+      try? RelayOpenings(strict: $0.value, limit: Limits.valueBytes)
+    }
+    return openings?.opens(for: member.id, atMs: nowMs) ?? false
   }
 
   /// The packet's content, if there is one whose key is wrapped to the asker.
@@ -67,7 +98,8 @@ struct PacketsQuery: Sendable {
       // What belongs to a record here is handed out as that, to who says so on the ledger (C9).
       sealed = received.flatMap { RelayContract.isOfRecord($0.packet) ? nil : $0.sealed }
     } else {
-      sealed = try? RelaySentPacket(strict: value, limit: Limits.valueBytes).sealed
+      let sent = try? RelaySentPacket(strict: value, limit: Limits.valueBytes)
+      sealed = recordsOpenings && sent?.state != .sent ? nil : sent?.sealed
     }
     guard let sealed,
       sealed.keys.contains(where: { $0.recipient.utf8.elementsEqual(member.id.utf8) })

@@ -79,20 +79,22 @@ struct Reader: Sendable {
   }
 
   /// Whether the asset's value and trail are shown, as it is in the newest executed state.
-  func maySee(_ asset: AssetID) throws(LedgerFault) -> Bool {
+  /// - Parameter isUnnamed: Whether the asker would learn of it without having named it.
+  func maySee(_ asset: AssetID, isUnnamed: Bool = false) throws(LedgerFault) -> Bool {
     let kind = BuiltinContracts.assets(in: asset.namespace)
     if isAuditor || kind?.isPublic ?? false { return true }
     guard let member, let kind else { return false }
-    return kind.answers(
-      AssetKind.Question(
-        asker: member, asset: asset, value: try ledger.asset(asset)?.value, standing: standing))
+    var question = AssetKind.Question(
+      asker: member, asset: asset, value: try ledger.asset(asset)?.value, standing: standing)
+    question.isUnnamed = isUnnamed
+    return kind.answers(question)
   }
 
   /// - Parameter name: What the asker calls the asset: a refusal tells no more.
   /// - Throws: What is in the way of an answer about this asset.
-  func check(_ asset: AssetID, named name: String? = nil) throws(Problem) {
+  func check(_ asset: AssetID, named name: String? = nil, isUnnamed: Bool = false) throws(Problem) {
     do throws(LedgerFault) {
-      guard try !maySee(asset) else { return }
+      guard try !maySee(asset, isUnnamed: isUnnamed) else { return }
     } catch {
       throw Problem(error)
     }

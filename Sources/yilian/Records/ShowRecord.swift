@@ -89,6 +89,8 @@ struct RecordView: Encodable {
   var origin: String?
   /// The packet whose contents are not adopted yet.
   var packet: String?
+  /// The digests, at its origin, of the contents that a copy lacks.
+  var lacks: [String]?
   var owner: String
   var readers: [String]
   var proven: ProvenState
@@ -103,6 +105,7 @@ struct RecordView: Encodable {
       record, style, without: ["head", "facts", "status", "custody", "workers"])
     origin = record.head.hasOrigin ? record.head.origin.chain.octets.hex : nil
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }
+    lacks = record.lackedContents.isEmpty ? nil : record.lackedContents.map(\.hex)
     self.record = name
     status = record.statusName
     statusInWords = record.statusInWords
@@ -113,7 +116,8 @@ struct RecordView: Encodable {
   }
 
   private enum CodingKeys: CodingKey {
-    case record, status, version, facts, further, origin, packet, owner, readers, proven, contents
+    case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
+    case contents
   }
 
   func show(_ kind: String) {
@@ -125,6 +129,9 @@ struct RecordView: Encodable {
     if let origin { Terminal.print("forwarded from chain \(origin)") }
     if let packet {
       Terminal.print("its contents came in packet \(packet) and are not adopted yet")
+    }
+    for digest in lacks ?? [] {
+      Terminal.print("content \(digest) has not arrived: ask its owner there to forward it")
     }
     for line in [facts, further].flatMap({ OutlineText.lines($0, indent: 0) }) {
       Terminal.print("\(line)")

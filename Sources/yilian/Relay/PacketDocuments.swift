@@ -41,12 +41,15 @@ struct OpenPacket: LedgerCommand {
   @Argument(help: "CHANNEL:SEQUENCE")
   var packet: PacketName
   @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var opening: OpeningOptions
   @Option(help: "Write the content here.")
   var out: String
 
   func run(on ledger: RemoteLedger) async throws {
+    let identity = try connection.identity()
     let content = try await ledger.document(
-      in: packet, for: connection.identity(), timeMs: nowMs()
+      in: packet, for: identity, timeMs: nowMs(),
+      because: opening.reason("packet open", by: identity)
     ).content
     try Files.write(content, to: URL(filePath: out), isSecret: true)
     Terminal.print("wrote \(content.count) bytes to \(out), commitment checked")

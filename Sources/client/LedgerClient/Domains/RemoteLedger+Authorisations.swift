@@ -37,19 +37,20 @@ extension RemoteLedger {
   /// Releases the keys of this member's records to who asked for them, unless that was done.
   /// - Parameters:
   ///   - use: The asset of a use that names one of its records.
-  ///   - registrars: Organisations whose word of a consent counts; all if there is none. Other uses
-  ///     are denied.
+  ///   - registrars: Organisations whose word of a consent counts. Other uses are denied. If there
+  ///     is none, all count, or under the safeguard `registrars` those that the chain names for the
+  ///     member's organisation.
   /// - Returns: Whether keys were released now.
   public func answer(
     _ use: AssetID, trusting registrars: [String] = [], by identity: Identity
   ) async throws(LedgerClientFault) -> Bool {
     guard let state = try await message(AuthorisationUseState.self, of: use).message,
-      state.status == .asked
+      state.status == .asked, state.owners.contains(identity.member)
     else { return false }
     let reader = try await member(state.member)
     var answer = AuthorisationAnswer()
     answer.name = use.key
-    guard registrars.isEmpty || registrars.contains(state.registrar) else {
+    guard try await trusts(state.registrar, among: registrars, as: identity) else {
       answer.denied = "registrar"
       try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
       return false
@@ -80,6 +81,18 @@ extension RemoteLedger {
     guard !answer.keys.isEmpty else { return false }
     try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
     return true
+  }
+
+  private func trusts(
+    _ registrar: String, among own: [String], as identity: Identity
+  ) async throws(LedgerClientFault) -> Bool {
+    guard own.isEmpty else { return own.contains(registrar) }
+    let standing = try await standing()
+    let safeguards = standing.settings.safeguards
+    guard safeguards.contains(.registrars) else { return true }
+    return safeguards.registrars(of: try await member(identity.member).organisation).contains {
+      standing.registers.speaks(registrar, for: $0)
+    }
   }
 }
 

@@ -49,10 +49,19 @@ extension Session {
   ///   - facts: Without a grantee, the right is for the member's organisation.
   ///   - code: The digest of the one-time code that the person showed.
   ///   - namesOutlet: Otherwise the outlet is the QR code if there is a code, or the counter.
+  ///   - namesLevels: Otherwise a custodian is asked with at least the levels that it requires.
   package func requestConsent(
-    _ number: String, _ facts: AuthorisationFacts, code: Digest?, namesOutlet: Bool
+    _ number: String, _ facts: AuthorisationFacts, code: Digest?, namesOutlet: Bool,
+    namesLevels: Bool = false
   ) async throws -> Plan {
     let own = try await member().organisation
+    var facts = facts
+    if !namesLevels, !facts.custodian.isEmpty,
+      case let safeguards = try await ledger.standing().settings.safeguards,
+      safeguards.contains(.custodians)
+    {
+      facts.levels = max(facts.levels, safeguards.levels(of: facts.custodian))
+    }
     return AuthorisationMethods.request {
       $0.name = number
       $0.facts = facts
@@ -96,16 +105,24 @@ extension Session {
   ) async throws -> Plan {
     let account = try await account(of: owner)
     let records = try await records(naming, of: owner, for: facts)
-    try await submit(
-      change(
-        accountOf: owner, .checkIdentity(means, .verified, provider: provider, purpose: number)))
-    return AuthorisationMethods.grant {
+    let plan = AuthorisationMethods.grant {
       $0.name = number
       $0.account = account
       $0.facts = facts
       $0.facts.grantee = grantee
       $0.facts.records += records
     }
+    // A consent that will be refused leaves no identity check behind.
+    if try await ledger.standing().settings.safeguards.contains(.registrars),
+      let refused = try await rehearse(plan),
+      refused.code == AuthorisationContract.ownOrganisation.name
+    {
+      throw LedgerClientFault(refused)
+    }
+    try await submit(
+      change(
+        accountOf: owner, .checkIdentity(means, .verified, provider: provider, purpose: number)))
+    return plan
   }
 
   /// Approves, refuses or revokes a consent.

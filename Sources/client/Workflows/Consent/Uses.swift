@@ -78,6 +78,7 @@ extension Session {
     let now = today.number / 10_000
     let kinds = BuiltinContracts.all.map(\.name).filter {
       BuiltinContracts.assets(in: $0)?.hasContents ?? false
+        && BuiltinContracts.assets(in: Records.list(of: $0, tag: [], year: 0).namespace) != nil
     }
     let years = (year ?? now - 29)...(year ?? now)
     var accesses: [RecordAccess] = []

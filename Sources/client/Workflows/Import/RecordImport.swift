@@ -161,17 +161,16 @@ package struct RecordImport<Kind: RecordDomain> {
         outcome.recorded += 1
         if submitter.index == nil, !record.persons.isEmpty { outcome.withoutSubjects += 1 }
       case _? where ofOthers[index]:
-        let fault = FileFault(
-          code: "record.other_person", place: "person", value: "",
-          remedy: "the ledger has this record for another person: check the identity number")
-        refuse(place, fault, record: name)
+        refuse(place, FileFault(ofPerson: UpdatedPersons.other), record: name)
       case let refused? where agreed[index]:
         outcome.known += 1
         judged(place, name, .known)
         guard !refused.isDoneAlready else { break }
         show("agree", "\(place): the ledger has \(name) from another file")
       case let refused?:
-        refuse(place, FileFault(refused), record: record.call.draft.name)
+        let own = UpdatedPersons.codes.first { $0.name == refused.code }
+        let fault = own.map(FileFault.init(ofPerson:)) ?? FileFault(refused)
+        refuse(place, fault, record: record.call.draft.name)
       }
       for note in record.notes { show("note", note) }
       for person in record.persons where person.part != .unit {
@@ -197,5 +196,14 @@ package struct RecordImport<Kind: RecordDomain> {
     let (place, reason) = (record.map { "\(place) \($0)" } ?? place, fault.reason)
     outcome.refused.append(Outcome.Refusal(place: place, reason: reason))
     show("refused", "\(place): \(reason)")
+  }
+}
+
+extension FileFault {
+  /// An identity number is not repeated.
+  fileprivate init(ofPerson code: Refusal.Code) {
+    self.init(
+      code: code.name, place: "person", value: "", remedy: Words(remedy: code.remedy, of: code.name)
+    )
   }
 }

@@ -32,13 +32,51 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
 
   /// - Returns: Why each record, and each of its further calls after it, is refused, or `nil`.
   func submit(_ records: [NewRecord]) async throws -> [Receipt.Refused?] {
+    let known = try await updated(by: records)
+    let persons = try await persons(of: records, updating: known)
+    var verdicts = records.map { record in
+      [Receipt.Refused?](repeating: nil, count: 1 + record.further.count)
+    }
+    for case (let place, .refused(let code)) in persons.enumerated() {
+      verdicts[place][0] = Receipt.Refused(Refusal(code, field: "person", value: ""))
+    }
+    let places = records.indices.filter { verdicts[$0][0] == nil }
+    var rest = try await submit(places.map { records[$0] }, updating: places.map { known[$0] })[...]
+    for place in places {
+      verdicts[place] = Array(rest.prefix(verdicts[place].count))
+      rest = rest.dropFirst(verdicts[place].count)
+    }
+    // Only a record that has these contents gets their person.
+    let unlinked = places.filter { place in
+      guard case .first = persons[place], rehearsalMs == nil else { return false }
+      return verdicts[place][0]?.isDoneAlready ?? true
+    }
+    let links = try await refusals(of: unlinked.map { attribution(of: records[$0]) }, [])
+    for (place, refused) in zip(unlinked, links) where refused?.isDoneAlready == false {
+      verdicts[place][0] = refused
+    }
+    return verdicts.flatMap(\.self)
+  }
+
+  private func submit(
+    _ records: [NewRecord], updating known: [ProvenValue?]
+  ) async throws -> [Receipt.Refused?] {
     var (calls, attachments) = ([Transaction.Call](), [[UInt8]]())
-    for (record, prepared) in zip(records, try await prepare(records)) {
+    for (record, prepared) in zip(records, try await prepare(records, updating: known)) {
       calls += [prepared.call] + record.further
       attachments += prepared.attachments
     }
     if let index { calls += try await Kind.companions(of: records, index, on: ledger) }
     return try await refusals(of: calls, attachments)
+  }
+
+  /// For each, the record that it updates; `nil` if it is a new one.
+  private func updated(by records: [NewRecord]) async throws -> [ProvenValue?] {
+    guard updates else { return records.map { _ in nil } }
+    return try await ledger.allValues(of: records.map { Kind.asset($0.call.draft.name) }).map {
+      $0.flatMap { BuiltinContracts.record($0.value, in: $0.asset.namespace) }?.isAnnulled == false
+        ? $0 : nil
+    }
   }
 
   /// What the ledger calls a record.
@@ -59,23 +97,18 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     let indexes = try await ledger.blindIndexes(for: identity)
     let values = try await ledger.allValues(of: named.map { Kind.asset(name(of: $0.record)) })
     for ((place, record), value) in zip(named, values) {
-      let given = indexes.flatMap { record.subjects($0).subjects }
-      verdicts[place] = (value?.subjects?.subjects ?? []).contains { known in
-        given.contains { $0.part == known.part } && !given.contains(known)
-      }
+      verdicts[place] = record.concernsOthers(than: value?.subjects?.subjects ?? [], indexes)
     }
     return verdicts
   }
 
   /// Seals the records, on all cores.
-  private func prepare(_ records: [NewRecord]) async throws -> [PreparedCall] {
-    let names = updates ? records.map { Kind.asset($0.call.draft.name) } : []
-    let versions = try await ledger.allValues(of: names).map { value in
-      value.flatMap { BuiltinContracts.record($0.value, in: $0.asset.namespace) }
-        .flatMap { $0.isAnnulled ? nil : $0.head.version }
-    }
+  private func prepare(
+    _ records: [NewRecord], updating known: [ProvenValue?]
+  ) async throws -> [PreparedCall] {
+    let versions = known.map { $0.flatMap { Records.head(of: $0.value) }?.version }
     return try await Array(records.indices).mapOnAllCores { place in
-      let (record, version) = (records[place], updates ? versions[place] : nil)
+      let (record, version) = (records[place], versions[place])
       var call = record.call
       (call.draft.operator, call.draft.version) = (person, version ?? 0)
       if let subjects = index.map(record.subjects), version == nil, !Kind.isPublic {
@@ -97,6 +130,7 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
   private func refusals(
     of calls: [Transaction.Call], _ attachments: [[UInt8]]
   ) async throws -> [Receipt.Refused?] {
+    guard !calls.isEmpty else { return [] }
     guard let rehearsalMs else {
       return try await ledger.submit(calls, attachments: attachments, by: identity).map {
         if case .refused(let refused) = $0.outcome { refused } else { nil }

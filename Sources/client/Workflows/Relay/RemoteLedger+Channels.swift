@@ -7,12 +7,22 @@ internal import Wording
 
 extension RemoteLedger {
   /// Opens the notice or document that a packet brought for a member.
+  /// - Parameter reason: Recorded on a chain of version 2.
   package func document(
-    in packet: PacketName, for identity: Identity, timeMs: UInt64
+    in packet: PacketName, for identity: Identity, timeMs: UInt64,
+    because reason: AuthorisationReason? = nil
   ) async throws -> (type: String, content: [UInt8]) {
     let received = try await message(
       RelayReceivedPacket.self, of: RelayContract.received(packet.channel, packet.sequence)
     ).message?.packet
+    if let received, received.recipient == identity.member, !RelayContract.isOfRecord(received),
+      try await standing().settings.rulesVersion > 1
+    {
+      try await open(
+        packets: [packet.sequence], of: packet.channel, sent: false,
+        because: reason ?? AuthorisationReason(received.messageType, by: identity.member),
+        by: identity)
+    }
     guard let received, !RelayContract.isOfRecord(received),
       let content = try await content(
         ofPacket: packet.sequence, received: packet.channel, source: sourceSuite(of: received),

@@ -87,7 +87,9 @@ struct AuditLine: Encodable {
 
   private mutating func explain(_ event: AssetEvent) {
     let contract = BuiltinContracts.contract(keeping: event.asset.namespace)
-    if event.operation == "use", event.asset.isRestrictedRecord {
+    if event.operation == "use",
+      event.asset.isRestrictedRecord || contract?.name == RelayContract.name
+    {
       action = .read
       take(event.details(AuthorisationReason.self))
     } else if event.operation == "use", let use = event.details(AuthorisationUse.self) {

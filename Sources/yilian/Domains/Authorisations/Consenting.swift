@@ -66,8 +66,10 @@ struct RequestAuthorisation: SessionCommand {
   var code: String?
   @Option(help: "Ask this organisation for its members' records, instead of a person (保管单位).")
   var custodian = ""
-  @Option(help: "Approvals at the custodian before its consent, 0 to 4 (审批级数).")
-  var levels: UInt32 = 0
+  @Option(
+    help:
+      "Approvals at the custodian before its consent, 0 to 4 (审批级数). (default: its minimum)")
+  var levels: UInt32?
   @Flag(help: .json) var json = false
 
   func run(in session: Session) async throws {
@@ -77,8 +79,8 @@ struct RequestAuthorisation: SessionCommand {
       throw Failure.usage("--code is not of this chain: its codes begin \(ledger.codePrefix)")
     }
     let plan = try await session.requestConsent(
-      number, scope.facts(custodian: custodian, levels: levels), code: digest,
-      namesOutlet: scope.outlet != nil)
+      number, scope.facts(custodian: custodian, levels: levels ?? 0), code: digest,
+      namesOutlet: scope.outlet != nil, namesLevels: levels != nil)
     try await begin(number, plan, in: session, done: "asked: authorisation \(number)", json: json)
   }
 }
@@ -99,6 +101,8 @@ struct AcceptAuthorisation: RegistrarCommand {
   var person: String?
   @Option(help: "The unit's code.")
   var unit: String?
+  @Option(help: "Only this record, as KIND/NAME. Repeat it for others.")
+  var record: [String] = []
   @OptionGroup var naming: NamingOption
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var options: CallOptions
@@ -106,7 +110,9 @@ struct AcceptAuthorisation: RegistrarCommand {
   func run(in session: Session) async throws {
     let facts = try await session.ledger.authorisation(number).state.facts
     let (plan, records) = try await naming.explained {
-      try await session.acceptConsent(number, facts, naming: $0, checksIdentityFirst: false) {
+      try await session.acceptConsent(
+        number, facts, naming: record.isEmpty ? $0 : .records(record), checksIdentityFirst: false
+      ) {
         guard (person == nil) != (unit == nil) else {
           throw Failure.usage("Name either the person with --person or the unit with --unit.")
         }
