@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Cryptography
 internal import HTTPServer
 internal import LedgerModel
 internal import LightVerifier
@@ -68,10 +69,13 @@ struct Kind: Sendable {
 
   /// A record as every answer has it.
   func json(_ value: ProvenValue) -> JSON {
-    [
+    var json: JSON = [
       "kind": .text(name), "key": .text(value.asset.key),
       "value": JSON(value.value[...], as: message),
     ]
+    let lacks = BuiltinContracts.record(value.value, in: assets.namespace)?.lackedContents ?? []
+    if !lacks.isEmpty { json["lacks"] = .texts(lacks.map(\.hex)) }
+    return json
   }
 
   var table: Projection.Table {

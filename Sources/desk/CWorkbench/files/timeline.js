@@ -35,12 +35,13 @@ export function operatorOf(kind, event) {
 }
 
 export function timeline(record) {
-  const { kind, events, complete } = record;
+  const { kind, events, complete, isReported } = record;
+  const grade = isReported ? 'reported' : 'proven';
   const entries = events.map((event, index) => {
     const pause = event.timeMs - (events[index - 1] ?? event).timeMs;
     const differs = kind.differs?.(event, record);
     return [
-      h('li', h('time', time(event.timeMs)), icon(differs ? 'mismatch' : 'proven'), h('div',
+      h('li', h('time', time(event.timeMs)), icon(differs ? 'mismatch' : grade), h('div',
         h('strong', happened(event.operation, kind), differs && t('：不符', ': they differ')),
         h('small', joined([member(event.actor), event.origin && t('来自他链', 'from another chain')])),
         h('small', detailsOf(kind, event)))),
@@ -56,5 +57,7 @@ export function timeline(record) {
     ])));
   return section(t('轨迹', 'History'), button(title, raw, { key: 'E', look: 'plain' }),
     h('ol.timeline', entries.reverse()),
+    isReported && message('wait', t('这些事件是工作台所述。证明里有调阅用途，只给保管岗和审计岗。',
+      "These events are the desk's word: their proof has purposes, which your post does not see.")),
     !complete && message('wait', t('更早的事件不在这份证明里。', 'This proof lacks earlier events.')));
 }

@@ -183,7 +183,8 @@ extension Step {
     }
     return try await desk.session.requestConsent(
       asset.key, call.read(AuthorisationRequest.self).facts, code: digest,
-      namesOutlet: call.fields["facts"]?["outlet"] != nil)
+      namesOutlet: call.fields["facts"]?["outlet"] != nil,
+      namesLevels: call.fields["facts"]?["levels"] != nil)
   }
 
   private static func facts(of asset: AssetID, _ desk: Desk) async throws -> AuthorisationFacts {

@@ -53,6 +53,7 @@ enum Changes {
       try desk.projection.search(
         table.name, filters: filters, text: nil, before: cursor, limit: limit)
     }
+    let showsPurposes = try await desk.showsPurposes(to: call.user)
     var events: [JSON] = []
     for hit in hits {
       do throws(LedgerClientFault) {
@@ -62,8 +63,12 @@ enum Changes {
           let row = row(event, at: hit.position), filters.allSatisfy(row.passes)
         else { continue }
         var json = event.json + ["kind": .text(kind.name), "key": .text(event.asset.key)]
-        (json["position"], json["proof"]) = (.number(hit.position), desk.proof(bundle, for: call))
-        if event.operation == "use" { json["reason"] = JSON(event.details[...], as: reason) }
+        json["position"] = .number(hit.position)
+        // The proof of an access has its purpose.
+        if showsPurposes || !event.isAccess {
+          json["proof"] = desk.proof(bundle, for: call)
+          if event.isAccess { json["reason"] = JSON(event.details[...], as: reason) }
+        }
         events.append(json)
       } catch {
         guard error.isNotPermitted else { throw error }

@@ -13,7 +13,9 @@ internal import Workflows
 // Records, their trails, lists and searches. The desk has checked every proof that it passes on.
 extension Kind {
   var readingRoutes: [Route] {
-    let record: JSON = ["kind": .string, "key": .string, "value": .schema(of: message)]
+    let record: JSON = [
+      "kind": .string, "key": .string, "value": .schema(of: message), "lacks": .array(.string),
+    ]
     let proven = record + ["height": .whole, "proof": .file]
     let many: JSON = [
       "records": .array(.shape(record)), "proofs": .array(.file), "complete": .boolean,
@@ -50,7 +52,11 @@ extension Kind {
       Route(
         method: "GET", path: "/v1/\(name)/{key}/trail", name: "\(name)Trail",
         summary: "The record with its history, proven. `earlier` counts events that are left out.",
-        answer: .shape(proven + ["events": .array(AssetEvent.schema), "earlier": .whole])
+        answer: .shape(
+          proven + [
+            "events": .array(.shape((AssetEvent.schema["properties"] ?? [:]) + ["details": .file])),
+            "earlier": .whole, "withheld": .boolean,
+          ])
       ) { try await $0.trail(self, $1) },
     ]
       + lists.map { list in
@@ -79,11 +85,21 @@ extension Desk {
 
   fileprivate func trail(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let answer = try await ledger.trail(of: kind.asset(call.key), most: Self.eventsMax)
+    let hasAccess = answer.fact?.events.contains(where: \.isAccess) ?? false
+    let withholds = hasAccess ? try await !showsPurposes(to: call.user) : false
     return response(answer, kind, call) { trail in
-      kind.json(trail.current) + [
-        "events": .list(trail.events.map(\.json)),
-        "earlier": .number(trail.events.first?.sequence ?? 0),
-      ]
+      var json =
+        kind.json(trail.current) + [
+          "events": .list(trail.events.map(\.json)),
+          "earlier": .number(trail.events.first?.sequence ?? 0),
+        ]
+      guard withholds else { return json }
+      // The proof of a trail has each purpose. Without it the events are the desk's word.
+      json["withheld"] = true
+      json["proof"] = proof(answer.bundle.withoutTrails, for: call)
+      json["events"] = .list(
+        trail.events.map { $0.json + ["details": .base64($0.isAccess ? [] : $0.details)] })
+      return json
     }
   }
 
@@ -148,6 +164,11 @@ extension Desk {
       throw Problem.invalid(
         "text", "", remedy: "this desk keeps no texts of this kind: see rules.index")
     }
+    let standing = try await ledger.standing()
+    if standing.settings.safeguards.contains(.listing), let asset = kind.asset(namedIn: call) {
+      let (values, bundles) = try await visible([asset])
+      return (values.filter { filters.allSatisfy(kind.row($0).passes) }, bundles, nil)
+    }
     let wanted = try kind.comparison(of: call)
     let most = wanted == nil ? limit : Self.comparedMax
     var hits = try await blocking { [projection] in
@@ -159,11 +180,21 @@ extension Desk {
       hits = try await first(limit, of: hits, kind, that: wanted)
       if hits.count == limit { next = hits.last?.position }
     }
-    let (values, bundles) = try await visible(hits.map { kind.asset($0.key) })
+    var (values, bundles) = try await visible(hits.map { kind.asset($0.key) })
+    let listable = try await listable(values, of: kind, standing)
+    // A proof shows its records too.
+    if listable.count < values.count {
+      (values, bundles) = try await visible(listable.map(\.asset))
+    }
     // The projection only suggests: it may be behind, or altered.
     let records = values.filter { filters.isEmpty || filters.allSatisfy(kind.row($0).passes) }
       .filter { text == nil || !readableContents(of: $0).isEmpty }
       .filter { wanted == nil || $0.comparison == wanted }
+    if text != nil, standing.settings.rulesVersion > 1 {
+      try await ledger.record(
+        hits: values.filter { !readableContents(of: $0).isEmpty }.map(\.asset),
+        because: AuthorisationReason("search", by: call.user.name), by: identity, timeMs: nowMs())
+    }
     return (records, bundles, next.map { "\($0)" })
   }
 
@@ -312,6 +343,9 @@ extension AssetEvent {
     "sequence": .whole, "operation": .string, "actor": .string, "height": .whole, "timeMs": .whole,
     "transaction": .string,
   ])
+
+  /// Whether its details have the purpose of an access.
+  var isAccess: Bool { operation == "use" }
 
   var json: JSON {
     [

@@ -35,7 +35,7 @@ const address = (query, more) => `/readings?${new URLSearchParams(
 
 export async function readingsPage({ query }) {
   const { all, ...filters } = query;
-  const { found, cursor } =
+  const { found, withheld, cursor } =
     await changes({ ...filters, ...(all ? {} : { operation: 'use' }), limit: ROWS });
   const tab = (name, value, text) => h('a',
     { href: address(query, { [name]: value }), 'aria-current': query[name] === value && 'true' },
@@ -66,6 +66,8 @@ export async function readingsPage({ query }) {
             h('small', detailsOf(record.kind, event))],
           time(event.timeMs),
         ])),
+      withheld > 0 && note(t('调阅的用途只有保管岗和审计岗看得到。',
+        'Only keepers and auditors see readings with their purposes.')),
       h('div.foot', t(`${found.length} 条`, counted(found.length, 'event')), eachProven(),
         cursor && link(address(query, { cursor }), t(`后 ${ROWS} 条`, `Next ${ROWS}`)))));
 }

@@ -13,7 +13,7 @@ import { read } from '../Proofs/ledger.js';
 import { fieldsOf, isEnum, isMessage } from '../Proofs/schemas.js';
 import { stepButtons } from '../steps.js';
 import { timeline } from '../timeline.js';
-import { listed, t, time, word } from '../words.js';
+import { counted, listed, t, time, word } from '../words.js';
 
 export async function recordPage(kind, { key, state }) {
   const record = await read(kind, key);
@@ -27,10 +27,18 @@ export async function recordPage(kind, { key, state }) {
       : state.file && comparison(record, state.file),
     recordHeading(record, canOpen && openButton(record, state.consent, 'O'),
       kind.actions?.(record)),
-    fourEyes(record), kind.figure?.(record),
+    lackedContents(record), fourEyes(record), kind.figure?.(record),
     columns([kind.sections?.(record), timeline(record)],
       [proofSection(record), factsSection(record)]),
   ];
+}
+
+// As in contracts/records/Record.swift.
+function lackedContents({ value: { head, status } }) {
+  const { sequence, contents = [] } = head?.origin ?? {};
+  return !Number(sequence) && contents.length > 0 && status !== 'ANNULLED' && message('wait', t(
+    `这是副本，有 ${contents.length} 份原件没有送到。请向来源链的保管方索取。`,
+    `This copy lacks ${counted(contents.length, 'file')}. Ask the owner on its chain of origin.`));
 }
 
 export function recordHeading(record, ...actions) {

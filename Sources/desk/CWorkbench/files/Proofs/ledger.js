@@ -67,10 +67,19 @@ function orAbsence(error) {
   throw error;
 }
 
+/** The events of a trail whose proof the desk withholds, because it has purposes of accesses. */
+const reported = ({ events }) => events.map(({ details, transaction, ...event }) => ({
+  ...event, details: fromBase64(details),
+  transactionId: Uint8Array.from(transaction.match(/../g), (pair) => parseInt(pair, 16)),
+}));
+
 /** A record with its events. Its value is `null` if it is proven absent. */
 export async function read(kind, key) {
   const answer = await call('GET', `${pathOf(kind, key)}/trail`).catch(orAbsence);
   const record = recordIn(await prove(answer.proof), kind, key);
+  if (answer.withheld) {
+    return { ...record, isReported: true, complete: !answer.earlier, events: reported(answer) };
+  }
   demand(!record.value || record.events.length > 0, 'the proof has no trail');
   return record;
 }
@@ -81,7 +90,8 @@ export const proven = async (kind, key, proof) => recordIn(await prove(proof), k
 /** Events of all trails, the newest first. That none is missing is the desk's word. */
 export async function changes(query) {
   const answer = await call('GET', `/changes?${new URLSearchParams(query)}`);
-  const facts = await proveAll(answer.events.map(({ proof }) => proof));
+  const shown = answer.events.filter(({ operation, proof }) => proof || operation !== 'use');
+  const facts = await proveAll(shown.map(({ proof }) => proof));
   demand(facts.every(({ event }) => event), 'the proof is of no event');
   const found = facts.map(({ event }) => ({
     event: { ...event, timeMs: Number(event.timeMs) },
@@ -91,7 +101,8 @@ export async function changes(query) {
   const matches = ({ event, record }) => record.kind
     && Object.entries({ ...event, kind: record.kind.name })
       .every(([name, value]) => !query[name] || query[name] === value);
-  return { found: found.filter(matches), cursor: answer.cursor };
+  const withheld = answer.events.length - shown.length;
+  return { found: found.filter(matches), withheld, cursor: answer.cursor };
 }
 
 /** Each hit is proven. That it matches, and that none is missing, is the desk's word. */

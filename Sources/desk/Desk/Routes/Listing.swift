@@ -1,0 +1,54 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import NetworkLayout
+internal import Wire
+
+// The safeguard `listing`: what a search shows, and who sees the purposes of accesses.
+
+extension Desk {
+  private static let auditor: String = "auditor"
+
+  /// The records that the member may list. The projection may be older than the safeguard.
+  func listable(
+    _ values: [ProvenValue], of kind: Kind, _ standing: Standing
+  ) async throws -> [ProvenValue] {
+    guard standing.settings.safeguards.contains(.listing) else { return values }
+    let member = try await ledger.member(identity.member)
+    guard !member.roles.contains(Self.auditor) else { return values }
+    return values.filter { value in
+      var question = AssetKind.Question(
+        asker: member, asset: value.asset, value: value.value, standing: standing)
+      question.isUnnamed = true
+      return kind.assets.answers(question)
+    }
+  }
+
+  /// Whether the operator sees the purposes of accesses.
+  func showsPurposes(to user: DeskOperator) async throws -> Bool {
+    guard !user.has([[DeskOperator.Role.keeper.rawValue, Self.auditor]]) else { return true }
+    return try await !ledger.standing().settings.safeguards.contains(.listing)
+  }
+}
+
+extension Kind {
+  /// The invoice that a search names by its code and number: that is a look-up, not a list.
+  func asset(namedIn call: Call) -> AssetID? {
+    guard name == InvoiceContract.name, call.query["text"] == nil, call.query["cursor"] == nil,
+      let code = call.query["code"]?.text, let number = call.query["number"]?.text
+    else { return nil }
+    return AssetID(named: "\(InvoiceContract.asset(code: code, number: number))")
+  }
+}
+
+extension WireProofBundle {
+  /// The same proof of values, without their trails.
+  var withoutTrails: WireProofBundle {
+    var bundle = self
+    for (place, item) in items.enumerated() {
+      if case .trail(let trail) = item.proof { bundle.items[place].value = trail.current }
+    }
+    return bundle
+  }
+}
