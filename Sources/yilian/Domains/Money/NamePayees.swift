@@ -86,11 +86,15 @@ struct ConfirmBasis: AsyncParsableCommand {
     abstract: "Confirms, as a second handler, the filing, task or payment that claims rest on.")
 
   @Argument(help: "The claims, each as PLACE:NUMBER.")
-  var claims: [String]
+  var names: [String] = []
+  @Option(help: "A file with one PLACE:NUMBER in each line.")
+  var file: String?
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
+    let claims = try names + (file.map(claimNames) ?? [])
+    guard !claims.isEmpty else { throw Failure.usage("name the claims, or give --file") }
     var refusals = 0
     try await connection.act(as: Claims.recorder) { session in
       for (name, outcome) in try await session.confirmBasis(ofClaims: claims, why.value) {

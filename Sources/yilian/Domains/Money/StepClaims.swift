@@ -23,8 +23,7 @@ struct StepClaims: AsyncParsableCommand {
 
   func run() async throws {
     _ = try choice(step, "STEP", of: Claims.steps.map(\.name) + ["assess"])
-    let names = String(decoding: try Files.read(URL(filePath: file)), as: UTF8.self)
-      .split(whereSeparator: \.isWhitespace).map(String.init)
+    let names = try claimNames(in: file)
     var refusals = 0
     try await connection.act(as: Claims.recorder) { session in
       refusals = try await session.step(step, withClaims: names, why.value) { name, outcome in
@@ -34,4 +33,10 @@ struct StepClaims: AsyncParsableCommand {
     Terminal.print("\(names.count - refusals) done, \(refusals) refused")
     guard refusals == 0 else { throw Failure.refused("\(refusals) were refused: see the reasons") }
   }
+}
+
+/// The names in a file of claims.
+func claimNames(in file: String) throws -> [String] {
+  String(decoding: try Files.read(URL(filePath: file)), as: UTF8.self)
+    .split(whereSeparator: \.isWhitespace).map(String.init)
 }
