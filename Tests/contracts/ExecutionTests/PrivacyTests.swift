@@ -156,6 +156,18 @@ struct PrivacyTests {
     }
   }
 
+  @Test("Version 1 knows no later kind of record, and no consent names one", arguments: both)
+  func laterKinds(isSecond: Bool) throws {
+    var chain = try TestChain()
+    if isSecond { try chain.givenPrivacy([]) }
+    let payee = ClaimContract.payee(of: "460000:C1")
+    let use = chain.use([]) { $0.records = ["\(payee)"] }
+    let contracts = BuiltinContracts.rules.contracts(ofVersion: isSecond ? 2 : 1)
+    let call = try #require(contracts[use.contract]?.method("use")).prepare(use.arguments)
+    #expect(call.derived { _ in nil } == (isSecond ? [payee] : []))
+    #expect(try chain.outcome("fund", chain.ask { $0.kinds = ["payee"] }) == "record.malformed")
+  }
+
   private static let both = [false, true]
 }
 
