@@ -128,3 +128,13 @@ extension Rule {
         desk.session.link(settlement: keys.last ?? "", to: keys.first ?? ""))
     })
 }
+
+extension Kind {
+  /// The invoice that a search names by its code and number: that is a look-up, not a list.
+  func asset(namedIn call: Call) -> AssetID? {
+    guard name == InvoiceContract.name, call.query["text"] == nil, call.query["cursor"] == nil,
+      let code = call.query["code"]?.text, let number = call.query["number"]?.text
+    else { return nil }
+    return AssetID(named: "\(InvoiceContract.asset(code: code, number: number))")
+  }
+}

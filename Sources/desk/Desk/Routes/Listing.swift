@@ -32,16 +32,6 @@ extension Desk {
   }
 }
 
-extension Kind {
-  /// The invoice that a search names by its code and number: that is a look-up, not a list.
-  func asset(namedIn call: Call) -> AssetID? {
-    guard name == InvoiceContract.name, call.query["text"] == nil, call.query["cursor"] == nil,
-      let code = call.query["code"]?.text, let number = call.query["number"]?.text
-    else { return nil }
-    return AssetID(named: "\(InvoiceContract.asset(code: code, number: number))")
-  }
-}
-
 extension WireProofBundle {
   /// The same proof of values, without their trails.
   var withoutTrails: WireProofBundle {

@@ -164,12 +164,13 @@ extension Desk {
       throw Problem.invalid(
         "text", "", remedy: "this desk keeps no texts of this kind: see rules.index")
     }
+    let wanted = try kind.comparison(of: call)
     let standing = try await ledger.standing()
     if standing.settings.safeguards.contains(.listing), let asset = kind.asset(namedIn: call) {
       let (values, bundles) = try await visible([asset])
-      return (values.filter { filters.allSatisfy(kind.row($0).passes) }, bundles, nil)
+      let records = values.filter { filters.allSatisfy(kind.row($0).passes) }
+      return (records.filter { wanted == nil || $0.comparison == wanted }, bundles, nil)
     }
-    let wanted = try kind.comparison(of: call)
     let most = wanted == nil ? limit : Self.comparedMax
     var hits = try await blocking { [projection] in
       try projection.search(
