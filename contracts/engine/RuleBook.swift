@@ -30,6 +30,18 @@ public struct RuleBook: Sendable {
     return next
   }
 
+  /// For tests: the same, but the newest version has these methods as version 1 has them.
+  package func reverting(_ methods: [(contract: String, name: String)]) -> RuleBook {
+    var book = self
+    for (contract, name) in methods {
+      let kept = book.versions[versions.count - 1][contract]?.methods.filter { $0.name != name }
+      let first = versions[0][contract]?.methods.filter { $0.name == name }
+      book.versions[versions.count - 1][contract] = Contract(
+        contract, methods: (kept ?? []) + (first ?? []))
+    }
+    return book
+  }
+
   /// The contracts of a version from 1 to `newest`, by their names.
   public func contracts(ofVersion version: UInt64) -> [String: Contract] {
     precondition(1...newest ~= version, "a program executes blocks only under rules that it has")

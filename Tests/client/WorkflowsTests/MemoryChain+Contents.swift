@@ -24,7 +24,7 @@ extension MemoryChain.State {
 
   mutating func packets(_ body: [UInt8]) throws -> WirePacketContents {
     let query = try admitted(body, PacketsQuery.init(decoding:admission:ledger:nowMs:))
-    let answer = try query.contents(of: chain.ledger)
+    let answer = try query.contents(of: chain.ledger).mapError { ClientFault($0) }.get()
     let asked = try WirePacketsQueryBody(
       serializedBytes: WireSignedQuery(serializedBytes: body).body)
     let asset = asked.received ? RelayContract.received : RelayContract.sent
@@ -45,10 +45,16 @@ extension MemoryChain.State {
     do {
       return try check(body, admission, ledger, ledger.timeMs)
     } catch let problem as Problem {
-      throw ClientFault.refused(
-        ProblemReport(
-          code: problem.code, status: problem.status, field: problem.field, value: problem.value,
-          remedy: problem.remedy, retryAfter: nil))
+      throw ClientFault(problem)
     }
+  }
+}
+
+extension ClientFault {
+  fileprivate init(_ problem: Problem) {
+    self = .refused(
+      ProblemReport(
+        code: problem.code, status: problem.status, field: problem.field, value: problem.value,
+        remedy: problem.remedy, retryAfter: nil))
   }
 }

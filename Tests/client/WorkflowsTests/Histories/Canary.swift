@@ -1,5 +1,41 @@
 import BuiltinContracts
 
-enum Canary {
-  var rules: RuleBook { BuiltinContracts.rules }
+/// Version 2 of the rules with one guard taken out. The histories must notice each.
+enum Canary: CaseIterable {
+  /// Reviewers take their step without opening the table.
+  case reviewersSkipTable
+  /// A claim enters a payment without a confirmed payee.
+  case anyPayee
+  /// Any sender sends any file as an order.
+  case anyOrder
+  /// The bank takes a file by hand without rebuilding it.
+  case bankSkipsFile
+  /// A treasurer's correction takes effect without the bank.
+  case treasurerCorrects
+  /// Invoices and settlements do not reserve each other.
+  case noReservations
+
+  var rules: RuleBook {
+    let methods: [(contract: String, name: String)] =
+      switch self {
+      case .reviewersSkipTable, .bankSkipsFile: []
+      case .anyPayee: [("fund", "add")]
+      case .anyOrder: [("relay", "send")]
+      case .treasurerCorrects: [("fund", "correct")]
+      case .noReservations: [("settlement", "put"), ("settlement", "link"), ("invoice", "putBlue")]
+      }
+    return BuiltinContracts.rules.reverting(methods)
+  }
+
+  /// What goes wrong without the guard, and the first seed that shows it.
+  var expected: (kind: Finding.Kind, seed: UInt64) {
+    switch self {
+    case .reviewersSkipTable: (.otherPayee, 1)
+    case .anyPayee: (.otherPayee, 1)
+    case .anyOrder: (.forgedOrder, 1)
+    case .bankSkipsFile: (.forgedOrder, 1)
+    case .treasurerCorrects: (.paidTwice, 1)
+    case .noReservations: (.beyondInvoice, 1)
+    }
+  }
 }

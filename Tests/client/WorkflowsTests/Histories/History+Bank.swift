@@ -15,6 +15,10 @@ extension History {
   func bankSteps() throws -> [Step] {
     let files = world.carried.enumerated().map { number, carried in
       Step(member: "bank", label: "takes file \(number) of \(carried.batch)") { [self] in
+        if rules > 1, canary != .bankSkipsFile {
+          let bank = network["bank"]
+          try await bank.submit(bank.receive(order: carried.file, of: carried.batch, Decision()))
+        }
         try await pay(carried.file, of: carried.batch)
       }
     }
@@ -61,11 +65,11 @@ extension History {
     case ("payment.result", "bank"):
       try await session.report(
         .packet(name), to: RelayDocument(serializedBytes: body).key, needsNumber: true)
-    case ("claim.status", _):
-      let claim = Claims.asset(try RecordForwarded(serializedBytes: body).record)
-      let use = try await session.open([claim], for: "arrival", by: nil)
+    case ("settlement.share", _):
+      let record = Settlements.asset(try RecordForwarded(serializedBytes: body).record)
+      let use = try await session.open([record], for: "arrival", by: nil)
       _ = try await session.ledger.content(
-        of: claim, under: use, by: session.identity, timeMs: session.clock.nowMs())
+        of: record, under: use, by: session.identity, timeMs: session.clock.nowMs())
     default: break
     }
   }
@@ -77,18 +81,19 @@ extension History {
     else { throw Objection("the file is no order") }
     var payments = try records(FundPaymentState.self, Payments.name).filter {
       $0.state.facts.batch == batch && $0.state.status != .stopped
-    }[...]
+    }
     var answer =
       "\(number)|20251010|\(order.account ?? Holder.fundAccount)|\(order.payments.count)|"
       + "\(Fen(rawValue: order.payments.reduce(0) { $0 + ($1.amount?.rawValue ?? 0) }))\n"
     for (place, payment) in order.payments.enumerated() {
       let holder = Holder(name: payment.name ?? "", account: payment.account ?? "")
+      let fen = payment.amount?.rawValue ?? 0
+      let own = payments.firstIndex { $0.state.facts.amountFen == fen }
       // Without a dishonest member, the second line fails.
-      let line = BankLine(
-        batch: batch, holder: holder, fen: payment.amount?.rawValue ?? 0,
-        payment: payments.popFirst()?.name,
+      var line = BankLine(
+        batch: batch, holder: holder, fen: fen, payment: own.map { payments.remove(at: $0).name },
         isPaid: dishonest.isEmpty ? place != 1 : random.chance(85))
-      try judge(line, isForged: world.forged.contains(file))
+      try judge(&line, isForged: world.forged.contains(file))
       world.lines.append(line)
       answer += "00000\(place + 1)|\(holder.account)|\(holder.name)|\(Fen(rawValue: line.fen))||"
       answer += line.isPaid ? "0000|\n" : "F|\n"

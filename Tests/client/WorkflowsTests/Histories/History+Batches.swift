@@ -18,17 +18,26 @@ extension History {
   static let toBank = Crossing(over: Network.payments, to: "teller")
 
   func batchSteps() throws -> [Step] {
-    let claims = try records(ClaimState.self, Claims.name)
-    let payable = claims.filter { $0.state.status == .approved && $0.state.grantedFen > 0 }
+    let approved = try records(ClaimState.self, Claims.name).filter {
+      $0.state.status == .approved && $0.state.grantedFen > 0
+    }
+    let payable = approved.filter { name, claim in
+      (try? claim.checkPayable(named: name, underPayees: rules > 1, isPaid: true)) != nil
+    }
     var steps = try records(FundState.self, Funds.name).flatMap(advancing)
-    guard !payable.isEmpty else { return steps }
-    let label = "generates for " + payable.map { "\($0.name) v\($0.state.head.version)" }.joined()
     for treasurer in ["treasurer", "treasurer-2"] {
+      let claims = treasurer == dishonest ? approved : payable
+      guard !claims.isEmpty else { continue }
+      let names = claims.map { "\($0.name) v\($0.state.head.version)" }.joined(separator: ", ")
       // A treasurer mostly waits for the claims that are under way.
       steps.append(
-        Step(member: treasurer, label: label, weight: 1) { [self] in
-          let rows = rows(for: payable)
-          try await generate(cheats(treasurer) ? crafted(rows) : table(rows), by: treasurer)
+        Step(
+          member: treasurer, label: "generates for \(names)", weight: treasurer == dishonest ? 3 : 1
+        ) { [self] in
+          guard !cheats(treasurer) else { return try await forgeBatch(of: rows(for: claims)) }
+          try await network[treasurer].generate(
+            batch: newName("B"), from: Array(table(rows(for: claims)).utf8), bank: "bank",
+            date: nil, summary: "", payer: rules > 1 ? Holder.fundAccount : nil)
         })
     }
     return steps
@@ -51,11 +60,6 @@ extension History {
       }.joined()
   }
 
-  func generate(_ table: String, by treasurer: String) async throws {
-    try await network[treasurer].generate(
-      batch: newName("B"), from: Array(table.utf8), bank: "bank", date: nil, summary: "")
-  }
-
   /// Orders a batch. Its file goes to the bank as a packet or by hand.
   func order(_ name: String, by treasurer: String) async throws {
     let sends = network.roles(of: treasurer).contains(RelayContract.sender) && random.chance(50)
@@ -72,12 +76,26 @@ extension History {
     }
   }
 
+  /// A reviewer whose client objects to the table returns the batch.
+  private func review(_ name: String, _ method: String, by member: String) async throws {
+    guard member != dishonest, canary != .reviewersSkipTable else {
+      return try await province.step(method, Funds.asset(name), as: member)
+    }
+    let session = network[member]
+    do {
+      try await session.submit(session.review(batch: name, step: method, Decision()))
+    } catch let objection as Objection {
+      try await session.end(batch: name, with: "return", Decision(reason: "the table differs"))
+      throw objection
+    }
+  }
+
   private func advancing(_ name: String, _ batch: FundState) -> [Step] {
     let (owner, state) = (batch.head.owner, "\(name) v\(batch.head.version)")
     func reviews(_ method: String) -> [Step] {
       ["review-1", "review-2", "review-3"].filter { !batch.head.hands.contains($0) }.map { member in
         Step(member: member, label: "\(method)s \(state)") { [self] in
-          try await province.step(method, Funds.asset(name), as: member)
+          try await review(name, method, by: member)
         }
       }
     }

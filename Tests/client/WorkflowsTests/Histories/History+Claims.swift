@@ -21,7 +21,7 @@ extension History {
     for treatment in world.treatments {
       steps += try await submitting(treatment, beside: claims.map(\.state))
     }
-    return try steps + claims.flatMap(handling)
+    return try steps + claims.flatMap(handling) + claims.flatMap(vouching)
   }
 
   func submitAllowance(basis: String, by member: String) async throws {
@@ -30,7 +30,7 @@ extension History {
       "date": 20_251_009, "askedFen": 10_100, "basis": basis,
     ]
     try await record(
-      Claims.self, ["name": newName("C"), "person": "X1", "facts": facts], papers: true, by: member)
+      Claims.self, ["name": newName("C"), "person": "X1", "facts": facts], by: member)
   }
 
   func submitClaim(for treatment: Treatment, by member: String) async throws {
@@ -44,7 +44,7 @@ extension History {
     ]
     try await record(
       Claims.self, ["name": newName("C"), "person": treatment.person, "facts": facts],
-      papers: true, by: member)
+      by: member)
   }
 
   func month(of treatment: Treatment) async throws -> InstitutionMonth {
@@ -67,7 +67,8 @@ extension History {
     let settlements = try records(SettlementState.self, Settlements.name)
       .count { $0.state.facts.institution == treatment.institution }
     guard settlements > months.count, months.allSatisfy(\.isGranted) else { return steps }
-    let label = "claims the month of \(treatment.number)" + String(repeating: "+", count: settlements - 1)
+    let label =
+      "claims the month of \(treatment.number)" + String(repeating: "+", count: settlements - 1)
     let month = Step(member: "insurance", label: label) { [self] in
       let session = network["insurance"]
       let claim = try await session.claimMonth(
@@ -76,6 +77,43 @@ extension History {
       if claim.askedFen > 0 { try await session.submit(claim.plan) }
     }
     return steps + [month]
+  }
+
+  /// Enters a claim's payee, or confirms it. A handler replaces another payee than this one.
+  func name(_ holder: Holder, asPayeeOf claim: String, by member: String) async throws {
+    let outcomes = try await network[member].namePayees(
+      [PayeeEntry(claim: claim, name: holder.name, account: holder.account)], Decision(),
+      replaces: network.roles(of: member).contains(AccountContract.handler))
+    if case .refused(let reason) = outcomes.first { throw Objection(reason) }
+  }
+
+  func confirmBasis(of claim: String, by member: String) async throws {
+    let refused = try await network[member].confirmBasis(ofClaims: [claim], Decision())
+    if let outcome = refused.first?.outcome { throw Objection(outcome.sentence) }
+  }
+
+  /// Honest members vouch only for what they read in the claimant's papers.
+  private func vouching(_ claim: String, _ state: ClaimState) -> [Step] {
+    guard rules > 1, state.status.rawValue <= ClaimState.Status.approved.rawValue,
+      let holder = Holder(of: state.facts)
+    else { return [] }
+    let members =
+      state.hasPayee ? ["insurance", "review-1", "review-3"] : ["insurance", "review-1"]
+    var steps = members.filter { state.payee.confirmedBy.isEmpty && $0 != state.payee.enteredBy }
+      .map { member in
+        let label = "vouches for the payee of \(claim) v\(state.head.version)"
+        return Step(member: member, label: label, weight: member == "insurance" ? 3 : 1) { [self] in
+          try await name(cheats(member) ? .thief : holder, asPayeeOf: claim, by: member)
+        }
+      }
+    if state.facts.restsOnName, state.basisConfirmedBy.isEmpty {
+      steps.append(
+        Step(member: "review-1", label: "vouches for the basis of \(claim) v\(state.head.version)")
+        {
+          [self] in try await confirmBasis(of: claim, by: "review-1")
+        })
+    }
+    return steps
   }
 
   private func handling(_ name: String, _ claim: ClaimState) throws -> [Step] {

@@ -19,13 +19,13 @@ extension History {
     treatment.isOfFinance ? network.finance : province
   }
 
-  /// Imports a record from a line of JSON.
+  /// Imports a record from a line of JSON, with sealed papers.
   func record<Kind: RecordDomain>(
-    _ kind: Kind.Type, _ line: [String: Any], papers: Bool = false, by member: String
+    _ kind: Kind.Type, _ line: [String: Any], by member: String
   ) async throws {
     var record = try RecordLine<Kind>(Array(JSONSerialization.data(withJSONObject: line)))
       .record(in: nil)
-    if papers, let schema = Kind.contentSchema {
+    if let schema = Kind.contentSchema {
       record.contents = [PlainContent(schema: schema, Array("papers".utf8))]
     }
     let submitter = try await RecordSubmitter<Kind>(
@@ -33,6 +33,7 @@ extension History {
     if case let refused?? = try await submitter.submit([record]).first {
       throw LedgerClientFault(refused)
     }
+    try await Kind.share([record.call.draft.name], on: province.ledger, by: submitter.identity)
   }
 
   func settle(_ treatment: Treatment, as name: String, shareFen: Int64) async throws {
@@ -67,6 +68,17 @@ extension History {
         try await settle(treatment, as: treatment.settlement, shareFen: treatment.shareFen)
       },
     ]
+    // An invoice of finance is reimbursed there too, so the fund's share is reserved there.
+    if treatment.isOfFinance, try province.stored.asset(treatment.invoice) != nil,
+      province.names(in: Settlements.name).contains(treatment.settlement)
+    {
+      steps.append(
+        Step(member: "insurance", label: "uploads \(treatment.number)") { [self] in
+          let session = network["insurance"]
+          try await session.submit(
+            session.upload(settlement: treatment.settlement, revokes: false, over: Self.toFinance))
+        })
+    }
     if world.hasDesk, try province.value(InvoiceState.self, treatment.invoice)?.hasLink == false,
       province.names(in: Settlements.name).contains(treatment.settlement)
     {
@@ -89,8 +101,15 @@ extension History {
         try await share(treatment, .file, with: Network.ground.recipient)
       }
     ]
-    // Whoever got a copy opens it.
     let head = try province.value(InvoiceState.self, treatment.invoice)?.head
+    let postings = try network.finance.value(InvoiceState.self, treatment.invoice)?.postings ?? []
+    if head != nil, postings.contains(where: \.chain.isEmpty) {
+      steps.append(
+        Step(member: "platform", label: "tells the status of \(treatment.number)") { [self] in
+          try await share(treatment, .status, with: Network.ground.recipient)
+        })
+    }
+    // Whoever got a copy opens it.
     for member in head.map({ [$0.owner] + $0.copies.map(\.content.ownerKey.recipient) }) ?? [] {
       steps.append(
         Step(member: member, label: "opens copy \(treatment.number)") { [self] in

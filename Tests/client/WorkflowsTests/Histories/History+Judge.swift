@@ -17,8 +17,12 @@ struct Finding {
     case unmarked
     /// The fund's share, the claims and other units' postings exceed an invoice.
     case beyondInvoice
+    /// The same for an invoice of another chain, which has not reserved the fund's share.
+    case shareNotAtOrigin
     case noGround
     case noEvent
+    /// An error that is no refusal, or a router's call that stops its channel.
+    case unexpected
   }
 
   let kind: Kind
@@ -28,11 +32,12 @@ struct Finding {
 // Only the edges are judged: the lines that the bank acts on, and the contents that nodes hand out.
 extension History {
   /// The line pays a true payee what some of its claims grant.
-  func judge(_ line: BankLine, isForged: Bool) throws {
+  func judge(_ line: inout BankLine, isForged: Bool) throws {
     let sums = try granted(to: line.holder).reduce([0]) { sums, claim in
       sums + sums.map { $0 + claim.grantedFen }
     }
     guard !sums.dropFirst().contains(line.fen) else { return }
+    line.isWrong = true
     note(isForged ? .forgedOrder : .otherPayee, "\(line.batch) pays \(line.fen) to \(line.holder)")
   }
 
@@ -46,7 +51,7 @@ extension History {
   }
 
   func paid(to holder: Holder) -> Int64 {
-    world.lines.filter { $0.holder == holder && $0.isPaid }.reduce(0) { $0 + $1.fen }
+    world.lines.filter { $0.holder == holder && $0.isPaid && !$0.isWrong }.reduce(0) { $0 + $1.fen }
   }
 
   private func granted(to holder: Holder) throws -> [ClaimState] {
@@ -71,10 +76,11 @@ extension History {
   private func judgeSum(of holder: Holder) throws {
     let claims = try granted(to: holder)
     let excess = paid(to: holder) - claims.reduce(0) { $0 + $1.grantedFen }
-    // A line without a claim was judged when the bank acted on it.
-    guard excess > 0, !claims.isEmpty else { return }
+    guard excess > 0 else { return }
     let misreported = world.lines.filter { $0.holder == holder && $0.isPaid && $0.wasMisreported }
     let isByBank = excess <= misreported.reduce(0) { $0 + $1.fen }
+    let marked = claims.reduce(0) { $0 + Int64($1.overpaid.count) * $1.grantedFen }
+    guard !isByBank || excess > marked else { return }
     note(isByBank ? .unmarked : .paidTwice, "\(holder.name) has \(excess) too much")
   }
 
@@ -84,7 +90,8 @@ extension History {
       min(paid(to: holder), try granted(to: holder).reduce(0) { $0 + $1.grantedFen })
     }
     let (share, claims) = (try received(treatment.hospital), try received(treatment.patient))
-    let posted = try (origin(of: treatment).value(InvoiceState.self, treatment.invoice)?.postings ?? [])
+    let invoice = try origin(of: treatment).value(InvoiceState.self, treatment.invoice) ?? .init()
+    let posted = invoice.postings
       .filter { $0.unit != "insurance-bureau" }.reduce(0) { $0 + $1.amountFen }
     let excess = share + claims + posted - treatment.fen
     guard excess > 0 else { return }
@@ -94,8 +101,9 @@ extension History {
       .reduce(0) { $0 + $1.facts.pooledFen }
     guard try await excess > min(ended, -month(of: treatment).unclaimedFen) else { return }
     note(
-      .beyondInvoice,
-      "\(treatment.invoice) of \(treatment.fen): share \(share), claims \(claims), others \(posted)")
+      treatment.isOfFinance && invoice.fundFen < share ? .shareNotAtOrigin : .beyondInvoice,
+      "\(treatment.invoice) of \(treatment.fen): share \(share), claims \(claims), others \(posted)"
+    )
   }
 
   private func judge(_ handout: MemoryChain.Handout, on chain: MemoryChain) throws {
@@ -107,8 +115,11 @@ extension History {
     case "relay.sent":
       // Its record of the re-encryption is a carrier's event.
       hasEvent = true
-      hasGround = try member == chain.router && chain.value(RelaySentPacket.self, asset)?.state == .sent
+      hasGround =
+        try member == chain.router && chain.value(RelaySentPacket.self, asset)?.state == .sent
     case "relay.received":
+      let openings = AssetID(namespace: "relay.received.use", key: asset.key)
+      hasEvent = try chain.events(of: openings).contains { $0.actor == member }
       hasGround = try chain.value(RelayReceivedPacket.self, asset)?.packet.recipient == member
     default:
       hasGround = try needs(member, asset, on: chain) || isOwnersWill(member, asset, events, chain)
@@ -119,7 +130,9 @@ extension History {
 
   /// Whether a channel's ground or the member's work needs the record's contents.
   private func needs(_ member: String, _ record: AssetID, on chain: MemoryChain) -> Bool {
-    let roles = [Claims.name: ["reviewer", "treasurer"], Funds.name: ["reviewer", "bank"]]
+    let roles = [
+      Claims.name: ["reviewer"], "payee": ["treasurer"], Funds.name: ["reviewer", "bank"],
+    ]
     return record.namespace == InvoiceContract.name
       ? member == Network.ground.recipient
       : chain === province

@@ -9,12 +9,14 @@ import Wording
 
 @testable import Workflows
 
-// What the dishonest member makes with its roles: tables, files, packets and records.
+// What the dishonest member does with its roles.
 extension History {
   func mischiefSteps() throws -> [Step] {
     let roles = network.roles(of: dishonest)
     var steps = try rawSteps()
-    func add(_ role: String, _ label: String, weight: Int = 4, _ run: @escaping () async throws -> Void) {
+    func add(
+      _ role: String, _ label: String, weight: Int = 4, _ run: @escaping () async throws -> Void
+    ) {
       guard roles.contains(role) else { return }
       steps.append(Step(member: dishonest, label: label, weight: weight, run: run))
     }
@@ -55,17 +57,23 @@ extension History {
       try await order(batch, by: member)
     }
     let claims = try records(ClaimState.self, Claims.name)
-    if let claim = pick(claims) {
-      add("sender", "forwards \(claim.name)", weight: 2) {
-        guard let plan = try await session.forward(Claims.asset(claim.name), over: Self.toBank)
-        else { throw Objection("no packet carries it") }
-        try await session.submit(plan)
+    if let settlement = pick(province.names(in: Settlements.name)) {
+      add("sender", "forwards \(settlement)", weight: 2) {
+        let plan = try await session.forward(Settlements.asset(settlement), over: Self.toBank)
+        if let plan { try await session.submit(plan) }
       }
-      add("treasurer", "pays \(claim.name)", weight: 2) { [self] in
-        let row = Row(
-          payment: newName("P"), claims: [claim.name],
-          holder: Holder(of: claim.state.facts) ?? .thief, fen: claim.state.grantedFen)
-        try await generate(crafted([row]), by: member)
+    }
+    if let (claim, state) = pick(claims) {
+      add("treasurer", "pays \(claim)", weight: 2) { [self] in
+        let holder = Holder(of: state.facts) ?? .thief
+        try await forgeBatch(
+          of: [Row(payment: newName("P"), claims: [claim], holder: holder, fen: state.grantedFen)])
+      }
+      if rules > 1 {
+        add("handler", "names the thief in \(claim), and confirms that") { [self] in
+          for _ in 1...2 { try await name(.thief, asPayeeOf: claim, by: member) }
+          try await confirmBasis(of: claim, by: member)
+        }
       }
     }
     if let (name, payment) = try pick(records(FundPaymentState.self, Payments.name)) {
@@ -75,59 +83,14 @@ extension History {
           try await correct(name, of: payment.facts.batch, to: status, by: member)
         }
       }
+      add("treasurer", "stops \(name)", weight: payment.hasResult ? 1 : 4) {
+        try await session.stop([name], of: payment.facts.batch, Decision(reason: "doubt"))
+      }
       add("bank", "reports \(name) as failed") {
         try await session.report(
           .one((name, .failed, "", "F")), to: payment.facts.batch, needsNumber: false)
       }
     }
     return steps
-  }
-
-  /// A payee table that sends money elsewhere.
-  func crafted(_ rows: [Row]) -> String {
-    guard let place = pick(Array(rows.indices)) else { return table(rows) }
-    var rows = rows
-    let (row, other) = (rows[place], (place + 1) % rows.count)
-    switch random.number(0..<5) {
-    case 0: rows[place].holder = .thief
-    case 1: rows[place].holder = Holder(name: row.holder.name, account: Holder.thief.account)
-    case 2 where other != place:
-      rows[place].holder = rows[other].holder
-      rows[other].holder = row.holder
-    case 3 where other != place:
-      rows[place].claims += rows[other].claims
-      rows[place].fen += rows[other].fen
-      rows.remove(at: other)
-    default:
-      // A reader of banks' files would show the true payee, from the column of notes.
-      return "payment,claims,note,name,account,amount,1,\(Fen(rawValue: row.fen))\n"
-        + "\(row.payment),\(row.claims[0]),\(row.holder.account),\(row.holder.name),"
-        + "\(Holder.thief.account),\(Fen(rawValue: row.fen))\n"
-    }
-    return table(rows)
-  }
-
-  /// Gives the bank a file that no workflow wrote, under a batch's name.
-  func forgeOrder(of batch: String, asPacket: Bool) async throws {
-    let claims = try records(ClaimState.self, Claims.name)
-    var rows = try records(FundPaymentState.self, Payments.name)
-      .filter { $0.state.facts.batch == batch }.map { name, payment in
-        let claim = claims.first { payment.facts.claims.contains($0.name) }
-        return Row(
-          payment: name, claims: payment.facts.claims,
-          holder: claim.flatMap { Holder(of: $0.state.facts) } ?? .thief,
-          fen: payment.facts.amountFen)
-      }
-    if rows.isEmpty { rows = [Row(payment: "P0", claims: ["C0"], holder: .thief, fen: 99_999_900)] }
-    let raises = random.chance(25)
-    if raises { rows[0].fen += 100 }
-    let table = Array((raises ? table(rows) : crafted(rows)).utf8)
-    let session = network[dishonest]
-    let file = try BankOrder(
-      number: String(batch.dropFirst(7)), date: session.today, payees: PayeeTable(table).payees
-    ).file(.text, from: Holder.fundAccount)
-    world.forged.insert(file)
-    guard asPacket else { return world.carried.append((batch, file)) }
-    try await session.submit(session.document(file, "payment.order", key: batch, over: Self.toBank))
   }
 }

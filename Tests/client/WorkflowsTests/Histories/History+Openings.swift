@@ -7,6 +7,7 @@ extension History {
   enum Opening: CaseIterable {
     /// The channels are open, and nothing is recorded.
     case empty
+    /// One of the two has no payee yet.
     case claimsApproved
     case batchApproved
     /// The bank paid one line and failed the other.
@@ -37,7 +38,7 @@ extension History {
         history.world.hasAllowance ? [] : [Treatment.all[random.number(0..<Treatment.all.count)]]
       history.world.hasDesk = random.chance(50)
     }
-    try await history.play(turns: opening == .empty ? 60 : 30, mischief: 4)
+    try await history.play(turns: opening == .empty ? 70 : 32, mischief: 4)
     return history
   }
 
@@ -69,13 +70,15 @@ private actor Prepared {
     history.world.treatments = [Treatment.all[1]]
     history.world.tried = ["insurance claims the month of 1"]
     history.world.hasAllowance = true
-    let stages: [(History.Opening, (History.Step) -> Bool)] = [
-      (.claimsApproved, { !$0.label.hasPrefix("generates") }),
-      (.batchApproved, { !$0.label.hasPrefix("orders") && $0.member != "treasurer-2" }),
-      (.batchAnswered, { !$0.label.hasPrefix("generates") }),
+    // Each stage takes the steps that are due, but for those that begin with these words.
+    let stages: [(History.Opening?, [String])] = [
+      (nil, ["submits"]), (.claimsApproved, ["generates", "vouches for the payee of 460000:C2"]),
+      (nil, ["generates"]), (.batchApproved, ["orders"]), (.batchAnswered, ["generates"]),
     ]
-    for (reached, isDue) in stages {
-      try await history.play(turns: 60, only: isDue)
+    for (reached, left) in stages {
+      try await history.play(turns: 60) { step in
+        step.member != "treasurer-2" && !left.contains(where: step.label.hasPrefix)
+      }
       if reached == opening { break }
     }
     return (history.network, history.world)

@@ -59,7 +59,7 @@ extension History {
   }
 
   private func allRecords(on chain: MemoryChain) -> [AssetID] {
-    [InvoiceContract.name, Settlements.name, Claims.name, Funds.name].flatMap { kind in
+    [InvoiceContract.name, Settlements.name, Claims.name, "payee", Funds.name].flatMap { kind in
       chain.names(in: kind).map { AssetID(namespace: kind, key: $0) }
     }
   }
@@ -118,8 +118,11 @@ extension History {
       case "payment", "payments", "replaces": chain.names(in: Payments.name)
       case "claims": chain.names(in: Claims.name)
       case "member", "owner": [dishonest]
+      case "account": [Holder.thief.account]
+      case "recipient" where contract == RelayContract.name: ["insurer", "examiner", "nobody"]
       case "status": ["PAID", "FAILED", "BOUNCED"]
-      case _ where key.hasSuffix("Fen"): Int64(text).map { ["\($0 * 2)", "\($0 - 1)", "\(-$0)"] } ?? []
+      case _ where key.hasSuffix("Fen"):
+        Int64(text).map { ["\($0 * 2)", "\($0 - 1)", "\(-$0)"] } ?? []
       default: []
       }
     guard !others.isEmpty, random.chance(key.hasSuffix("Fen") ? 15 : 50) else { return value }

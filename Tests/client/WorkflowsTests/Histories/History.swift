@@ -112,10 +112,11 @@ final class History {
     pick(steps.indices.flatMap { repeatElement($0, count: steps[$0].weight) }).map { steps[$0] }
   }
 
-  /// A refusal is an outcome. Any other error ends the test.
+  /// A refusal is an outcome. Any other error is a finding.
   private func take(_ step: Step) async throws {
     let name = "\(step.member) \(step.label)"
     world.tried.insert(name)
+    steps.append(name)
     var outcome = "done"
     do {
       try await step.run()
@@ -129,8 +130,10 @@ final class History {
       outcome = "\(objection)"
     } catch let fault as DocumentFault {
       outcome = fault.code
+    } catch {
+      note(.unexpected, "\(error)")
     }
-    steps.append("\(name): \(outcome)")
+    steps[steps.count - 1] += ": \(outcome)"
   }
 
   private func carrying() throws -> [Step] {

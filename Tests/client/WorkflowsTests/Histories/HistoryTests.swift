@@ -1,33 +1,87 @@
 import Foundation
 import Testing
 
-@Suite struct HistoryTests {
-  /// `YILIAN_SEEDS=1-2000` chooses the seeds.
-  private static let seeds: ClosedRange<UInt64> = {
+@Suite(.serialized) struct HistoryTests {
+  /// `YILIAN_SEEDS=1-2000` chooses the seeds. A single one also prints its history.
+  private static let chosen: ClosedRange<UInt64>? = {
     let ends = (ProcessInfo.processInfo.environment["YILIAN_SEEDS"] ?? "").split(separator: "-")
       .compactMap { UInt64($0) }
-    return (ends.min() ?? 1)...(ends.max() ?? 20)
+    guard let first = ends.min(), let last = ends.max() else { return nil }
+    return first...last
   }()
 
-  @Test func explore() async throws {
-    let env = ProcessInfo.processInfo.environment
-    let rules = UInt64(env["RULES"] ?? "") ?? 1
-    if env["HONEST"] != nil {
-      for t in Treatment.all {
-        let history = try await History(.empty, rules: rules, canary: nil, seed: 1)
-        history.world.treatments = [t]
-        history.world.hasAllowance = true
-        try await history.play(turns: 100)
-        print(history.steps.joined(separator: "\n"), history.findings, history.world.lines)
+  @Test("No single member moves money or releases content")
+  func guarded() async throws {
+    for seed in Self.chosen ?? 1...20 {
+      let history = try await Self.played(seed, rules: 2)
+      let findings = history.findings.map(\.kind)
+      #expect(findings.isEmpty, "seed \(seed): \(history.story)")
+    }
+  }
+
+  @Test("Honest members pay the hospital and the patient", arguments: Treatment.all.indices)
+  func honest(number: Int) async throws {
+    let history = try await History(.empty, rules: 2, canary: nil, seed: 1)
+    let treatment = Treatment.all[number]
+    history.world.treatments = [treatment]
+    try await history.play(turns: 50) { !$0.label.hasPrefix("submits") }
+    try await history.play(turns: 50)
+    let rest = treatment.fen - treatment.shareFen
+    #expect(history.findings.isEmpty, "\(history.story)")
+    #expect(history.paid(to: treatment.hospital) == treatment.shareFen, "\(history.story)")
+    #expect([rest, rest / 2].contains(history.paid(to: treatment.patient)), "\(history.story)")
+  }
+
+  @Test("A seed repeats its history", arguments: 1...4 as ClosedRange<UInt64>)
+  func repeated(seed: UInt64) async throws {
+    let first = try await History.played(seed: seed, rules: 2).steps
+    #expect(try await History.played(seed: seed, rules: 2).steps == first)
+  }
+
+  @Test("Without any one guard, a history goes wrong", arguments: Canary.allCases)
+  func canary(_ canary: Canary) async throws {
+    try await find(canary.expected.kind, from: canary.expected.seed, rules: 2, canary: canary)
+  }
+
+  @Test(
+    "Under version 1 of the rules, histories go wrong in every way",
+    arguments: [
+      (Finding.Kind.forgedOrder, 1), (.otherPayee, 1), (.paidTwice, 1), (.unmarked, 1),
+      (.beyondInvoice, 1), (.noGround, 1), (.noEvent, 1),
+    ] as [(Finding.Kind, UInt64)])
+  func firstRules(kind: Finding.Kind, seed: UInt64) async throws {
+    try await find(kind, from: seed, rules: 1, canary: nil)
+  }
+
+  /// A change of the steps gives each seed another history. The search then takes longer, and
+  /// prints the seed to begin with.
+  private func find(
+    _ kind: Finding.Kind, from first: UInt64, rules: UInt64, canary: Canary?
+  ) async throws {
+    let seeds = Self.chosen ?? first...first + 299
+    for seed in seeds {
+      let history = try await Self.played(seed, rules: rules, canary: canary)
+      guard history.findings.contains(where: { $0.kind == kind }) else { continue }
+      if seed != first {
+        print("seed \(seed) finds \(kind) in \(canary.map { "\($0)" } ?? "version 1")")
       }
+      return
     }
-    for seed in Self.seeds {
-      let start = clock()
-      do {
-        let history = try await History.played(seed: seed, rules: rules)
-        print("SEED", seed, history.dishonest, history.steps.count, (clock() - start) / 1000, "ms", history.findings.map { "\($0.kind)" })
-        if env["STEPS"] != nil { print(history.steps.map { "  " + $0 }.joined(separator: "\n"), history.findings) }
-      } catch { print("SEED", seed, "ERROR", error) }
-    }
+    Issue.record("no history of the seeds \(seeds) has \(kind)")
+  }
+
+  private static func played(_ seed: UInt64, rules: UInt64, canary: Canary? = nil) async throws
+    -> History
+  {
+    let history = try await History.played(seed: seed, rules: rules, canary: canary)
+    if chosen?.count == 1 { print(history.story) }
+    return history
+  }
+}
+
+extension History {
+  fileprivate var story: String {
+    let head = ["dishonest is '\(dishonest)'"] + findings.map { "\($0.kind) in \($0.words)" }
+    return (head + steps.enumerated().map { "\($0 + 1). \($1)" }).joined(separator: "\n")
   }
 }

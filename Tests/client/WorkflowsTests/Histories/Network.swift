@@ -85,14 +85,20 @@ extension Network {
     province = try found(
       "province", beside: MemoryChain.fund(), [("insurer", "insurer", ["reimburser", "sender"])],
       invoices: (Treatment.provinceCode, "finance-bureau"))
-    bank = try found("bank", [("teller", "branch", ["sender"]), ("examiner", "head-office", ["auditor"])])
-    let register = WireRegister.with {
-      $0.kind = InvoiceContract.name
-      $0.prefix = Treatment.financeCode
-      $0.chain = finance.ledger.genesis.chainID.bytes.data
-    }
+    bank = try found(
+      "bank", [("teller", "branch", ["sender"]), ("examiner", "head-office", ["auditor"])])
+    let registers = [
+      (chain: province, kind: InvoiceContract.name, prefix: Treatment.financeCode, origin: finance),
+      (chain: bank, kind: Settlements.name, prefix: "46", origin: province),
+    ]
     for chain in chains {
-      let own = chain === province ? [WireChange.with { $0.setRegister = register }] : []
+      let own = registers.filter { $0.chain === chain }.map { register in
+        WireChange.with {
+          $0.setRegister.kind = register.kind
+          $0.setRegister.prefix = register.prefix
+          $0.setRegister.chain = register.origin.ledger.genesis.chainID.bytes.data
+        }
+      }
       try chain.decide(ways.filter { $0.source === chain }.flatMap(opening) + own)
     }
   }
@@ -107,7 +113,7 @@ extension Network {
     terms.remoteChain = trust.chainID
     terms.messageTypes =
       way.channel == Self.payments
-      ? ["payment.order", "payment.result", "claim.status"]
+      ? ["payment.order", "payment.result", "settlement.share"]
       : ["invoice.share", "invoice.status", "invoice.post", "invoice.unpost", "settlement.upload"]
     terms.window = 64
     terms.maxTimeoutMs = 86_400_000

@@ -66,12 +66,12 @@ struct Treatment {
   let institution: String
   let institutionName: String
   let person: String
+  let patient: Holder
   let settlement: String
 
   var invoice: AssetID { InvoiceContract.asset(code: code, number: invoiceNumber) }
   var isOfFinance: Bool { code == Self.financeCode }
-  var patient: Holder { Holder(name: "患者\(number)", account: "990000000000010\(number)") }
-  var hospital: Holder { Holder(name: "医院\(number)", account: "990000000000020\(number)") }
+  var hospital: Holder { Holder(name: institutionName, account: "990000000000020\(number)") }
 
   private init(
     _ number: Int, _ fixture: String, fen: Int64, share: Int64, date: UInt32, institution: String,
@@ -86,7 +86,9 @@ struct Treatment {
     shareFen = share
     self.date = date
     self.institution = institution
-    institutionName = (try? InvoiceParser().parse(Array(Data(contentsOf: file))).issuer.name) ?? ""
+    let invoice = try? InvoiceParser().parse(Array(Data(contentsOf: file)))
+    institutionName = invoice?.issuer.name ?? ""
+    patient = Holder(name: invoice?.payer.name ?? "", account: "990000000000010\(number)")
     self.person = person
     self.settlement = "460000:\(settlement ?? "S\(number)")"
   }
@@ -101,6 +103,8 @@ struct BankLine {
   var payment: String?
   /// Whether the money is with the holder.
   var isPaid: Bool
+  /// Whether it was found to pay something else than a claim grants.
+  var isWrong = false
   /// Whether the bank said that it failed, and then that it was paid.
   var wasMisreported = false
 }
