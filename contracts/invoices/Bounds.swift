@@ -25,8 +25,7 @@ extension CallScope {
   /// - Parameter chain: Empty for this one.
   func checkRoom(forReaderOf chain: [UInt8], in head: RecordHead) throws(Refusal) {
     let count = head.readers.count { rules == 1 || $0.chain.octets == chain }
-    let isOther = rules > 1 && !chain.isEmpty
-    guard count < (isOther ? InvoiceContract.Limit.ofOtherChain : Records.Limit.readers) else {
+    guard count < Records.Limit.readers else {
       throw Refusal(.tooLarge, field: "readers", value: "\(count)")
     }
   }

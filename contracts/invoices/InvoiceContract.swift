@@ -18,9 +18,9 @@ public enum InvoiceContract {
     /// Postings of all units together, in version 1 of the rules.
     public static let postings = 256
     /// Postings of one unit.
-    public static let postingsOfUnit = 32
-    /// Postings of all units of one other chain, and as many readers.
-    public static let ofOtherChain = 128
+    public static let postingsOfUnit = 256
+    /// Postings of all units of one other chain.
+    public static let ofOtherChain = 512
     /// Revoked postings that wait to be reported to their place; the comparison finds older ones.
     public static let revoked = 64
     /// Postings that one packet compares: a bit for each fits the answer.

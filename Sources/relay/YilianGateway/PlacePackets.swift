@@ -131,10 +131,8 @@ struct PlacePackets: Sendable {
       guard file.count <= GatewayLimits.contentBytes else {
         return .failure(.effect, .tooLarge)
       }
-      // A bank gets its file under the schema of every document.
-      let isOrder = packet.messageType == FundContract.orderType && !packet.told.isEmpty
       content = GatewayDocument.Content(
-        schema: isOrder ? 1 : packet.schema, schemaVersion: packet.schemaVersion, bytes: file)
+        schema: packet.fileSchema, schemaVersion: packet.schemaVersion, bytes: file)
     }
     do {
       return .document(

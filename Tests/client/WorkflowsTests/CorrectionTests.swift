@@ -11,7 +11,8 @@ import Wording
 
 /// Only the bank frees money, and its word is always recorded.
 @Suite struct CorrectionTests {
-  @Test("A treasurer's correction frees a claim under version 1 only", arguments: [1, 2] as [UInt64])
+  @Test(
+    "A treasurer's correction frees a claim under version 1 only", arguments: [1, 2] as [UInt64])
   func alone(rules: UInt64) async throws {
     let chain = try await answered(.paid, rules: rules)
     try await correct(.bounced, as: "treasurer-2", on: chain)

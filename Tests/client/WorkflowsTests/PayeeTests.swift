@@ -46,7 +46,8 @@ import Wording
   @Test("A payee who is changed after the reviews needs a reviewer again")
   func changed() async throws {
     try await vouch()
-    #expect(try await name(as: "review-1", account: "6222000000000666", replaces: true) == "entered")
+    #expect(
+      try await name(as: "review-1", account: "6222000000000666", replaces: true) == "entered")
     #expect(try await name(as: "insurance", account: "6222000000000666").contains("not_permitted"))
     let row = MemoryChain.row(1, account: "6222000000000666")
     #expect(try await refusal { try await chain.generate("B1", [row]) } == "fund.unconfirmed")
@@ -78,7 +79,9 @@ import Wording
   @Test("A batch needs its paying account before the reviews")
   func payer() async throws {
     try await vouch()
-    let code = try await refusal { try await chain.generate("B1", [MemoryChain.row(1)], payer: nil) }
+    let code = try await refusal {
+      try await chain.generate("B1", [MemoryChain.row(1)], payer: nil)
+    }
     #expect(code == "fund.no_terms")
   }
 

@@ -192,14 +192,18 @@ import Wording
     var call = FundGenerate()
     call.draft.name = Self.name
     call.facts = .with {
-      ($0.insurance, $0.bank, $0.date, $0.count, $0.totalFen) = ("310", "bank", 20_251_010, 1, 10_100)
+      ($0.insurance, $0.bank, $0.date, $0.count, $0.totalFen) = (
+        "310", "bank", 20_251_010, 1, 10_100
+      )
     }
     let sealed = try await session.ledger.prepare(
       "generate", of: Funds.name, call, sealing: [PlainContent(schema: Funds.payeeTable, file)],
       owner: session.member(), by: session.identity)
     let add = FundMethods.add {
       $0.record = Self.name
-      $0.payments = [.with { ($0.name, $0.claims, $0.amountFen) = ("460000:P1", ["460000:C1"], 10_100) }]
+      $0.payments = [
+        .with { ($0.name, $0.claims, $0.amountFen) = ("460000:P1", ["460000:C1"], 10_100) }
+      ]
     }
     try await session.submit(Plan(sealed) + add)
     try await Funds.share([Self.name], on: session.ledger, by: session.identity)

@@ -13,7 +13,7 @@ struct InvoiceGuardTests {
     let fen = (0..<256).map { chain.post("1", 1, id: "x\($0)") }
     _ = try chain.commit([chain.transaction("employer", fen)])
 
-    #expect(try chain.invoice("1").postedFen == (rules == 1 ? 256 : 32))
+    #expect(try chain.invoice("1").postedFen == 256)
     let refusal = try chain.refusal("fund", chain.post("1", 5_000))
     #expect(refusal == (rules == 1 ? "contract.too_large" : nil))
   }

@@ -7,6 +7,11 @@ internal import SwiftProtobuf
 internal import Wire
 
 extension RelayPacket {
+  private var isTiedOrder: Bool { messageType == FundContract.orderType && !told.isEmpty }
+
+  /// The schema of `file(of:suite:)`. A bank gets its file under that of every document.
+  package var fileSchema: UInt32 { isTiedOrder ? 1 : schema }
+
   /// The file that an opened content stands for. Of a `payment.order` that the source's contract
   /// vouches for, it is made here from the table that was reviewed. Other contents are their file.
   /// - Parameter suite: The source chain's.
@@ -14,7 +19,7 @@ extension RelayPacket {
   package func file(of content: [UInt8], suite: any CryptoSuite) throws(LedgerClientFault)
     -> [UInt8]
   {
-    guard messageType == FundContract.orderType, !told.isEmpty else { return content }
+    guard isTiedOrder else { return content }
     guard let order = try? FundOrder(serializedBytes: told),
       let parcel = try? FundOrderParcel(serializedBytes: content),
       let format = BankOrder.Format.allCases.first(where: { "\($0)" == parcel.format }),

@@ -126,7 +126,9 @@ extension MoneyCheck {
       let stated = FundTally(count: batch.facts.count, fen: batch.facts.totalFen)
       compare(record, "total", stated, from: Payments.name, batch.added)
     }
-    guard readsRecords || differences.count > known || batch.warnings.corrections > 0 else { return }
+    guard readsRecords || differences.count > known || batch.warnings.corrections > 0 else {
+      return
+    }
     let payments = try await books.read(
       FundPaymentState.self, books.listed(in: [list]).map(Payments.asset))
     let tallies: [(FundPaymentState.Status, FundTally)] = [

@@ -59,10 +59,6 @@ extension RefusalCase {
         try ordered(&chain)
         try chain.given("bank", chain.receipt(from: "9900000009"))
       }, when: { $0.receipt(from: "9900000009") }),
-    RefusalCase(
-      "Version 1 knows no safeguards", .malformedArguments, field: "yilian.v1.Propose",
-      value: "0 bytes", by: "g-fund",
-      when: { $0.propose("p", [.payees]) }),
   ]
 
   private static func second(
@@ -126,5 +122,5 @@ extension TestChain {
 }
 
 extension WireChange {
-  fileprivate static let payees = with { $0.setSettings.safeguards = ["payees"] }
+  static let payees = with { $0.setSettings.safeguards = ["payees"] }
 }

@@ -1,0 +1,84 @@
+import BuiltinContracts
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import Workflows
+
+/// A packet that carries a decision leaves only from the record that holds it.
+@Suite struct DecidedPacketTests {
+  private let network: Network
+  private let batch: String
+
+  init() async throws {
+    network = try await History(.batchApproved, rules: 2, canary: nil, seed: 1).network
+    batch = try #require(network.province.names(in: Funds.name).first)
+  }
+
+  @Test(
+    "A sender's own file is no order",
+    arguments: [("insurance", "contract.not_permitted"), ("treasurer", "record.wrong_status")])
+  func forged(member: String, code: String) async throws {
+    #expect(try await send("payment.order", batch, as: member) == code)
+  }
+
+  @Test("A treasurer's own file is none after the order either")
+  func plainFile() async throws {
+    _ = try await order(to: nil)
+    #expect(try await send("payment.order", batch, as: "treasurer") == "message.no_decision")
+  }
+
+  @Test("An order leaves again only after its compensation, and then not by hand too")
+  func once() async throws {
+    let way = try #require(network.ways.first { $0.destination === network.bank })
+    _ = try await order(to: "nobody")
+    try await way.deliver(1)
+    try way.acknowledge(1)
+    let file = try await order(to: "teller")
+    try await way.deliver(2)
+    _ = try await order(to: "teller")
+    #expect(try way.undelivered() == nil)
+
+    let (teller, bank) = (network["teller"], network["bank"])
+    let opened = try await teller.ledger.document(
+      in: PacketName(channel: Network.payments, sequence: 2), for: teller.identity,
+      timeMs: teller.clock.nowMs())
+    #expect(opened.content == file)
+    let code = try await refusal {
+      try await bank.submit(bank.receive(order: file, of: batch, Decision()))
+    }
+    #expect(code == "fund.delivered")
+  }
+
+  @Test("A batch that the bank took by hand leaves in no packet")
+  func byHand() async throws {
+    let (file, bank) = (try await order(to: nil), network["bank"])
+    try await bank.submit(bank.receive(order: file, of: batch, Decision()))
+    #expect(try await refusal { _ = try await order(to: "teller") } == "fund.delivered")
+  }
+
+  @Test(
+    "A consent or a status entry needs its sender's role and its record",
+    arguments: ["authorisation.put", "authorisation.revoke", "standing.share"])
+  func others(type: String) async throws {
+    #expect(try await send(type, "K1", as: "treasurer") == "contract.not_permitted")
+    #expect(try await send(type, "K1", as: "insurance") == "message.no_decision")
+  }
+
+  private func send(_ type: String, _ key: String, as member: String) async throws -> String? {
+    let session = network[member]
+    return try await refusal {
+      try await session.submit(session.document([1], type, key: key, over: History.toBank))
+    }
+  }
+
+  private func order(to recipient: String?) async throws -> [UInt8] {
+    var written: [UInt8] = []
+    try await network["treasurer"].order(
+      batch: batch, as: .icbc, from: Holder.fundAccount,
+      over: recipient.map { Crossing(over: Network.payments, to: $0) }, Decision(),
+      checksPayees: true
+    ) { file, _ in written = file }
+    return written
+  }
+}

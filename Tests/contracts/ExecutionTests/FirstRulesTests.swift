@@ -1,0 +1,35 @@
+import LedgerModel
+import Testing
+import Wire
+
+@testable import BuiltinContracts
+
+/// Version 1 of the rules answers as a program does that knows no other.
+struct FirstRulesTests {
+  @Test("A proposal or vote that names a safeguard is malformed")
+  func safeguards() throws {
+    var chain = try TestChain()
+    for request in [chain.propose("p", [.payees]), chain.vote("p", [.payees])] {
+      #expect(try chain.refusal("g-fund", request) == Refusal.Code.malformedArguments.name)
+    }
+  }
+
+  @Test("It has the 123 methods of the release, and none of those that came later")
+  func methods() {
+    let contracts = BuiltinContracts.rules.contracts(ofVersion: 1)
+    #expect(contracts.values.map(\.methods.count).reduce(0, +) == 123)
+    #expect(contracts["fund"]?.method("receive") == nil)
+  }
+
+  @Test("A method that other chains may call touches the same assets in each version")
+  func calledAbroad() throws {
+    let arguments = InvoiceUnlock.with { ($0.code, $0.number) = ("a", "b") }.encoded
+    for contract in BuiltinContracts.all {
+      for method in contract.methods where method.isOpenAbroad {
+        let forms = BuiltinContracts.rules.methods(method.name, of: contract.name)
+        let touches = forms.map { try? $0.prepare(arguments).touches }
+        #expect(Set(touches).count == 1 && touches[0] != nil, "\(contract.name).\(method.name)")
+      }
+    }
+  }
+}
