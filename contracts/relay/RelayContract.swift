@@ -60,7 +60,8 @@ public enum RelayContract {
   public static let contract = Contract(
     name,
     methods: [
-      update, send.withGrounds.askingDeciders, receive.reservingArrivals, skip, acknowledge,
+      update, send.withGrounds.askingDeciders.uploadingShares, receive.reservingArrivals, skip,
+      acknowledge.holdingRefusedShares,
       timeOut, decide, lapse, blame, recognise, revoke, deposit, settle, giveUp, open,
     ], codes: codes + messageCodes,
     assets: assets,

@@ -98,7 +98,7 @@ extension RelayContract {
   }
 
   /// The packet that an answer is about, if it can be read at all.
-  private static func answered(_ proof: [UInt8]) -> [RelayPacket] {
+  static func answered(_ proof: [UInt8]) -> [RelayPacket] {
     guard let proof = try? WireValueProof(relayed: proof, field: "proof"),
       let answer = try? RelayReceivedPacket(relayed: proof.value.octets, field: "proof.value")
     else { return [] }

@@ -126,6 +126,7 @@ extension CallScope {
       throw Refusal(SettlementContract.otherInvoice, field: "invoice", value: state.partner)
     }
     if let fault = state.facts.sharesFault { throw fault }
+    if state.pair.refusedAtOrigin { throw invoice.hasNoRoom(for: state.facts.pooledFen) }
     var link = invoice.reservation(by: settlement)
     guard !link.differing.contains("postings") else {
       throw invoice.hasNoRoom(for: state.facts.pooledFen)

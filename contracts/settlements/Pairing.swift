@@ -16,6 +16,8 @@ public enum PairFault: String, Sendable {
   case numberTwice
   /// A share lies outside the total, which only version 1 of the rules records.
   case shares
+  /// The invoice's origin has no room for its share, or has another settlement.
+  case refusedAtOrigin
 }
 
 /// A settlement with its name.
@@ -97,6 +99,10 @@ extension CallScope {
     let known = recordedInvoice(state.partner)
     let isPaired = known?.link.settlement == name
     let agrees = isPaired && !state.invoice.isEmpty
+    if state.pair.refusedAtOrigin, isPaired {
+      return settlement.hold(state.partner, .refusedAtOrigin)
+    }
+    settlement.state.pair.refusedAtOrigin = false
     // No later record takes an agreeing pair out of its month.
     if agrees, known?.isLive == true {
       return settlement.note(state.invoice, differing: [], agrees: true)

@@ -1298,6 +1298,7 @@ extension Schema {
       6 proposal yilian.settlements.v1.Decide that waits for a reviewer
       7 proposer string
       8 linked bool `link` was called for this comparison
+      9 refusedAtOrigin bool the invoice's origin refused its upload
     message yilian.settlements.v1.Number
       1 settlement string that has the number
       2 invoice string that states it

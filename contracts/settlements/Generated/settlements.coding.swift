@@ -92,6 +92,7 @@ extension SettlementPair: WireMessage {
     if let value = reader.message(6, SettlementDecide.self) { self.proposal = value }
     if let value = reader.string(7) { self.proposer = value }
     if let value = reader.bool(8) { self.linked = value }
+    if let value = reader.bool(9) { self.refusedAtOrigin = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -103,6 +104,7 @@ extension SettlementPair: WireMessage {
     if self.hasProposal { writer.message(6, self.proposal) }
     writer.string(7, self.proposer)
     writer.bool(8, self.linked)
+    writer.bool(9, self.refusedAtOrigin)
   }
 }
 

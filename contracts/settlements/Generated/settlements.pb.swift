@@ -223,6 +223,9 @@ public nonisolated struct SettlementPair: Sendable {
   /// `link` was called for this comparison
   public var linked: Bool = false
 
+  /// the invoice's origin refused its upload
+  public var refusedAtOrigin: Bool = false
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -634,7 +637,7 @@ nonisolated extension SettlementDecide.Verdict: SwiftProtobuf._ProtoNameProvidin
 
 nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Pair"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0\u{3}refused_at_origin\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -650,6 +653,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 6: try { try decoder.decodeSingularMessageField(value: &self._proposal) }()
       case 7: try { try decoder.decodeSingularStringField(value: &self.proposer) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self.linked) }()
+      case 9: try { try decoder.decodeSingularBoolField(value: &self.refusedAtOrigin) }()
       default: break
       }
     }
@@ -684,6 +688,9 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.linked != false {
       try visitor.visitSingularBoolField(value: self.linked, fieldNumber: 8)
     }
+    if self.refusedAtOrigin != false {
+      try visitor.visitSingularBoolField(value: self.refusedAtOrigin, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -696,6 +703,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs._proposal != rhs._proposal {return false}
     if lhs.proposer != rhs.proposer {return false}
     if lhs.linked != rhs.linked {return false}
+    if lhs.refusedAtOrigin != rhs.refusedAtOrigin {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -144,6 +144,7 @@ extension SettlementFacts {
       case .otherSettlement: "another settlement has the invoice"
       case .invoiceEnded: "the invoice is reversed, or its settlement has ended"
       case .numberTwice: "another settlement of the institution has its number"
+      case .refusedAtOrigin: "the invoice's origin refused its upload"
       case .shares: "a share lies outside the total"
       case nil: "\(fields.first { $0.name == name }?.label ?? name)"
       }

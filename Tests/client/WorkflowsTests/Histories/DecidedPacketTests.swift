@@ -65,6 +65,35 @@ import Testing
     #expect(try await send(type, "K1", as: "insurance") == "message.no_decision")
   }
 
+  @Test("A share that the invoice's origin has no room for is held back, and none other is sent")
+  func upload() async throws {
+    let history = try await History(.empty, rules: 2, canary: nil, seed: 1)
+    let treatment = try #require(Treatment.all.last(where: \.isOfFinance))
+    history.world.treatments = [treatment]
+    try await history.play(turns: 20) { step in
+      !["submits", "claims", "uploads"].contains(where: step.label.hasPrefix)
+    }
+    let settler = history.network["insurance"]
+    func upload() async throws -> Int64 {
+      try await settler.submit(
+        settler.upload(settlement: treatment.settlement, revokes: false, over: History.toFinance))
+      try await history.play(turns: 4) { $0.member.hasSuffix("router") }
+      return try await history.month(of: treatment).unclaimedFen
+    }
+    var small = SettlementUpload()
+    (small.id, small.unit, small.amountFen) = ("S0", "insurance-bureau", 1)
+    (small.code, small.number) = (treatment.code, treatment.invoiceNumber)
+    let code = try await refusal {
+      try await settler.submit(settler.packet("settlement.upload", small, over: History.toFinance))
+    }
+    #expect(code == "message.no_decision")
+
+    try await history.act(.post(fen: treatment.fen, posting: "V1"), on: treatment, by: "mutual")
+    #expect(try await upload() == 0)
+    try await history.act(.unpost(posting: "V1"), on: treatment, by: "mutual")
+    #expect(try await upload() == treatment.shareFen)
+  }
+
   private func send(_ type: String, _ key: String, as member: String) async throws -> String? {
     let session = network[member]
     return try await refusal {

@@ -91,6 +91,7 @@ export const settlement = {
     otherInvoice: ['结算属于另一张票据', 'The settlement belongs to another invoice'],
     otherSettlement: ['票据已有另一笔结算', 'Another settlement has the invoice'],
     invoiceEnded: ['票据已冲红或其结算已撤销', 'The invoice is reversed, or its settlement has ended'],
+    refusedAtOrigin: ['票据来源链拒绝上传', "The invoice's origin refused its upload"],
     numberTwice: ['结算ID重复', 'Another settlement has its number'],
     linkLate: ['关联后到的结算', 'Link late settlements'],
     pooledFen: ['统筹基金支付', 'Pooled fund'], selfPaidFen: ['个人自付', 'Self-paid'],
