@@ -1,7 +1,11 @@
 import BuiltinContracts
+import Clocks
+import Documents
 import LedgerClient
 import LedgerModel
+import SwiftProtobuf
 import Testing
+import Wire
 
 @testable import Workflows
 
