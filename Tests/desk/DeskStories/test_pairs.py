@@ -49,7 +49,9 @@ class Pairs(unittest.TestCase):
             "insurance": "390", "totalFen": 29290, "pooledFen": 17000, "cashFen": 12290})
         self.assertNotIn("link", invoice())
 
-        self.world.yilian("governance", "propose", "rules", "--rules-version", 2, "--reason", "reservations")
+        self.world.yilian("governance", "propose", "rules", "--rules-version", 2, "--as", "finance-governor")
+        for governor in ("insurance", "insurer"):
+            self.world.yilian("governance", "vote", "rules", "yes", "--as", f"{governor}-governor")
 
         eventually(lambda: "link" in invoice())
         self.assertEqual(invoice()["link"]["differing"], ["pooledFen"])
