@@ -126,6 +126,12 @@ extension CallScope {
     if let invoice = candidates.first { return try pair(&settlement, with: invoice, named: named) }
     // The pair stays as it was when its invoice was reversed.
     if agrees { return settlement.note(state.invoice, differing: [], agrees: true) }
+    // So a settlement that comes after the reversal makes the same pair.
+    if let named, named.status == .reversed, !named.link.ended, others.isEmpty,
+      named.isOfInstitution(of: state), isFree(named, for: name)
+    {
+      return try pair(&settlement, with: named, named: named)
+    }
     if let invoice = named ?? others.first ?? (isPaired ? known : nil) {
       guard invoice.isOfInstitution(of: state) else {
         return settlement.note(invoice.facts.name, differing: ["institution"])

@@ -113,6 +113,15 @@ struct PairTests {
     #expect(try chain.claimableFen() == 6_000)
   }
 
+  @Test("A settlement that comes after its invoice's reversal counts as one that came before")
+  mutating func reversedFirst() throws {
+    try chain.given("hospital", chain.blue("1"))
+    try chain.given("hospital", chain.red("2", of: "1"))
+    try chain.given("centre", chain.settle("1", naming: "1"))
+    #expect(try chain.settlementState("1").invoice == "46060226:1")
+    #expect(try chain.claimableFen() == 6_000)
+  }
+
   @Test("The right invoice inherits the reservation of an annulled one")
   mutating func annulled() throws {
     try chain.given("hospital", chain.blue("1"))
