@@ -50,7 +50,7 @@ class Pairs(unittest.TestCase):
         self.assertNotIn("link", invoice())
 
         self.world.yilian("governance", "propose", "rules", "--rules-version", 2, "--as", "finance-governor")
-        for governor in ("insurance", "insurer"):
+        for governor in ("finance", "insurance", "insurer"):
             self.world.yilian("governance", "vote", "rules", "yes", "--as", f"{governor}-governor")
 
         eventually(lambda: "link" in invoice())
