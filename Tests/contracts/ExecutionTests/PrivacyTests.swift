@@ -9,8 +9,9 @@ import Wire
 extension TestChain {
   /// The chain moves to version 2, where the fund requires so many levels of approval.
   fileprivate mutating func givenPrivacy(_ safeguards: [Safeguard], levels: UInt32 = 2) throws {
+    try givenDecision("rules", .settings(only: \.rulesVersion, 2))
+    try endEpoch()
     let settings = WireSettings.with {
-      $0.rulesVersion = 2
       $0.safeguards = safeguards.map(\.rawValue)
       $0.custodians = [.with { ($0.organisation, $0.levels) = ("fund", levels) }]
     }

@@ -7,10 +7,12 @@ import Wire
 extension RelayChain {
   /// The chain moves to version 2 of the rules.
   fileprivate func givenSecondRules(_ safeguards: [Safeguard] = []) throws {
-    let settings = WireSettings.with {
-      ($0.rulesVersion, $0.safeguards) = (2, safeguards.map(\.rawValue))
-    }
-    try decide([WireChange(.setSettings(settings))])
+    try decide([WireChange(.setSettings(.with { $0.rulesVersion = 2 }))])
+    if !safeguards.isEmpty { try givenOn(safeguards) }
+  }
+
+  fileprivate func givenOn(_ safeguards: [Safeguard]) throws {
+    try decide([WireChange(.setSettings(.with { $0.safeguards = safeguards.map(\.rawValue) }))])
   }
 
   fileprivate func open(_ sequence: UInt64, sent: Bool, by member: String) throws -> Receipt {
@@ -63,7 +65,7 @@ struct ReleaseTests {
     try story.finance.givenSecondRules()
     #expect(try share("1", to: "insurer") == nil)
     #expect(try status("2", version: 0) == nil)
-    try story.finance.givenSecondRules([.grounds])
+    try story.finance.givenOn([.grounds])
     #expect(try status("1", version: 1) == nil)
     #expect(try status("2", version: 1) == "message.no_ground")
     #expect(try status("2", version: 1, to: "fund") == nil)
