@@ -1,5 +1,5 @@
 public import LedgerModel
-internal import Wire
+package import Wire
 
 // R19. A packet's content is opened after that is on the ledger. The packet's own value stays as it
 // is, because chains of every version read it.
@@ -25,7 +25,8 @@ extension RelayContract {
 
   /// A member to whom a packet's content is sealed says that it opens it, and why.
   static let open: Method = Method(
-    "open", arguments: RelayOpen.self, touches: { call in [call.packet, call.openings] },
+    "open", arguments: RelayOpen.self,
+    touches: { call in [call.packet, call.openings, Channel.asset(call.channel)] },
     perform: { (call, scope) throws(Refusal) in
       let reason = AuthorisationReason(call.purpose, by: call.operator)
       try reason.check()
@@ -59,16 +60,24 @@ extension RelayOpen {
 }
 
 extension CallScope {
-  /// The packet's content, unless it is settled or belongs to a record.
+  /// The packet's content, unless the caller's right has ended or it belongs to a record.
   fileprivate func sealed(openedBy call: RelayOpen) -> RelaySealed? {
     guard call.sent else {
       return value(of: call.packet, as: RelayReceivedPacket.self).flatMap {
         RelayContract.isOfRecord($0.packet) ? nil : $0.sealed
       }
     }
-    return value(of: call.packet, as: RelaySentPacket.self).flatMap {
-      $0.state == .sent ? $0.sealed : nil
-    }
+    let terms = value(of: Channel.asset(call.channel), as: WireChannelRecord.self)
+    return value(of: call.packet, as: RelaySentPacket.self)?.sealed(for: caller.id, under: terms)
+  }
+}
+
+extension RelaySentPacket {
+  /// The content, unless the member's right has ended. A carrier's ends when the packet is settled.
+  /// A gateway member stands for the recipient, and gives the same documents again at any time.
+  package func sealed(for member: String, under terms: WireChannelRecord?) -> RelaySealed? {
+    let isGateway = terms.map { $0.leadsToPlace && $0.gateway == member } ?? false
+    return state == .sent || isGateway ? sealed : nil
   }
 }
 

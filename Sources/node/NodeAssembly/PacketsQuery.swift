@@ -48,9 +48,11 @@ struct PacketsQuery: Sendable {
   func contents(of ledger: Ledger) throws(LedgerFault) -> Result<WirePacketContents, Problem> {
     var answer = WirePacketContents()
     var size = 0
-    let needsOpening = try needsOpening(ledger)
+    let terms = try terms(ledger)
+    // A carrier to another chain leaves a record of re-encryption there. Nobody else does.
+    let needsOpening = recordsOpenings && (body.received || terms?.leadsToPlace ?? true)
     for sequence in body.sequences {
-      guard let digest = try attachment(sequence, ledger) else { continue }
+      guard let digest = try attachment(sequence, terms, ledger) else { continue }
       if needsOpening, try !isOpened(sequence, ledger) {
         return .failure(
           Problem(
@@ -68,14 +70,11 @@ struct PacketsQuery: Sendable {
     return .success(answer)
   }
 
-  /// A carrier to another chain leaves a record of re-encryption there. Nobody else does.
-  private func needsOpening(_ ledger: Ledger) throws(LedgerFault) -> Bool {
-    guard recordsOpenings else { return false }
-    guard !body.received else { return true }
-    let terms = try ledger.asset(Channel.asset(body.channel)).flatMap {
+  private func terms(_ ledger: Ledger) throws(LedgerFault) -> WireChannelRecord? {
+    guard body.channel.utf8.count <= AssetID.byteLimit else { return nil }
+    return try ledger.asset(Channel.asset(body.channel)).flatMap {
       try? WireChannelRecord(strict: $0.value, limit: Limits.valueBytes)
     }
-    return terms?.leadsToPlace ?? true
   }
 
   private func isOpened(_ sequence: UInt64, _ ledger: Ledger) throws(LedgerFault) -> Bool {
@@ -87,7 +86,9 @@ struct PacketsQuery: Sendable {
   }
 
   /// The packet's content, if there is one whose key is wrapped to the asker.
-  private func attachment(_ sequence: UInt64, _ ledger: Ledger) throws(LedgerFault) -> Digest? {
+  private func attachment(
+    _ sequence: UInt64, _ terms: WireChannelRecord?, _ ledger: Ledger
+  ) throws(LedgerFault) -> Digest? {
     let asset =
       body.received
       ? RelayContract.received(body.channel, sequence) : RelayContract.sent(body.channel, sequence)
@@ -99,7 +100,7 @@ struct PacketsQuery: Sendable {
       sealed = received.flatMap { RelayContract.isOfRecord($0.packet) ? nil : $0.sealed }
     } else {
       let sent = try? RelaySentPacket(strict: value, limit: Limits.valueBytes)
-      sealed = recordsOpenings && sent?.state != .sent ? nil : sent?.sealed
+      sealed = recordsOpenings ? sent?.sealed(for: member.id, under: terms) : sent?.sealed
     }
     guard let sealed,
       sealed.keys.contains(where: { $0.recipient.utf8.elementsEqual(member.id.utf8) })

@@ -34,13 +34,6 @@ final class ChainNodes: Sendable {
     }
   }
 
-  /// Whether nodes hand out the contents of settled packets, as version 1 of the rules has it.
-  func givesSettledContents() async throws(GatewayFault) -> Bool {
-    try await ask { (ledger) async throws(LedgerClientFault) in
-      try await ledger.standing().settings.rulesVersion == 1
-    }
-  }
-
   /// Contents of packets that were sent from here, by sequence.
   func contents(
     _ channel: String, _ sequences: [UInt64], timeMs: UInt64

@@ -160,18 +160,14 @@ public struct YilianGateway: Gateway {
       }
       sent.append(packet)
     }
-    var wanted = sent.filter { packets.canOpen($0) }
-    if wanted.contains(where: { $0.state != .sent }), try await !nodes.givesSettledContents() {
-      wanted.removeAll { $0.state != .sent }
-    }
-    let asked = wanted.map(\.packet.sequence)
-    let contents = try await nodes.contents(channel, asked, timeMs: nowMs())
+    let contents = try await nodes.contents(
+      channel, sent.filter { packets.canOpen($0) }.map(\.packet.sequence), timeMs: nowMs())
     var (documents, bytes, last) = ([GatewayDocument](), 0, sequences[0])
     for packet in sent {
       let sequence = packet.packet.sequence
       let ciphertext = contents[sequence]
       // The rest did not fit the answer.
-      if asked.contains(sequence), ciphertext == nil {
+      if packets.canOpen(packet), ciphertext == nil {
         if sequence != sequences[0] { break }
         nodes.moveOn()
         throw .unreachable(reason: "the node has no content of packet \(channel):\(sequence)")
