@@ -47,6 +47,10 @@ struct StartingRulesTests {
     wrong = try province()
     wrong.custodians?[0].registrars = ["insurance"]
     #expect(throws: Objection.self) { try genesis(wrong) }
+    wrong.custodians?[0].organisation = "finance"
+    #expect(throws: Never.self) { try genesis(wrong) }
+    wrong.custodians?[0].levels = 2
+    #expect(throws: Objection.self) { try genesis(wrong) }
     for version: UInt64 in [0, 3] {
       #expect(throws: Objection.self) { try genesis(province(), version: version) }
     }

@@ -44,8 +44,11 @@ package struct StartingRules {
   /// Version 1 writes nothing, so that programs that know no other version read the document.
   package func write(to genesis: inout WireGenesis) throws {
     guard version > 1 else { return }
-    try custodians.checkOrganisations(among: genesis.organisations.map(\.id))
+    let known = genesis.organisations.map(\.id)
     genesis.settings = try settings().wire
+    // A file may have lost an organisation. An entry of one level only ever allows more.
+    genesis.settings.custodians.removeAll { !known.contains($0.organisation) && $0.levels <= 1 }
+    try genesis.settings.custodians.checkOrganisations(among: known)
   }
 
   package func settings() throws -> ChainSettings {
