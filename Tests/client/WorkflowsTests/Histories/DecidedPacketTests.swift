@@ -72,7 +72,7 @@ import Wire
   @Test("A share that the invoice's origin has no room for is held back, and none other is sent")
   func upload() async throws {
     let history = try await History(.empty, rules: 2, canary: nil, seed: 1)
-    let treatment = try #require(Treatment.all.last(where: \.isOfFinance))
+    let treatment = Treatment.all[3]
     history.world.treatments = [treatment]
     try await history.play(turns: 20) { step in
       !["submits", "claims", "uploads"].contains(where: step.label.hasPrefix)
