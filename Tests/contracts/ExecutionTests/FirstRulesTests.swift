@@ -1,4 +1,5 @@
 import LedgerModel
+import SwiftProtobuf
 import Testing
 import Wire
 
