@@ -30,12 +30,12 @@ enum Canary: CaseIterable {
   /// What goes wrong without the guard, and the first seed that shows it.
   var expected: (kind: Finding.Kind, seed: UInt64) {
     switch self {
-    case .reviewersSkipTable: (.otherPayee, 1)
-    case .anyPayee: (.otherPayee, 1)
-    case .anyOrder: (.forgedOrder, 1)
-    case .bankSkipsFile: (.forgedOrder, 1)
-    case .treasurerCorrects: (.paidTwice, 1)
-    case .noReservations: (.beyondInvoice, 1)
+    case .reviewersSkipTable: (.otherPayee, 19)
+    case .anyPayee: (.otherPayee, 16)
+    case .anyOrder: (.forgedOrder, 5)
+    case .bankSkipsFile: (.forgedOrder, 4)
+    case .treasurerCorrects: (.paidTwice, 25)
+    case .noReservations: (.beyondInvoice, 53)
     }
   }
 }

@@ -67,6 +67,12 @@ extension History {
     let settlements = try records(SettlementState.self, Settlements.name)
       .count { $0.state.facts.institution == treatment.institution }
     guard settlements > months.count, months.allSatisfy(\.isGranted) else { return steps }
+    // A share that is never uploaded limits nothing at the invoice's origin. So the settler waits
+    // for the answer to its upload.
+    if rules > 1, treatment.isOfFinance {
+      let uploads = try records(SettlementUploadState.self, "settlement.sent").map(\.state)
+      guard uploads.contains(where: { $0.status != .underWay }) else { return steps }
+    }
     let label =
       "claims the month of \(treatment.number)" + String(repeating: "+", count: settlements - 1)
     let month = Step(member: "insurance", label: label) { [self] in

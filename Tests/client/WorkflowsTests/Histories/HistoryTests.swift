@@ -46,8 +46,8 @@ import Testing
   @Test(
     "Under version 1 of the rules, histories go wrong in every way",
     arguments: [
-      (Finding.Kind.forgedOrder, 1), (.otherPayee, 1), (.paidTwice, 1), (.unmarked, 1),
-      (.beyondInvoice, 1), (.noGround, 1), (.noEvent, 1),
+      (Finding.Kind.forgedOrder, 5), (.otherPayee, 32), (.paidTwice, 22), (.unmarked, 15),
+      (.beyondInvoice, 40), (.noGround, 12), (.noEvent, 1),
     ] as [(Finding.Kind, UInt64)])
   func firstRules(kind: Finding.Kind, seed: UInt64) async throws {
     try await find(kind, from: seed, rules: 1, canary: nil)
