@@ -29,6 +29,7 @@ struct Settling {
   mutating func note(_ invoice: String, differing: [String], agrees: Bool = false) {
     state.invoice = agrees ? invoice : ""
     guard state.pair.invoice != invoice || state.pair.differing != differing else { return }
+    if state.pair.invoice != invoice { state.pair.reservedAtOrigin = false }
     state.pair.invoice = invoice
     state.pair.differing = differing
     state.pair.linked = false

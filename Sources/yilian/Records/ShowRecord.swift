@@ -43,7 +43,9 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
       if !facts, files != nil { try save(await ledger.documents(of: name.asset, record.head)) }
     } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
       do {
-        view.contents = try await contents(on: ledger)
+        let opened = try await contents(on: ledger)
+        let isBatch = Kind.name == Funds.name
+        (view.contents, view.table) = isBatch ? ([], opened.first) : (opened, nil)
       } catch {
         refusal = error
       }
@@ -96,6 +98,8 @@ struct RecordView: Encodable {
   var proven: ProvenState
   /// What the member could open.
   var contents: [Outline]?
+  /// A batch's payee table, which is not among `contents`.
+  var table: Outline?
 
   init(
     _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
@@ -117,7 +121,7 @@ struct RecordView: Encodable {
 
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
-    case contents
+    case contents, table
   }
 
   func show(_ kind: String) {
@@ -137,7 +141,7 @@ struct RecordView: Encodable {
       Terminal.print("\(line)")
     }
     Terminal.print("proven", proven.words)
-    for outline in contents ?? [] {
+    for outline in table.map({ [$0] }) ?? contents ?? [] {
       Terminal.print("sealed content, opened with this member's own key, commitment checked:")
       for line in OutlineText.lines(outline) { Terminal.print("\(line)") }
     }

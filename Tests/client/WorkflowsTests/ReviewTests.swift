@@ -6,6 +6,7 @@ import LedgerModel
 import LightVerifier
 import SwiftProtobuf
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 import Wording
@@ -79,6 +80,7 @@ import Wording
     let file = """
       payment,claims,note,name,account,amount,1,100.00
       P1,C1,9900000000000201,N1,6222000000000666,100.00
+
       """
     let shown = Outline(of: Array(file.utf8), in: Funds.asset(Self.name), reader: FileReader())
     guard case .list(let payees) = shown?["payees"] else { throw Objection("no payees") }
@@ -88,10 +90,14 @@ import Wording
   @Test("A name that differs from the invoice that a reviewer can open is refused")
   func otherName() async throws {
     try await chain.recordInvoice()
+    let settlement = "4600202509065721519345"
+    let file = Checkout.fixtures.appending(path: "settlements/0009-\(settlement).json")
+    try await chain.record(Settlements.self, in: file, count: 1)
     let line = """
       {"name": "460000:C9", "person": "\(MemoryChain.patient)", "facts": {"business": "SCATTERED", \
       "agency": "insurance-bureau", "insurance": "310", "date": 20251009, "totalFen": 29290, \
-      "askedFen": 10900, "invoices": ["\(MemoryChain.invoiceAsset.key)"]}}
+      "askedFen": 10900, "invoices": ["\(MemoryChain.invoiceAsset.key)"], \
+      "settlements": ["460000:\(settlement)"]}}
       """
     try await chain.record(Claims.self, [line])
     let (claim, handler) = (Claims.asset("460000:C9"), chain["insurance"])

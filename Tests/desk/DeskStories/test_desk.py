@@ -333,7 +333,8 @@ class Rules(unittest.TestCase):
         insurance.done(record + "/addReader", {"member": "finance"})
         eventually(lambda: found("虚构人子", finance) == [late])
         insurance.done(record + "/removeReader", {"member": "finance"})
-        self.assertEqual((found("虚构人子", finance), openings(insurance, record)), ([], 2))
+        # Each of the two desks opened the record for its index, and had a hit.
+        self.assertEqual((found("虚构人子", finance), openings(insurance, record)), ([], 4))
         insurance.kill()
         for file in insurance.home.glob("projection.sqlite*"):
             file.unlink()

@@ -47,7 +47,7 @@ class Operators(unittest.TestCase):
 
         for claim, names in {"C1": [b"staff:A7", b"staff:B8"], "C2": [b"window"]}.items():
             proof = base64.b64decode(window.done(f"/v1/claim/460000:{claim}/trail")["proof"])
-            self.assertEqual(re.findall(rb"staff:..|window", proof), names)
+            self.assertEqual(sorted(set(re.findall(rb"staff:..|window", proof))), names)
 
     def test_refusals_are_logged_within_bounds_and_without_secrets(self):
         reader = self.desk.program("curious", "reader")

@@ -1299,6 +1299,7 @@ extension Schema {
       7 proposer string
       8 linked bool `link` was called for this comparison
       9 refusedAtOrigin bool the invoice's origin refused its upload
+      10 reservedAtOrigin bool the invoice's origin accepted its upload
     message yilian.settlements.v1.Number
       1 settlement string that has the number
       2 invoice string that states it

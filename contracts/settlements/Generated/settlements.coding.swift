@@ -93,6 +93,7 @@ extension SettlementPair: WireMessage {
     if let value = reader.string(7) { self.proposer = value }
     if let value = reader.bool(8) { self.linked = value }
     if let value = reader.bool(9) { self.refusedAtOrigin = value }
+    if let value = reader.bool(10) { self.reservedAtOrigin = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -105,6 +106,7 @@ extension SettlementPair: WireMessage {
     writer.string(7, self.proposer)
     writer.bool(8, self.linked)
     writer.bool(9, self.refusedAtOrigin)
+    writer.bool(10, self.reservedAtOrigin)
   }
 }
 

@@ -226,6 +226,9 @@ public nonisolated struct SettlementPair: Sendable {
   /// the invoice's origin refused its upload
   public var refusedAtOrigin: Bool = false
 
+  /// the invoice's origin accepted its upload
+  public var reservedAtOrigin: Bool = false
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -637,7 +640,7 @@ nonisolated extension SettlementDecide.Verdict: SwiftProtobuf._ProtoNameProvidin
 
 nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Pair"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0\u{3}refused_at_origin\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0\u{3}refused_at_origin\0\u{3}reserved_at_origin\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -654,6 +657,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 7: try { try decoder.decodeSingularStringField(value: &self.proposer) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self.linked) }()
       case 9: try { try decoder.decodeSingularBoolField(value: &self.refusedAtOrigin) }()
+      case 10: try { try decoder.decodeSingularBoolField(value: &self.reservedAtOrigin) }()
       default: break
       }
     }
@@ -691,6 +695,9 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.refusedAtOrigin != false {
       try visitor.visitSingularBoolField(value: self.refusedAtOrigin, fieldNumber: 9)
     }
+    if self.reservedAtOrigin != false {
+      try visitor.visitSingularBoolField(value: self.reservedAtOrigin, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -704,6 +711,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.proposer != rhs.proposer {return false}
     if lhs.linked != rhs.linked {return false}
     if lhs.refusedAtOrigin != rhs.refusedAtOrigin {return false}
+    if lhs.reservedAtOrigin != rhs.reservedAtOrigin {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

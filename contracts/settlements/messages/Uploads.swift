@@ -82,9 +82,10 @@ extension CallScope {
     let isRefused =
       outcome.failure == .effect && codes.contains { outcome.result.octets == Array($0.name.utf8) }
     guard isRefused || outcome.failure == .none, var settlement = settlement(linkedTo: upload),
-      settlement.name.hasSuffix(":\(upload.id)"), settlement.state.pair.refusedAtOrigin != isRefused
+      settlement.name.hasSuffix(":\(upload.id)")
     else { return }
     settlement.state.pair.refusedAtOrigin = isRefused
+    settlement.state.pair.reservedAtOrigin = !isRefused
     try store(settlement, "link", details: SettlementLink(settlement.name, upload.asset.key))
     try compare(settlement.name)
   }

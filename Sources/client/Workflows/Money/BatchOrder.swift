@@ -105,7 +105,8 @@ extension Session {
       && registers.speaks(member.organisation, for: batch.facts.bank)
       && !batch.custody.bank.contains(where: { $0.member == member.id })
     {
-      plan = try await plan + addReader(member.id, to: Funds.asset(name))
+      // The contract refuses an order that no member of the bank can answer yet.
+      plan = try await addReader(member.id, to: Funds.asset(name)) + plan
     }
     return plan
   }

@@ -40,6 +40,10 @@ extension MoneyCheck {
       } else {
         counts.agree += 1
         noteDecision(about: pair)
+        guard pair.isUnknownAtOrigin else { continue }
+        skip(
+          "settlement/\(pair.name)",
+          words: "the origin of its invoice has not reserved its share: run 'settlement upload'")
       }
     }
     let unread = Int(clamping: month.count) - all.count

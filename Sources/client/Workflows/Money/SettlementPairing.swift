@@ -30,6 +30,13 @@ struct SettlementPairing: Sendable {
     return differing
   }
 
+  /// Whether the invoice's own chain may still let others post the fund's share.
+  var isUnknownAtOrigin: Bool {
+    guard let invoice, invoice.head.hasOrigin else { return false }
+    return settlement.facts.pooledFen > invoice.facts.settled.pooledFen
+      && !settlement.pair.reservedAtOrigin
+  }
+
   /// The differences that a settler and a reviewer accepted.
   var accepted: [String] { invoice?.link.settlement == name ? invoice?.link.accepted ?? [] : [] }
 }

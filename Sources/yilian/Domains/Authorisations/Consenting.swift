@@ -67,9 +67,8 @@ struct RequestAuthorisation: SessionCommand {
   @Option(help: "Ask this organisation for its members' records, instead of a person (保管单位).")
   var custodian = ""
   @Option(
-    help:
-      "Approvals at the custodian before its consent, 0 to 4 (审批级数). (default: its minimum)")
-  var levels: UInt32?
+    help: "Approvals at the custodian before its consent, up to 4; 0 for its minimum (审批级数).")
+  var levels: UInt32 = 0
   @Flag(help: .json) var json = false
 
   func run(in session: Session) async throws {
@@ -79,8 +78,8 @@ struct RequestAuthorisation: SessionCommand {
       throw Failure.usage("--code is not of this chain: its codes begin \(ledger.codePrefix)")
     }
     let plan = try await session.requestConsent(
-      number, scope.facts(custodian: custodian, levels: levels ?? 0), code: digest,
-      namesOutlet: scope.outlet != nil, namesLevels: levels != nil)
+      number, scope.facts(custodian: custodian, levels: levels), code: digest,
+      namesOutlet: scope.outlet != nil, namesLevels: levels > 0)
     try await begin(number, plan, in: session, done: "asked: authorisation \(number)", json: json)
   }
 }

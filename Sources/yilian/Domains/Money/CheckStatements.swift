@@ -31,6 +31,7 @@ struct CheckStatements: LedgerCommand {
 
   private struct View: Encodable {
     var findings: [MoneyCheck.Finding]
+    var notCompared: [MoneyCheck.Finding]
     var proven: ProvenState
     var counts: ComparisonCounts
     /// An institution's settlements, each with its invoice.
@@ -48,8 +49,11 @@ struct CheckStatements: LedgerCommand {
     // Records are read one after the other, so a step in between looks like a difference.
     if !check.differences.isEmpty { check = try await self.check(ledger) }
     let proven = ProvenState(try await ledger.registers().answer.header)
+    // Programs expect a missing invoice among the findings, so it is in both lists.
     let view = View(
-      findings: check.findings, proven: proven, counts: check.counts, pairs: check.pairs)
+      findings: check.findings.filter { !$0.notCompared || $0.record.hasPrefix("invoice/") },
+      notCompared: check.findings.filter(\.notCompared), proven: proven, counts: check.counts,
+      pairs: check.pairs)
     if json { try Terminal.json(view) }
     for finding in check.findings where !json {
       let verdict = finding.notCompared ? "not compared" : finding.verdict.words

@@ -16,13 +16,14 @@ final class BareChain {
   /// The names of each kind's records, the oldest first.
   private(set) var names: [String: [String]] = [:]
 
-  private static let contracts = BuiltinContracts.rules.contracts(
-    ofVersion: BuiltinContracts.rules.newest)
+  /// Those of the chain's version of the rules.
+  private let contracts: [String: Contract]
 
   init(_ chain: TestChain, number: UInt8) throws {
     self.chain = chain
     id = chain.suite.hash(.query, [number])
     standing = try Standing { chain.asset($0)?.value }
+    contracts = BuiltinContracts.rules.contracts(ofVersion: standing.settings.rulesVersion)
   }
 
   func all<State: Recorded>(_ kind: String, _ type: State.Type) -> [(name: String, state: State)] {
@@ -41,7 +42,7 @@ final class BareChain {
   /// - Returns: Its refusal, if it has one.
   func call(_ caller: Member, _ request: Request) -> Refusal? {
     do throws(Refusal) {
-      guard let method = Self.contracts[request.contract]?.method(request.method) else {
+      guard let method = contracts[request.contract]?.method(request.method) else {
         throw Refusal(.unknownMethod, field: "method", value: request.method)
       }
       try method.permit(caller, of: request.contract, standing.permissions)
@@ -66,7 +67,7 @@ final class BareChain {
     let values = Dictionary(touches.compactMap { id in value(id).map { (id, $0) } }) { $1 }
     return CallScope(
       chainID: id, caller: caller, height: 1, timeMs: chain.timeMs, attachments: attachments,
-      suite: chain.suite, standing: standing, contracts: Self.contracts, touches: touches,
+      suite: chain.suite, standing: standing, contracts: contracts, touches: touches,
       read: { values[$0] })
   }
 

@@ -17,6 +17,7 @@ extension RefusalCase {
         chain = try .money()
         try chain.given("everything", chain.claim("1", .special, 100))
         try chain.givenDecision("p", .settings { $0.rulesVersion = 2 })
+        try chain.endEpoch()
         try assessAgain(&chain)
       }, when: { $0.take("claim", "review", "1") }),
     second(
@@ -32,6 +33,7 @@ extension RefusalCase {
         try chain.givenApproved("1")
         try chain.given("treasurer", chain.generate("B", count: 1, 100))
         try chain.givenDecision("p", .payees)
+        try chain.endEpoch()
       }, when: { try $0.add(["1"], to: "B") }),
     second(
       "A batch without a table is not generated", FundContract.noTerms, "draft.contents",

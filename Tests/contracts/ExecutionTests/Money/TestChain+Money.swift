@@ -35,7 +35,9 @@ extension TestChain {
       genesis.members += posts.map { post in
         .with { ($0.id, $0.organisation, $0.roles) = (post.id, post.organisation, post.roles) }
       }
-      if let keeper = genesis.members.firstIndex(where: { $0.id == "everything" }) {
+      // Under version 2 only a keeper names a claim's person.
+      let keepers = rules > 1 ? ["everything", "handler"] : ["everything"]
+      for keeper in genesis.members.indices where keepers.contains(genesis.members[keeper].id) {
         genesis.members[keeper].wrappedIndexKey = [UInt8](repeating: 0x44, count: 80).data
       }
       genesis.registers += ["statement", "claim", "fund"].flatMap { kind -> [WireRegister] in
