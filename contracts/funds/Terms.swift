@@ -71,7 +71,7 @@ extension FundContract {
     "fund.no_terms", "this chain reviews payees: run 'fund generate' with a table and --account")
   static let noTeller: Refusal.Code = Refusal.Code(
     "fund.no_teller",
-    "the batch's owner must let a member of the bank with the role 'bank' read it")
+    "the bank needs a member with the role 'bank', whom the owner names with 'fund add-reader'")
 }
 
 extension Method {

@@ -45,6 +45,14 @@ package struct ImportRow: Encodable {
   package var height: UInt64?
   /// What was unusual in the file, but clear.
   package var notes: [String] = []
+
+  /// How the note begins that says where an invoice differs from its settlement.
+  static let differs: String = "they differ: "
+
+  /// What that note says.
+  package var difference: String? {
+    notes.first { $0.hasPrefix(Self.differs) }.map { String($0.dropFirst(Self.differs.count)) }
+  }
   package var fault: FileFault?
 
   init(_ file: OriginalFile, _ outcome: Outcome, _ invoice: InvoiceReference? = nil) {

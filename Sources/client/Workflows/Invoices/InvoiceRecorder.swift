@@ -153,7 +153,7 @@ package struct InvoiceRecorder: Sendable {
       guard let difference = state.link.words(state.asset.key) else { continue }
       let name = "\(state.facts.code) \(state.facts.number)"
       for index in done.rows.indices where done.rows[index].invoice == name {
-        done.rows[index].notes.append("they differ: \(difference)")
+        done.rows[index].notes.append("\(ImportRow.differs)\(difference)")
       }
     }
   }

@@ -24,6 +24,9 @@ extension MoneyCheck {
         from: Funds.name, batches.filter { $0.value.facts.date == day }.tally(\.facts.totalFen))
     }
     try await check(batches)
+    if batches.isEmpty {
+      skip(Funds.name, words: "'\(bank)' has no batch of insurance \(insurance) in this month")
+    }
     guard let form else { return skip(Statements.name, words: "no payment form is named") }
     try await check(form: form, batches.map(\.value))
   }

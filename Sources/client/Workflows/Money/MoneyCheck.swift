@@ -115,6 +115,11 @@ extension MoneyCheck {
       Settlements.name,
       words: "\(month.count) in force for \(Fen(rawValue: month.fen("totalFen"))) yuan, of which "
         + "the pooled fund pays \(Fen(rawValue: month.fen("pooledFen")))")
+    if month.count == 0 {
+      skip(
+        Settlements.name,
+        words: "'\(institution)' has no settlement of insurance \(insurance) in this month")
+    }
     try await checkInvoices(of: settlements, in: month)
     let claims = try await checkClaims(of: month)
     try await checkStatements(of: month, today: today)

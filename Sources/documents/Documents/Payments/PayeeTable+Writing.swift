@@ -30,6 +30,10 @@ extension PayeeTable {
   package static func holder(_ name: String, _ account: String, ofClaim claim: String)
     throws(DocumentFault) -> Payee
   {
+    guard BankOrder.account(account) != nil else {
+      throw .malformedCode(
+        place: "account", value: account, allowed: "an account of 10 to 32 digits")
+    }
     let row = [claim, name, account].map(quoted).joined(separator: ",")
     let table = try PayeeTable(Array("\u{feff}claims,name,account\r\n\(row)".utf8), for: .holders)
     try table.checkNames()

@@ -104,5 +104,6 @@ extension ImportRow {
     case .known: Terminal.print(outcome.word, "\(name)  \(invoice ?? "")\(notes)")
     case .refused, .other: Terminal.print(outcome.word, "\(name)  \(fault?.reason ?? "")")
     }
+    if let difference { Terminal.print("differs", "\(name)  \(difference)") }
   }
 }
