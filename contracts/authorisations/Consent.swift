@@ -60,6 +60,7 @@ extension AuthorisationContract {
         guard state.facts.records.isEmpty else {
           throw Refusal(Records.malformed, field: "records", value: "\(call.records.count)")
         }
+        try scope.checkChoosesForOthers(state.facts)
         state.facts.records = call.records
         try state.facts.checkRecords()
       }

@@ -3,10 +3,15 @@ package import LedgerModel
 // U12 to U14. What a chain's safeguards ask of consents and of their uses.
 
 extension AuthorisationContract {
-  static let safeguardCodes: [Refusal.Code] = [fewLevels, unnamed, ownOrganisation, otherPurpose]
+  static let safeguardCodes: [Refusal.Code] = [
+    fewLevels, unnamed, ownChoice, ownOrganisation, otherPurpose,
+  ]
 
   static let fewLevels: Refusal.Code = Refusal.Code(
     "authorisation.few_levels", "the custodian requires more approvals: ask for at least as many")
+  static let ownChoice: Refusal.Code = Refusal.Code(
+    "authorisation.own_choice",
+    "a request of the custodian itself names its records before the approvals: ask again")
   static let unnamed: Refusal.Code = Refusal.Code(
     "authorisation.unnamed",
     "a custodian's consent names its records: name them in the request or in the acceptance")
@@ -42,13 +47,21 @@ extension CallScope {
     throw Refusal(AuthorisationContract.unnamed, field: "records", value: "0")
   }
 
+  /// U12. No level approves the records that an acceptance names, so a reviewer names none that it
+  /// could open itself.
+  func checkChoosesForOthers(_ facts: AuthorisationFacts) throws(Refusal) {
+    guard has(.custodians), !facts.custodian.isEmpty, gains(by: facts) else { return }
+    throw Refusal(AuthorisationContract.ownChoice, field: "facts.grantee", value: facts.grantee)
+  }
+
+  private func gains(by facts: AuthorisationFacts) -> Bool {
+    standing.registers.speaks(caller.organisation, for: facts.grantee)
+      || standing.registers.speaks(facts.grantee, for: caller.organisation)
+  }
+
   /// U13. The organisation that vouches for a person's consent does not gain by it.
   func checkRegistrar(of facts: AuthorisationFacts) throws(Refusal) {
-    let registers = standing.registers
-    guard has(.registrars),
-      registers.speaks(caller.organisation, for: facts.grantee)
-        || registers.speaks(facts.grantee, for: caller.organisation)
-    else { return }
+    guard has(.registrars), gains(by: facts) else { return }
     throw Refusal(
       AuthorisationContract.ownOrganisation, field: "facts.grantee", value: facts.grantee)
   }

@@ -170,10 +170,10 @@ extension CallScope {
 }
 
 extension ClaimFacts {
-  /// Whether nothing on the ledger bounds the claim but a filing, task or payment that it names.
+  /// Whether nothing on the ledger bounds the claim's amount. A statement bounds only a clearing.
   package var restsOnName: Bool {
     guard invoices.isEmpty, business != .month, business != .recovery else { return false }
-    return ground?.kind != StatementContract.name
+    return business != .clearing || ground?.kind != StatementContract.name
   }
 }
 

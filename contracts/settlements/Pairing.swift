@@ -45,9 +45,13 @@ struct Settling {
 extension CallScope {
   /// The settlement of this name, if it is in force and this chain recorded it.
   func settlementInForce(_ name: String) -> SettlementState? {
+    recordedSettlement(name).flatMap { $0.isInForce ? $0 : nil }
+  }
+
+  private func recordedSettlement(_ name: String) -> SettlementState? {
     guard !name.isEmpty,
       let state = value(of: SettlementContract.settlements.asset(name), as: SettlementState.self),
-      state.isInForce, !state.head.hasOrigin
+      !state.head.hasOrigin
     else { return nil }
     return state
   }
@@ -155,12 +159,16 @@ extension CallScope {
     settlement.note(invoice.facts.name, differing: link.differing, agrees: link.differing.isEmpty)
   }
 
-  /// The settlement takes its number at its institution, unless one in force has that.
+  /// The settlement takes its number at its institution, unless another has that. One that has ended
+  /// may have been paid, so it keeps the number until two members decide.
   private mutating func takeNumber(for settlement: Settling) throws(Refusal) -> SettlementNumber {
     let institution = settlement.state.facts.institution
     let asset = SettlementContract.number(of: settlement.name, at: institution)
     var taken = value(of: asset, as: SettlementNumber.self) ?? SettlementNumber()
-    if settlementInForce(taken.settlement)?.facts.institution != institution {
+    let holder = recordedSettlement(taken.settlement).flatMap { holder in
+      holder.isInForce || !holder.isAnnulled && !settlement.state.pair.distinct ? holder : nil
+    }
+    if holder?.facts.institution != institution {
       taken.settlement = settlement.name
       try append(to: asset, "reserve", value: taken, details: RecordListed(settlement.name))
     }

@@ -35,6 +35,15 @@ import Wording
     #expect(try await generate() == nil)
   }
 
+  @Test(
+    "A statement stands in for the second handler only where it bounds the amount",
+    arguments: [ClaimFacts.Business.allowance, .prepayment, .clearing])
+  func statementAsBasis(business: ClaimFacts.Business) {
+    var facts = ClaimFacts()
+    (facts.business, facts.basis) = (business, "statement/460000:S1")
+    #expect(facts.restsOnName == (business != .clearing))
+  }
+
   @Test("A second member who reads another account in the papers confirms nothing")
   func differing() async throws {
     _ = try await name(as: "insurance", account: "6222000000000666")

@@ -192,6 +192,14 @@ extension RefusalCase {
         try $0.given("desk-3", $0.end("approve"))
       }, when: { $0.accept() }),
     RefusalCase(
+      "The last reviewer chooses no records for its own organisation",
+      AuthorisationContract.ownChoice, field: "facts.grantee", value: "fund", by: "desk-2",
+      given: {
+        try $0.givenPrivacy([.custodians], levels: 1)
+        try $0.given("desk", $0.ask { ($0.grantee, $0.custodian, $0.levels) = ("fund", "fund", 1) })
+        try $0.given("desk-3", $0.end("approve"))
+      }, when: { $0.accept(0x11, ["\(TestChain.asset("1"))"]) }),
+    RefusalCase(
       "A registrar accepts no request of its own organisation",
       AuthorisationContract.ownOrganisation, field: "facts.grantee", value: "fund", by: "desk",
       given: {

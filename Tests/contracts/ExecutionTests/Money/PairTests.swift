@@ -87,6 +87,16 @@ struct PairTests {
     #expect(try chain.claimableFen() == 12_000)
   }
 
+  @Test("A revoked settlement keeps its number from another region, until two members decide")
+  mutating func numberOfRevoked() throws {
+    try chain.given("centre", chain.settle("1"))
+    try chain.given("centre", chain.step("settlement", "revoke", TestChain.settlement("1").key))
+    try chain.given("centre", chain.settle("1") { $0.draft.name = "460000:S1" })
+    #expect(try chain.claimableFen() == 0)
+    try chain.givenDecided(.accept, "460000:S1", "")
+    #expect(try chain.claimableFen() == 6_000)
+  }
+
   @Test("A second invoice of an agreeing settlement differs, and leaves the pair in its month")
   mutating func secondInvoice() throws {
     try chain.given("centre", chain.settle("1"))
