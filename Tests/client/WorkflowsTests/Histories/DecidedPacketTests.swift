@@ -84,6 +84,12 @@ import Wire
       try await history.play(turns: 4) { $0.member.hasSuffix("router") }
       return try await history.month(of: treatment).unclaimedFen
     }
+    func isUnknownAtOrigin() async throws -> Bool {
+      let own = try await settler.ledger.read(
+        SettlementState.self, [Settlements.asset(treatment.settlement)])
+      return try await settler.ledger.pairs(of: own).map(\.isUnknownAtOrigin) == [true]
+    }
+    #expect(try await isUnknownAtOrigin())
     var small = SettlementUpload()
     (small.id, small.unit, small.amountFen) = ("S0", "insurance-bureau", 1)
     (small.code, small.number) = (treatment.code, treatment.invoiceNumber)
@@ -96,6 +102,7 @@ import Wire
     #expect(try await upload() == 0)
     try await history.act(.unpost(posting: "V1"), on: treatment, by: "mutual")
     #expect(try await upload() == treatment.shareFen)
+    #expect(try await !isUnknownAtOrigin())
   }
 
   private func send(_ type: String, _ key: String, as member: String) async throws -> String? {
