@@ -30,7 +30,9 @@ extension EndToEnd {
         #expect(answers[3] == answers[4])
         let executed = answers.dropFirst(4).map(\.executed)
         #expect(executed.map(\.transactionID.octets) == good.map(\.id.bytes))
-        #expect(executed.allSatisfy { $0.receipts.first?.success.events == 2 })
+        // All state one settlement, which the first of them reserves.
+        let events = executed.compactMap { $0.receipts.first?.success.events }
+        #expect(events.sorted() == Array(repeating: 2, count: 199) + [3])
 
         let again = try await node.submit(each: good.map { $0.encoded() }).map(\.executed)
         #expect(again.allSatisfy { $0.repeatedSubmission })
