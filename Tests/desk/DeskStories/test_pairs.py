@@ -1,4 +1,5 @@
 """Invoices and their settlements on a chain that moves from version 1 of the rules to version 2."""
+
 import json
 import unittest
 
@@ -17,12 +18,17 @@ class Pairs(unittest.TestCase):
         self.world.start()
 
     def record(self, desk, kind, pattern):
-        key, = keys(desk.done(f"/v1/{kind}", next(FIXTURES.glob(f"{kind}s/{pattern}-*")).read_bytes()))
+        (key,) = keys(
+            desk.done(f"/v1/{kind}", next(FIXTURES.glob(f"{kind}s/{pattern}-*")).read_bytes())
+        )
         return lambda: desk.done(f"/v1/{kind}/{key}")["value"]
 
     def settle(self, place, invoice, facts):
         name = f"{place}:{invoice()['facts']['settled']['id']}"
-        line = {"name": name, "facts": facts | {"carePlace": place, "enrolmentPlace": place, "invoice": ""}}
+        line = {
+            "name": name,
+            "facts": facts | {"carePlace": place, "enrolmentPlace": place, "invoice": ""},
+        }
         self.insurance.done("/v1/settlement?name=a.jsonl", line)
         return name
 
@@ -34,7 +40,7 @@ class Pairs(unittest.TestCase):
         self.settle("460000", later, facts)
         eventually(lambda: "link" in later())
         self.assertNotIn("link", victim())
-        todo, = finance.done("/v1/todos")["todos"]
+        (todo,) = finance.done("/v1/todos")["todos"]
         self.assertEqual((todo["rule"], todo["records"][1]["key"][:6]), ("linkLate", "469001"))
         finance.done(f"/v1/todos/{todo['id']}/perform", {})
         self.assertEqual(victim()["link"]["settlement"], todo["records"][1]["key"])
@@ -44,12 +50,24 @@ class Pairs(unittest.TestCase):
         invoice = self.record(finance, "invoice", "0011")
         self.record(finance, "invoice", "0013")
         stated = invoice()["facts"]
-        name = self.settle("469001", invoice, {
-            "date": 20250915, "institution": stated["institution"], "institutionName": stated["institutionName"],
-            "insurance": "390", "totalFen": 29290, "pooledFen": 17000, "cashFen": 12290})
+        name = self.settle(
+            "469001",
+            invoice,
+            {
+                "date": 20250915,
+                "institution": stated["institution"],
+                "institutionName": stated["institutionName"],
+                "insurance": "390",
+                "totalFen": 29290,
+                "pooledFen": 17000,
+                "cashFen": 12290,
+            },
+        )
         self.assertNotIn("link", invoice())
 
-        self.world.yilian("governance", "propose", "rules", "--rules-version", 2, "--as", "finance-governor")
+        self.world.yilian(
+            "governance", "propose", "rules", "--rules-version", 2, "--as", "finance-governor"
+        )
         for governor in ("finance", "insurance", "insurer"):
             self.world.yilian("governance", "vote", "rules", "yes", "--as", f"{governor}-governor")
 
@@ -57,13 +75,17 @@ class Pairs(unittest.TestCase):
         self.assertEqual(invoice()["link"]["differing"], ["pooledFen"])
         key = "46060225:7766385917"
         eventually(lambda: keys(finance.done("/v1/invoice?comparison=DIFFERS")) == [key])
-        self.assertEqual(keys(finance.done("/v1/invoice?comparison=NOT_COMPARED")), ["46060125:7765059231"])
+        self.assertEqual(
+            keys(finance.done("/v1/invoice?comparison=NOT_COMPARED")), ["46060125:7765059231"]
+        )
         self.assertEqual(keys(insurance.done("/v1/settlement?comparison=DIFFERS")), [name])
         self.assertEqual(finance.refusal("/v1/invoice?comparison=any"), (400, "request.invalid"))
         self.assertTrue(insurance.done(f"/v1/settlement/{name}/reserve", {})["already"])
 
         insurance.done(f"/v1/settlement/{name}/decide", {"invoice": key, "verdict": "ACCEPT"})
-        self.world.yilian("settlement", "confirm-decision", name, "accept", "--as", "insurance-review")
+        self.world.yilian(
+            "settlement", "confirm-decision", name, "accept", "--as", "insurance-review"
+        )
 
         self.assertEqual(keys(finance.done("/v1/invoice?comparison=AGREES")), [key])
         month = ("--institution", stated["institution"], "--insurance", 390, "--period", 202509)

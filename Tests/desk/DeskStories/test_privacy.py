@@ -1,4 +1,5 @@
 """What desks and nodes show and record on a chain with all safeguards."""
+
 import base64
 import json
 import pathlib
@@ -17,7 +18,13 @@ class Privacy(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.world = World(
-            "--suite", "intl", "--participants", ROOT / "genesis/province.json", "--desks", "insurance,insurer")
+            "--suite",
+            "intl",
+            "--participants",
+            ROOT / "genesis/province.json",
+            "--desks",
+            "insurance,insurer",
+        )
         cls.addClassCleanup(cls.world.end)
         cls.world.start()
         cls.world.yilian("invoice", "import", FIXTURES / "invoices")
@@ -26,7 +33,9 @@ class Privacy(unittest.TestCase):
 
     def test_a_reimburser_looks_an_invoice_up_and_lists_it_once_it_has_acted_on_it(self):
         desk = self.insurer.program("clerk-1", "reimburser")
-        self.assertEqual(desk.done(f"/v1/invoice/{INVOICE}/trail")["events"][0]["operation"], "putBlue")
+        self.assertEqual(
+            desk.done(f"/v1/invoice/{INVOICE}/trail")["events"][0]["operation"], "putBlue"
+        )
         named = desk.done("/v1/invoice?code=46060225&number=7766385917")
         self.assertEqual([record["key"] for record in named["records"]], [INVOICE])
         self.assertEqual(desk.done("/v1/invoice")["records"], [])
@@ -52,12 +61,16 @@ class Privacy(unittest.TestCase):
         self.assertEqual(len(accesses), 2, "one of the index, and one of the operator")
         eventually(lambda: len(uses(keeper)) == 2)
         self.assertEqual(uses(keeper)[0]["reason"], {"purpose": "search", "operator": "opener-1"})
-        self.assertEqual([{"reason", "proof"} & set(event) for event in uses(opener)], [set(), set()])
+        self.assertEqual(
+            [{"reason", "proof"} & set(event) for event in uses(opener)], [set(), set()]
+        )
         self.assertTrue(trail["withheld"])
         self.assertEqual([event["details"] for event in accesses], ["", ""])
         self.world.proven(trail["proof"])
         self.assertNotIn(b"search", base64.b64decode(trail["proof"]))
-        self.assertIn(b"search", base64.b64decode(keeper.done(f"/v1/settlement/{SETTLEMENT}/trail")["proof"]))
+        self.assertIn(
+            b"search", base64.b64decode(keeper.done(f"/v1/settlement/{SETTLEMENT}/trail")["proof"])
+        )
 
 
 class Copies(unittest.TestCase):
@@ -65,14 +78,30 @@ class Copies(unittest.TestCase):
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         net = folder / "net"
         (folder / "chains.json").write_text(manifest())
-        run("yilian", "network", "create", "--manifest", folder / "chains.json", "--dir", net,
-            "--base-port", base_port())
+        run(
+            "yilian",
+            "network",
+            "create",
+            "--manifest",
+            folder / "chains.json",
+            "--dir",
+            net,
+            "--base-port",
+            base_port(),
+        )
         self.addCleanup(run, "yilian", "network", "stop", "--dir", net)
         run("yilian", "network", "start", "--dir", net)
         (folder / "scan.txt").write_text("x" * 1_500_000)
-        (folder / "a.jsonl").write_text(json.dumps({
-            "name": "460000:A1", "person": PERSON, "files": ["scan.txt", "scan.txt"],
-            "facts": {"date": 20250101, "institution": "insurance-bureau"}}))
+        (folder / "a.jsonl").write_text(
+            json.dumps(
+                {
+                    "name": "460000:A1",
+                    "person": PERSON,
+                    "files": ["scan.txt", "scan.txt"],
+                    "facts": {"date": 20250101, "institution": "insurance-bureau"},
+                }
+            )
+        )
         run("yilian", "archive", "import", folder / "a.jsonl", "--dir", net / "hainan")
 
         desk = Desk(net / "government/desk-archives")
@@ -81,4 +110,6 @@ class Copies(unittest.TestCase):
         show = ("archive", "show", "460000:A1", "--facts", "--json", "--dir")
         shown = json.loads(run("yilian", *show, net / "government", "--as", "archives"))
         self.assertEqual(shown["lacks"], copy["lacks"])
-        self.assertNotIn("lacks", json.loads(run("yilian", *show, net / "hainan", "--as", "insurance")))
+        self.assertNotIn(
+            "lacks", json.loads(run("yilian", *show, net / "hainan", "--as", "insurance"))
+        )
