@@ -68,6 +68,8 @@ class Privacy(unittest.TestCase):
         self.assertEqual([event["details"] for event in accesses], ["", ""])
         self.world.proven(trail["proof"])
         self.assertNotIn(b"search", base64.b64decode(trail["proof"]))
+        writer = self.owner.program("writer-1", "clerk,settler")
+        self.assertNotIn("withheld", writer.done(f"/v1/settlement/{SETTLEMENT}/trail"))
         self.assertIn(
             b"search", base64.b64decode(keeper.done(f"/v1/settlement/{SETTLEMENT}/trail")["proof"])
         )

@@ -32,6 +32,14 @@ extension Desk {
   }
 }
 
+extension DeskOperator {
+  /// A receipt names no record, so client libraries prove each write by the record's whole trail.
+  var provesWritesByTrails: Bool {
+    let passive: [String] = [Role.reader, .opener, .manager].map(\.rawValue)
+    return isProgram && !roles.allSatisfy(passive.contains)
+  }
+}
+
 extension WireProofBundle {
   /// The same proof of values, without their trails.
   var withoutTrails: WireProofBundle {
