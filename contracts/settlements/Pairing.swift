@@ -159,8 +159,8 @@ extension CallScope {
     settlement.note(invoice.facts.name, differing: link.differing, agrees: link.differing.isEmpty)
   }
 
-  /// The settlement takes its number at its institution, unless another has that. One that has ended
-  /// may have been paid, so it keeps the number until two members decide.
+  /// The settlement takes its number at its institution, unless another has that. One that has
+  /// ended may have been paid, so it keeps the number until two members decide.
   private mutating func takeNumber(for settlement: Settling) throws(Refusal) -> SettlementNumber {
     let institution = settlement.state.facts.institution
     let asset = SettlementContract.number(of: settlement.name, at: institution)
