@@ -187,7 +187,7 @@ extension ClaimState: Worked {
 }
 
 extension ClaimPayeeDetails {
-  /// What the claim has of them: HMAC(blinding, name ‖ 0 ‖ account).
+  /// The claim's commitment to them: HMAC(blinding, name ‖ 0 ‖ account).
   package func commitment(suite: any CryptoSuite) -> [UInt8] {
     let message = Array(name.utf8) + [0] + Array(account.utf8)
     return suite.authenticate(

@@ -12,7 +12,7 @@ protocol Worked: Recorded {
   var reviewCount: Int { get }
 }
 
-/// What a method does to a record's workers.
+/// A method's effect on a record's workers.
 enum Duty: Sendable {
   case makes, reviews
   /// Sends it back: the reviews begin anew.

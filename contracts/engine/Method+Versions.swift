@@ -6,7 +6,7 @@ internal import Wire
 // call of an earlier version touches, refuses and appends never changes.
 
 extension Method {
-  /// What a method did before it was amended.
+  /// A method's behaviour before its amendment.
   typealias Former = (inout CallScope) throws(Refusal) -> Void
 
   /// A method that the rules have from this version on.

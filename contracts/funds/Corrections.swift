@@ -25,7 +25,7 @@ extension FundContract {
     }
   ).since(2, replacing: correct)
 
-  /// What it takes to stop the payments that a payment's claims are in now.
+  /// The assets needed to stop the payments that a payment's claims are in now.
   private static func replacementAssets(of name: String, _ state: AssetLookup) -> [AssetID] {
     let claims = payments.record(in: state(payment(name)))?.facts.claims ?? []
     return claims.compactMap { ClaimContract.claims.record(in: state(ClaimContract.asset($0))) }

@@ -35,7 +35,7 @@ extension InvoiceContract {
     return String(decoding: Array(bytes[...colon]) + zeros + digits, as: UTF8.self)
   }
 
-  /// What all spellings of a name share.
+  /// The asset that all spellings of a name share.
   static func nameAsset(_ name: String) -> AssetID {
     AssetID(namespace: names.namespace, key: tenDigitSpelling(of: name))
   }

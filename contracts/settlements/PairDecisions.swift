@@ -110,7 +110,7 @@ extension CallScope {
       throw Refusal(Records.notFound, field: InvoiceContract.name, value: name)
     }
     let (stored, state) = (invoice, settlement.state)
-    // What was settled again may keep its invoice.
+    // A treatment that was settled again may keep its invoice.
     invoice.link.ended = false
     try invoice.checkUsable()
     guard state.invoice != invoice.facts.name || invoice.link.settlement != settlement.name else {

@@ -61,7 +61,7 @@ extension SettlementContract {
     return AssetID(namespace: numbers, key: "\(facts.institution):\(facts.settled.id)")
   }
 
-  /// What comparing a settlement may read. The farthest asset is three derivations away.
+  /// The assets that comparing a settlement may read. The farthest is three derivations away.
   static func assets(
     comparing name: String, _ settlement: SettlementState, _ state: AssetLookup
   ) -> [AssetID] {
@@ -92,7 +92,7 @@ extension SettlementContract {
       + records(state(shared).decoded(as: InvoiceSharedName.self)?.settlements ?? [])
   }
 
-  /// What an invoice's reservation may read beside the invoice, its name and its stated number.
+  /// The assets that a reservation may read beside the invoice, its name and its stated number.
   /// There is none for an invoice that no settlement has met.
   static func partners(of facts: InvoiceFacts, _ state: AssetLookup) -> [AssetID] {
     let name = facts.name

@@ -7,7 +7,7 @@ public import Wire
 // Joint decisions: what is proposed and decided, proven, and a governor's part in it.
 
 extension RemoteLedger {
-  /// What joint decisions say now: the settings, the organisations and their registers.
+  /// The settings, the organisations and their registers that are in force.
   public func standing() async throws(LedgerClientFault) -> Standing {
     let values = try await values(of: Standing.assets).values
     do {

@@ -28,7 +28,7 @@ public struct DeskOperator: Codable, Hashable, Sendable {
   /// The number that a manager assigned to the person behind this login, who may have several.
   public private(set) var staff: String?
 
-  /// Who is named on the ledger as having recorded or decided. Contracts compare staff numbers,
+  /// The name under which the ledger has the operator's steps. Contracts compare staff numbers,
   /// and no login name can look like one.
   public var person: String { staff.map { "staff:\($0)" } ?? name }
 

@@ -37,7 +37,7 @@ public struct Participants: Codable, Hashable, Sendable {
     public var place: String?
   }
 
-  /// What an organisation requires before its records are released.
+  /// An organisation's requirements for the release of its records.
   public struct Custodian: Codable, Hashable, Sendable {
     public var organisation: String
     /// The fewest approvals before its own consent; 1 without this.

@@ -31,7 +31,7 @@ enum PaymentOrder: DecidedKind {
 }
 
 extension FundState {
-  /// What a `payment.order` tells of the batch.
+  /// The batch's facts that a `payment.order` carries.
   package var order: FundOrder {
     var order = FundOrder()
     order.facts = facts

@@ -62,7 +62,7 @@ extension SettlementContract {
 }
 
 extension RelayPacket {
-  /// What an upload or its revocation says.
+  /// The body of an upload or of its revocation.
   fileprivate var upload: SettlementUpload? {
     [UploadMessage.name, UploadRevocation.name].contains(messageType)
       ? UploadMessage.body(of: self) : nil

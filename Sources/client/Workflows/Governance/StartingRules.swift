@@ -29,7 +29,7 @@ package struct StartingRules {
     _ = try settings()
   }
 
-  /// What the founders should know: which safeguards the chain does not get.
+  /// A notice for the founders that names the safeguards which the chain does not get.
   package func note(chain: String) -> Words? {
     guard version > 1 else {
       guard !safeguards.isEmpty || !custodians.isEmpty else { return nil }

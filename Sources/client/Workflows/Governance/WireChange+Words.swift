@@ -67,7 +67,7 @@ extension WireSettings {
 }
 
 extension WireCustodian {
-  /// What it requires.
+  /// The custodian's requirements, in words.
   package var words: Words {
     "levels of approval \(max(1, levels)), other registrars \(registrars.listed(ifNone: "none"))"
   }

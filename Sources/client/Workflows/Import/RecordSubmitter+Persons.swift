@@ -4,7 +4,7 @@ internal import LedgerModel
 internal import LightVerifier
 internal import Wire
 
-/// What becomes of the persons that a new version names. The contract's `update` takes none.
+/// The handling of the persons that a new version names. The contract's `update` takes none.
 enum UpdatedPersons: Sendable {
   /// It names none, or those of the record.
   case same

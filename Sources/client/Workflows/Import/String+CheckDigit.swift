@@ -2,7 +2,7 @@ internal import LedgerClient
 package import Wording
 
 extension String {
-  /// What to tell the person who records this identity number; `nil` if its check digit is right.
+  /// A note about this identity number's wrong check digit; `nil` if the digit is right.
   /// Some issued numbers have a wrong one, so none is refused. The note leaves the number out.
   package var checkDigitNote: Words? {
     guard BlindIndex.hasWrongCheckDigit(self) else { return nil }

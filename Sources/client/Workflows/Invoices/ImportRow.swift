@@ -49,7 +49,7 @@ package struct ImportRow: Encodable {
   /// How the note begins that says where an invoice differs from its settlement.
   static let differs: String = "they differ: "
 
-  /// What that note says.
+  /// The text of that note, without its beginning.
   package var difference: String? {
     notes.first { $0.hasPrefix(Self.differs) }.map { String($0.dropFirst(Self.differs.count)) }
   }

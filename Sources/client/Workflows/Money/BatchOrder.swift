@@ -191,7 +191,7 @@ extension Session {
 }
 
 extension WholeBatch {
-  /// What a bank on another chain needs to make the file itself.
+  /// The parcel from which a bank on another chain makes the file itself.
   func parcel(_ table: Table, _ format: BankOrder.Format) throws -> FundOrderParcel {
     var parcel = FundOrderParcel()
     parcel.table = table.file.data

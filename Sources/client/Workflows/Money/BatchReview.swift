@@ -198,7 +198,7 @@ extension String {
 }
 
 extension Outline {
-  /// What a sealed file of a record says. A payee table is read by the reader that makes the bank's
+  /// The fields of a sealed file. A payee table is read by the reader that makes the bank's
   /// file, and by no other.
   package init?(of file: [UInt8], in record: AssetID, reader: FileReader) {
     let outline =

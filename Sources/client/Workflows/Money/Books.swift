@@ -77,7 +77,7 @@ extension Books {
   }
 }
 
-/// What an institution settled and claimed in a month, from 33 values.
+/// An institution's settled and claimed sums of a month, from 33 values.
 package struct InstitutionMonth: Sendable {
   /// The names of a list's sums, in their order.
   static let sums = BuiltinContracts.assets(in: "settlement.institution")?.sums ?? []

@@ -45,7 +45,7 @@ package struct PayeeEntry: Sendable {
   }
 }
 
-/// What became of an entry.
+/// The outcome of an entry.
 package enum PayeeOutcome: Sendable {
   /// Another member must enter the same.
   case entered

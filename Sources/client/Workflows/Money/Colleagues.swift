@@ -97,7 +97,7 @@ extension RemoteLedger {
 }
 
 extension Session {
-  /// What joint decisions say now, on a chain that has what a command needs.
+  /// The settings and registers in force. It refuses a chain under version 1 of the rules.
   func standingOfSecondRules() async throws -> Standing {
     let standing = try await ledger.standing()
     guard standing.settings.rulesVersion > 1 else {

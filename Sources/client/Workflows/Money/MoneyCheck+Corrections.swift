@@ -2,7 +2,7 @@ internal import BuiltinContracts
 internal import Documents
 internal import Wording
 
-// What the bank or a treasurer said after a payment's first result.
+// Corrections that the bank or a treasurer made after a payment's first result.
 extension MoneyCheck {
   mutating func checkCorrections(of payments: Named<FundPaymentState>) {
     for (name, payment) in payments {

@@ -15,7 +15,7 @@ struct SettlementPairing: Sendable {
       ?? (settlement.partner.isEmpty ? settlement.namedInvoice : settlement.partner)
   }
 
-  /// What differs now, by the names that links have for it.
+  /// The fields and reasons that differ now, named as links name them.
   var differing: [String] {
     guard !settlement.isHeld, let invoice else { return settlement.pair.differing }
     let found = invoice.link(to: settlement.facts, named: name).differing

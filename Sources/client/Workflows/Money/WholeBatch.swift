@@ -76,7 +76,7 @@ struct WholeBatch {
     }
   }
 
-  /// What the bank is told to pay: `ordered`, with the table's names and accounts.
+  /// The bank's order: `ordered`, with the table's names and accounts.
   func order(by table: Table, today: CalendarDate) throws -> BankOrder {
     BankOrder(
       batch: name, date: CalendarDate(number: state.facts.date) ?? today,

@@ -1,6 +1,6 @@
 package import Wording
 
-/// What a check found. It says "agree" only of what it compared.
+/// The counts of a check. It says "agree" only of what it compared.
 package struct ComparisonCounts: Encodable, Equatable, Sendable {
   package var agree: Int
   package var differ: Int

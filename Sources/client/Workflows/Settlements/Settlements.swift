@@ -135,7 +135,7 @@ extension SettlementState {
 }
 
 extension SettlementFacts {
-  /// What forms call the fields that differ, and the other reasons in words.
+  /// The labels of the fields that differ, and the other reasons in words.
   package static func labels(of differing: [String]) -> [Words] {
     let fields = Schema.fields(of: protoMessageName)
     return differing.map { name in

@@ -14,7 +14,7 @@ extension Desk {
       let arrived = events.filter { ["put", "putBlue", "receive"].contains($0.event.operation) }
       guard !arrived.isEmpty else { return }
       while try await !ledger.hasReservations() { try await Task.sleep(for: .seconds(10)) }
-      // What came after the newest settings has made its own reservation.
+      // Records that came after the newest settings have made their own reservations.
       let settled = try await ledger.value(of: ChainSettings.asset).fact?.leaf.position ?? .max
       let assets = arrived.filter { $0.position < settled }.assets
       try await session.reserve(ownAmong: visible(assets).values)

@@ -1,4 +1,4 @@
-/// What a bank's words say of a payment. A negated or hedged phrase says that it is not known.
+/// A payment's status in a bank's words. A negated or hedged phrase leaves it unknown.
 ///
 /// - Source: docs/guides/money.md.
 struct BankWords {

@@ -1,5 +1,5 @@
 extension PayeeTable {
-  /// What stands for the blinding of a claim without a payee.
+  /// The placeholder for the blinding of a claim without a payee.
   package static let noBlinding: String = "none"
 
   /// The one form in which a table is sealed: UTF-8, fixed columns, and nothing beside them.

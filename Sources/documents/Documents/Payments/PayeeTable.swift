@@ -41,7 +41,7 @@ public struct PayeeTable: Sendable {
     }
   }
 
-  /// What a table is read for.
+  /// The purpose for which a table is read.
   package enum Use: Sendable {
     case batch
     /// A row may leave out both name and account, which are then empty.

@@ -68,7 +68,7 @@ public struct Payment: Hashable, Sendable {
   var payer: String?
   /// The code of the currency (币种), if the file has one.
   var currency: String?
-  /// What the bank's code means, if that is known.
+  /// The status that the bank's code stands for, if that is known.
   var stated: Status?
   /// The cells in which the bank may have said something.
   var remarks: [String] = []

@@ -4,7 +4,7 @@ internal import LedgerClient
 internal import Wording
 internal import Workflows
 
-// What people do about a settlement and its invoice.
+// Commands about a settlement and its invoice.
 
 struct ReserveSettlement: RecordCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
@@ -38,7 +38,7 @@ struct ReserveSettlement: RecordCommand {
   }
 }
 
-/// What a settler proposes, and a reviewer repeats.
+/// The decision that a settler proposes, and a reviewer repeats.
 struct VerdictOptions: ParsableArguments {
   @Argument(help: "accept: they are a pair, and the settlement counts. release: they are no pair.")
   var verdict: String
