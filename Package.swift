@@ -81,6 +81,7 @@ let contracts = area(
         "authorisations/authorisations.proto", "claims/README.md", "claims/claims.proto",
         "funds/README.md", "funds/funds.proto", "governance/README.md",
         "invoices/README.md", "invoices/invoice_messages.proto", "invoices/invoices.proto",
+        "invoices/phone_matches.proto",
         "publications/README.md", "publications/publications.proto", "records/README.md",
         "records/records.proto", "registry/README.md", "relay/README.md", "relay/blame.proto",
         "relay/gateways.proto", "relay/identity.proto", "relay/messages.proto", "relay/relay.proto",
@@ -89,7 +90,7 @@ let contracts = area(
       ])
   ])
 
-// Shared by all programs: messages, configuration files, logs, the clock and the HTTP server.
+// Shared by all programs: messages, configuration files, logs, the clock, and HTTP both ways.
 let runtime = area(
   "Sources/runtime",
   [
@@ -112,11 +113,18 @@ let runtime = area(
         .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
         .product(name: "HTTPTypes", package: "swift-http-types"),
       ]),
+    .target(
+      name: "OutboundHTTP",
+      dependencies: [
+        .product(name: "AsyncHTTPClient", package: "async-http-client"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      ]),
     .plugin(name: "StampCommit", capability: .buildTool(), exclude: ["stamp"]),
     .target(
       name: "Console",
       dependencies: [
-        "Wording", "LedgerModel", "Telemetry",
+        "Wording", "LedgerModel", "Telemetry", "OutboundHTTP",
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -205,7 +213,7 @@ let client = area(
       name: "LedgerClient",
       dependencies: [
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "Wire", "Cryptography",
-        "Telemetry",
+        "Telemetry", "OutboundHTTP",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -223,8 +231,11 @@ let client = area(
       name: "Workflows",
       dependencies: [
         "Clocks", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents",
-        "NetworkLayout", "Wording", "Wire", "Cryptography",
+        "NetworkLayout", "Wording", "OutboundHTTP", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "AsyncHTTPClient", package: "async-http-client"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
       ]),
   ])
 
@@ -241,7 +252,7 @@ let desk = area(
       dependencies: [
         "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
-        "Wire", "Cryptography",
+        "OutboundHTTP", "Wire", "Cryptography", "Telemetry",
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -278,13 +289,12 @@ let relay = area(
     .target(
       name: "RESTGateway",
       dependencies: [
-        "GatewayKit", "LedgerModel", "Wire", "Cryptography",
+        "GatewayKit", "OutboundHTTP", "LedgerModel", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
       ]),
     .target(
       name: "YilianGateway",

@@ -204,3 +204,18 @@ groups:
         annotations:
           summary: "no documents go from {{ $labels.from }} to {{ $labels.to }} at {{ $labels.instance }}"
           summary_zh: "{{ $labels.instance }} 上从 {{ $labels.from }} 到 {{ $labels.to }} 的单据传递停滞"
+
+      - alert: YilianTodoWaits
+        expr: yilian_desk_todo_age_seconds > 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "a to-do of {{ $labels.rule }} has waited {{ $value | humanizeDuration }} at {{ $labels.instance }}"
+          summary_zh: "{{ $labels.instance }} 上 {{ $labels.rule }} 的待办已等待 {{ $value | humanizeDuration }}"
+
+      - alert: YilianFlowStalled
+        expr: yilian_desk_follower_stalled == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.follower }} does not follow the ledger at {{ $labels.instance }}"
+          summary_zh: "{{ $labels.instance }} 上的 {{ $labels.follower }} 已停止跟随账本"

@@ -19,3 +19,8 @@ scrape_configs:
   - job_name: yilian-router
     static_configs:
       - targets: [] # statusHost and statusPort of router.json
+  - job_name: yilian-desk
+    metrics_path: /v1/metrics
+    # authorization: {credentials_file: desk.token}
+    static_configs:
+      - targets: [] # host and port of desk.json

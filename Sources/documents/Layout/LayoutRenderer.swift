@@ -27,12 +27,31 @@ public struct LayoutRenderer: Sendable {
   public func render(
     _ originals: [[UInt8]], kind: String, key: String, status: String, as format: Format
   ) throws(RenderingFault) -> [UInt8] {
+    try render(originals, kind: kind, key: key, status: status, published: nil, as: format)
+  }
+
+  /// The built-in style of a kind as JSON; `nil` if the kind has no layout files.
+  package static func builtInStyle(of kind: String) -> String? {
+    PrintedForm(rawValue: kind)?.style
+  }
+
+  /// Refuses a style that no layout file could have.
+  package static func check(published: (name: String, json: [UInt8])) throws(RenderingFault) {
+    _ = try StyleReader.style(published: published)
+  }
+
+  /// - Parameter published: The style of a publication. A file in the folder comes before it.
+  package func render(
+    _ originals: [[UInt8]], kind: String, key: String, status: String,
+    published: (name: String, json: [UInt8])?, as format: Format
+  ) throws(RenderingFault) -> [UInt8] {
     guard let form = PrintedForm(rawValue: kind) else { throw .unknownKind(kind) }
     guard originals.count <= RenderingLimits.originals,
       originals.reduce(0, { $0 + $1.count }) <= RenderingLimits.originalBytes
     else { throw .tooLarge }
-    let style = try StyleReader.style(of: kind, in: styles, builtIn: form.style)
-    guard let content = originals.first.flatMap({ form.content(of: $0, invoices) }) else {
+    let style = try StyleReader.style(
+      of: kind, in: styles, published: published, builtIn: form.style)
+    guard let content = form.content(of: originals, invoices) else {
       throw .unreadableOriginal(kind: kind)
     }
     let files = zip(originals, 1...).map { NamedFile(original: $0, number: $1) }

@@ -7,16 +7,27 @@ struct NamedFile {
 
   /// The end of the name, such as `xml`.
   var nameExtension: Substring { name.split(separator: ".").last ?? "" }
+
+  /// The media type that the name stands for. An `ofd` may be any ZIP archive.
+  var mediaType: String {
+    switch nameExtension {
+    case "xml", "json", "pdf": "application/\(nameExtension)"
+    case "png", "bmp", "webp": "image/\(nameExtension)"
+    case "jpg": "image/jpeg"
+    case "tif": "image/tiff"
+    case "ofd": "application/zip"
+    case "gz": "application/gzip"
+    default: "application/octet-stream"
+    }
+  }
 }
 
 extension NamedFile {
   /// Names an original by its position and form: `original-1.xml`.
   init(original bytes: [UInt8], number: Int) {
     let form = FileForm(bytes)
-    var ending = form.nameExtension
-    if case .text = form, bytes.first(where: "<{[".utf8.contains) != UInt8(ascii: "<") {
-      ending = "json"
-    } else if case .picture = form, let first = bytes.first {
+    var ending = FileForm.ending(of: bytes)
+    if case .picture = form, let first = bytes.first {
       ending = [0x89: "png", 0xFF: "jpg", 0x42: "bmp", 0x52: "webp"][first] ?? "tif"
     }
     self.init(name: "original-\(number).\(ending)", bytes: bytes)

@@ -17,10 +17,11 @@ struct OFDWriter {
     _ drawing: Drawing, font: Typeface, originals: [NamedFile]
   ) throws(RenderingFault) -> [UInt8] {
     var writer = OFDWriter(drawing, font: font)
+    let identifier = (originals.first?.bytes ?? []).fingerprint
     writer.add(
       "OFD.xml", root: "OFD", attributes: #" Version="1.0" DocType="OFD""#,
       """
-      <ofd:DocBody><ofd:DocInfo><ofd:DocID>\(identifier(of: originals))</ofd:DocID>
+      <ofd:DocBody><ofd:DocInfo><ofd:DocID>\(identifier)</ofd:DocID>
       <ofd:Creator>Yilian</ofd:Creator></ofd:DocInfo>
       <ofd:DocRoot>Doc_0/Document.xml</ofd:DocRoot></ofd:DocBody>
       """)
@@ -28,14 +29,6 @@ struct OFDWriter {
     writer.add(originals)
     writer.addDocument()
     return try ZIPWriter.pack(writer.files)
-  }
-
-  /// FNV-1a of the main original. It tells documents apart in readers, and proves nothing.
-  private static func identifier(of originals: [NamedFile]) -> String {
-    let prime: UInt128 = 1 << 88 + 0x13B
-    var hash: UInt128 = 0x6C62_272E_07BB_0142_62B8_2175_6295_C58D
-    for byte in originals.first?.bytes ?? [] { hash = (hash ^ UInt128(byte)) &* prime }
-    return hash.padded(to: 32, radix: 16)
   }
 
   private var pageBox: String { [0, 0, drawing.width, drawing.height].written }
@@ -102,15 +95,12 @@ struct OFDWriter {
     switch mark {
     case .text(let scalars, let box, let colour):
       let size = box.height
-      let steps = scalars.dropLast().map { font.advance($0) * size }
-      let deltas = steps.isEmpty ? "" : " DeltaX=\"\(steps.written)\""
       // Readers cut at the boundary, so it leaves room for tails of letters.
       let boundary = [box.x, box.y, box.width + size / 4, size * 1.25].written
       return """
         <ofd:TextObject ID="\(id)" Boundary="\(boundary)" Font="\(Self.fontID)" \
         Size="\([size].written)"><ofd:FillColor Value="\(colour.parts.written)"/>\
-        <ofd:TextCode X="0" Y="\([size * Typeface.ascent].written)"\(deltas)>\
-        \(scalars.map(Self.escaped).joined())</ofd:TextCode></ofd:TextObject>
+        \(textCodes(scalars, size: size))</ofd:TextObject>
         """
     case .frame(let box, let colour):
       return """
@@ -123,6 +113,30 @@ struct OFDWriter {
         <ofd:FillColor Value="0 0 0"/>\(Self.path(boxes))</ofd:PathObject>
         """
     }
+  }
+
+  /// The standard escapes a space as `\0020`, but some readers print escapes as they stand. So a
+  /// run has no space, and ends after a backslash: all readers then show the same.
+  private func textCodes(_ scalars: [Unicode.Scalar], size: Double) -> String {
+    var codes = ""
+    var rest = scalars[...]
+    var x = 0.0
+    while !rest.isEmpty {
+      let word = rest.prefix { $0 != " " && $0 != "\\" }
+      let taken = rest.prefix(word.count + 1)
+      let run = taken.last == " " ? word : taken
+      if !run.isEmpty {
+        let steps = run.dropLast().map { font.advance($0) * size }
+        let deltas = steps.isEmpty ? "" : " DeltaX=\"\(steps.written)\""
+        codes += """
+          <ofd:TextCode X="\([x].written)" Y="\([size * Typeface.ascent].written)"\(deltas)>\
+          \(run.map(Self.escaped).joined())</ofd:TextCode>
+          """
+      }
+      x += taken.reduce(0) { $0 + font.advance($1) * size }
+      rest = rest.dropFirst(taken.count)
+    }
+    return codes
   }
 
   private static func path(_ boxes: [Box]) -> String {

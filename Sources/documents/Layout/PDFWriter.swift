@@ -1,4 +1,5 @@
-/// Writes PDF 1.7 (ISO 32000-1) without dates or random identifiers.
+/// Writes PDF/A-3b (ISO 19005-3, on PDF 1.7) without dates or random identifiers.
+/// - Source: docs/spec/33-layout-files.md, rule Y8.
 struct PDFWriter {
   private static let pointsPerMillimetre = 72 / 25.4
   private static let fontName = "/YILIAN+Embedded"
@@ -21,13 +22,9 @@ struct PDFWriter {
   static func file(_ drawing: Drawing, font: Typeface, originals: [NamedFile]) -> [UInt8] {
     var writer = PDFWriter(drawing)
     writer.addPages(font: writer.add(font))
-    // A name tree is sorted by its keys.
-    let names = originals.enumerated().map { "(\($0.padded(to: 4, radix: 10))) \(writer.add($1))" }
+    let entries = [writer.attach(originals), writer.addOutputIntent(), writer.addMetadata(font)]
     let root = writer.add(
-      """
-      /Type /Catalog /Pages 1 0 R /Lang (zh-CN)
-      /Names << /EmbeddedFiles << /Names [\(names.joined(separator: " "))] >> >>
-      """)
+      "/Type /Catalog /Pages 1 0 R /Lang (zh-CN)\n\(entries.joined(separator: "\n"))")
     return writer.finished(root: root)
   }
 
@@ -42,10 +39,55 @@ struct PDFWriter {
     return "\(objects.count) 0 R"
   }
 
-  private mutating func add(_ file: NamedFile) -> String {
+  /// Returns the catalogue's entries. The pages were made from the first file.
+  private mutating func attach(_ originals: [NamedFile]) -> String {
+    guard !originals.isEmpty else { return "" }
+    let files = originals.enumerated().map { add($1, as: $0 == 0 ? "Source" : "Supplement") }
+    // A name tree is sorted by its keys.
+    let names = files.enumerated().map { "(\($0.padded(to: 4, radix: 10))) \($1)" }
+    return """
+      /AF [\(files.joined(separator: " "))]
+      /Names << /EmbeddedFiles << /Names [\(names.joined(separator: " "))] >> >>
+      """
+  }
+
+  private mutating func add(_ file: NamedFile, as relationship: String) -> String {
+    let type = file.mediaType.replacing("/", with: "#2F")
     let bytes = add(
-      "/Type /EmbeddedFile /Params << /Size \(file.bytes.count) >>", stream: file.bytes)
-    return add("/Type /Filespec /F (\(file.name)) /UF (\(file.name)) /EF << /F \(bytes) >>")
+      "/Type /EmbeddedFile /Subtype /\(type) /Params << /Size \(file.bytes.count) >>",
+      stream: file.bytes)
+    return add(
+      """
+      /Type /Filespec /F (\(file.name)) /UF (\(file.name)) /AFRelationship /\(relationship)
+      /EF << /F \(bytes) /UF \(bytes) >>
+      """)
+  }
+
+  /// Returns the catalogue's entry.
+  private mutating func addOutputIntent() -> String {
+    let profile = add("/N 3", stream: ColourProfile.bytes)
+    return """
+      /OutputIntents [<< /Type /OutputIntent /S /GTS_PDFA1 /DestOutputProfile \(profile)
+      /OutputConditionIdentifier (\(ColourProfile.name)) >>]
+      """
+  }
+
+  /// Adds XMP, and returns the catalogue's entry.
+  private mutating func addMetadata(_ font: Typeface) -> String {
+    // A style's font may lack even digits, and PDF/A forbids the box that is shown instead.
+    let conforms = scalars.allSatisfy { font.glyph($0) != 0 }
+    let claim = "<pdfaid:part>3</pdfaid:part><pdfaid:conformance>B</pdfaid:conformance>"
+    let packet = """
+      <?xpacket begin="\u{FEFF}" id="W5M0MpCehiHzreSzNTczkc9d"?>
+      <x:xmpmeta xmlns:x="adobe:ns:meta/">
+      <rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+      <rdf:Description rdf:about="" xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/"
+      xmlns:pdf="http://ns.adobe.com/pdf/1.3/">
+      <pdf:Producer>Yilian</pdf:Producer>\(conforms ? claim : "")
+      </rdf:Description></rdf:RDF></x:xmpmeta>
+      <?xpacket end="r"?>
+      """
+    return "/Metadata \(add("/Type /Metadata /Subtype /XML", stream: Array(packet.utf8)))"
   }
 
   private mutating func add(_ font: Typeface) -> String {
@@ -129,7 +171,8 @@ struct PDFWriter {
       file += object
       file += "\nendobj\n".utf8
     }
-    table += "trailer\n<< /Size \(objects.count + 1) /Root \(root) >>\n"
+    let id = "<\(file.fingerprint)>"
+    table += "trailer\n<< /Size \(objects.count + 1) /Root \(root) /ID [\(id) \(id)] >>\n"
     return file + "\(table)startxref\n\(file.count)\n%%EOF\n".utf8
   }
 }

@@ -11,21 +11,35 @@ struct StyleReader {
   private let place: String
   private var unread: [String: JSONValue]
 
-  /// The style in a folder's file `KIND.json`, or else the built-in one.
+  /// The style in a folder's file `KIND.json`, or else the published, or else the built-in one.
   static func style(
-    of kind: String, in folder: String?, builtIn: String
+    of kind: String, in folder: String?, published: (name: String, json: [UInt8])? = nil,
+    builtIn: String
   ) throws(RenderingFault) -> Style {
     let files = FileManager.default
-    var (path, bytes) = ("\(kind).json", Data(builtIn.utf8))
     if let folder {
       guard let names = try? files.contentsOfDirectory(atPath: folder) else {
         throw .unreadableStyle(path: folder)
       }
-      if names.contains(path) {
-        path = "\(folder)/\(path)"
-        bytes = files.contents(atPath: path) ?? Data()
+      let path = "\(folder)/\(kind).json"
+      if names.contains("\(kind).json") {
+        return try style(files.contents(atPath: path) ?? Data(), at: path)
       }
     }
+    guard let published else { return try style(Data(builtIn.utf8), at: "\(kind).json") }
+    return try style(published: published)
+  }
+
+  /// Another member wrote it, so it names no file of this machine but an installed font.
+  static func style(published: (name: String, json: [UInt8])) throws(RenderingFault) -> Style {
+    let style = try style(Data(published.json), at: published.name)
+    guard style.font.hasPrefix("/usr/share/fonts/"),
+      !style.font.split(separator: "/").contains("..")
+    else { throw .badStyle(path: published.name, setting: "font") }
+    return style
+  }
+
+  private static func style(_ bytes: Data, at path: String) throws(RenderingFault) -> Style {
     guard bytes.count <= RenderingLimits.styleBytes, case .object(let root) = JSONValue(bytes)
     else { throw .unreadableStyle(path: path) }
     var reader = StyleReader(path: path, place: "", unread: root)

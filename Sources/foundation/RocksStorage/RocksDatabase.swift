@@ -16,11 +16,18 @@ final class RocksDatabase: @unchecked Sendable {
   let unsynced = RocksDatabase.writeOptions(sync: false)
 
   /// Opens or creates the database with `tables` and whatever other tables it has already.
-  /// - Parameter isReadOnly: Opens only `tables`, and neither locks nor writes.
+  /// - Parameters:
+  ///   - isReadOnly: Opens only `tables`, and neither locks nor writes.
+  ///   - endsAtDamage: Reads the logs up to their first damage. For a reader of a torn log.
   init(
-    _ directory: StoreDirectory, tables: [Table], options: RocksOptions, isReadOnly: Bool = false
+    _ directory: StoreDirectory, tables: [Table], options: RocksOptions, isReadOnly: Bool = false,
+    endsAtDamage: Bool = false
   ) throws(StorageFault) {
     let settings = RocksSettings(options)
+    if endsAtDamage {
+      rocksdb_options_set_wal_recovery_mode(
+        settings.small.pointer, Int32(rocksdb_point_in_time_recovery))
+    }
     var names = isReadOnly ? [] : try Self.existingTables(directory, settings)
     for name in ["default"] + tables.map(\.name) where !names.contains(name) {
       names.append(name)
@@ -107,7 +114,6 @@ final class RocksDatabase: @unchecked Sendable {
     _ directory: StoreDirectory, _ settings: borrowing RocksSettings
   ) throws(StorageFault) -> [String] {
     guard try directory.holdsStore() else { return [] }
-    try directory.checkRecords()
     let options = settings.small.pointer
     var count = 0
     var list: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>?

@@ -55,6 +55,7 @@ struct RocksSettings: ~Copyable {
     // A replica that forgets a synced vote may vote twice, which is worse than one that refuses
     // to start. This mode accepts a log cut short inside its last record, as a crash leaves it:
     // that record was never acknowledged as synced. Damage before it stops the opening.
+    // It refuses the zeros of a power cut too, so `cutTornTails` removes those first.
     // Point-in-time recovery would open with everything after the damage silently gone, synced or
     // not; absolute consistency would refuse after every crash.
     rocksdb_options_set_wal_recovery_mode(

@@ -1,5 +1,6 @@
 internal import CRocksDB
 public import Storage
+internal import Synchronization
 
 /// A store on disk, kept by RocksDB.
 ///
@@ -14,6 +15,10 @@ public final class RocksStore: KeyValueStore {
   let database: RocksDatabase
   private let directory: StoreDirectory
   private let reservedDiskBytes: Int
+  /// All changes up to this number are durable. See `LogRecordHead`.
+  private let syncMark: Atomic<UInt64> = Atomic(0)
+  /// The ends of logs that the opening cut off. Programs log it.
+  package let tornTails: [TornTail]
 
   /// Opens the store at `path`, or creates it there; the parent directory must exist.
   ///
@@ -30,6 +35,7 @@ public final class RocksStore: KeyValueStore {
     let (replayBytes, overflow) = options.writeAheadLogBytes.addingReportingOverflow(
       options.writeBufferBytes)
     try directory.requireRoom(for: overflow ? .max : replayBytes)
+    tornTails = try directory.cutTornTails()
     database = try RocksDatabase(directory, tables: tables, options: options)
     directory.deleteEmptyLogs()
   }
@@ -48,7 +54,23 @@ public final class RocksStore: KeyValueStore {
     var options = RocksOptions()
     // No limit: a file that the writer deletes stays readable only while it is open.
     options.openFilesLimit = -1
-    database = try RocksDatabase(directory, tables: tables, options: options, isReadOnly: true)
+    tornTails = []
+    database = try Self.reader(of: directory, tables: tables, options: options)
+  }
+
+  /// A reader may not cut a torn log, so it has the library stop there.
+  private static func reader(
+    of directory: StoreDirectory, tables: [Table], options: RocksOptions
+  ) throws(StorageFault) -> RocksDatabase {
+    do throws(StorageFault) {
+      return try RocksDatabase(directory, tables: tables, options: options, isReadOnly: true)
+    } catch {
+      guard case .corrupt = error, let tails = try? directory.checkRecords(),
+        !tails.isEmpty
+      else { throw error }
+    }
+    return try RocksDatabase(
+      directory, tables: tables, options: options, isReadOnly: true, endsAtDamage: true)
   }
 
   /// Whether there is a store at `path`, damaged or not. Creates nothing.
@@ -59,7 +81,9 @@ public final class RocksStore: KeyValueStore {
 
   /// The tables of the store at `path`; none if no store can be read there. Writes nothing.
   public static func tableNames(at path: String) -> [String] {
-    guard let directory = StoreDirectory(existing: path) else { return [] }
+    guard let directory = StoreDirectory(existing: path),
+      (try? directory.checkRecords()) != nil
+    else { return [] }
     let settings = RocksSettings(RocksOptions())
     let names = (try? RocksDatabase.existingTables(directory, settings)) ?? []
     return names.filter { $0 != "default" }
@@ -124,6 +148,9 @@ public final class RocksStore: KeyValueStore {
     try directory.requireRoom(for: overflow ? .max : room)
     let updates = OwnedPointer(
       rocksdb_writebatch_create(), destroyedBy: rocksdb_writebatch_destroy)
+    LogRecordHead.encoded(syncMark: syncMark.load(ordering: .relaxed)).withChars {
+      rocksdb_writebatch_put_log_data(updates.pointer, $0, $1)
+    }
     // Most changes are of the same table as the one before.
     var last: (table: Table, family: OpaquePointer)?
     func family(of table: Table) throws(StorageFault) -> OpaquePointer? {
@@ -145,7 +172,10 @@ public final class RocksStore: KeyValueStore {
       }
     }
     let options = sync ? database.synced.pointer : database.unsynced.pointer
+    // Too low if another thread writes in between, but never too high.
+    let newest = rocksdb_get_latest_sequence_number(database.handle) + UInt64(batch.changes.count)
     try checked { rocksdb_write(database.handle, options, updates.pointer, $0) }
+    if sync { _ = syncMark.max(newest, ordering: .relaxed) }
   }
 
   /// Writes what is in memory out to sorted files and waits for it.

@@ -8,22 +8,59 @@ extension StoreDirectory {
   ///
   /// Changes are numbered. Those in the logs follow each other, and those in data files, of which
   /// the manifest tells the last one.
-  func checkRecords() throws(StorageFault) {
+  /// - Returns: The ends of logs that a power cut left incomplete, oldest first.
+  func checkRecords() throws(StorageFault) -> [TornTail] {
     var next: UInt64 = 1
-    try manifest().read(first: 128) { edit in
+    let manifest = try manifest()
+    let stop = try manifest.read(first: 128) { edit in
       if let last = Self.lastChange(edit) { next = max(next, last &+ 1) }
+      return true
     }
-    for log in logs() {
+    // It has no sync marks, and without a synced record the library would delete data files.
+    if let stop, !stop.isZeroTail { throw manifest.damage(stop.offset) }
+    var tails: [TornTail] = []
+    for (index, log) in logs().enumerated() {
       let file = RecordFile(path: "\(path)/\(log.name)")
-      try file.read(first: 12) { changes throws(StorageFault) in
-        guard changes.count == 12 else { return }  // The library says what is wrong.
-        let first = changes.littleEndian(at: 0, count: 8, as: UInt64.self)
-        guard first <= next else {
-          throw .corrupt(reason: "\(file.path): changes from \(next) on are damaged or lost")
-        }
-        next = max(next, first &+ changes.littleEndian(at: 8, count: 4, as: UInt64.self))
+      if let tail = try Self.check(file, isOldest: index == 0, next: &next) { tails.append(tail) }
+    }
+    return tails
+  }
+
+  /// Follows the changes of one log.
+  /// - Parameter next: The number of the first change that is not accounted for.
+  private static func check(
+    _ log: RecordFile, isOldest: Bool, next: inout UInt64
+  ) throws(StorageFault) -> TornTail? {
+    var isMarked = false
+    var hasGap = false
+    var isBehind = false
+    let stop = try log.read(first: LogRecordHead.bytes) { bytes in
+      // The library says what is wrong.
+      guard let head = LogRecordHead(bytes[...]) else { return true }
+      hasGap = head.first > next
+      guard !hasGap else { return false }
+      isMarked = isMarked || head.syncMark != nil
+      isBehind = head.first &+ head.count < next
+      next = max(next, head.first &+ head.count)
+      return true
+    }
+    // If data files have later changes, the library either needs this log whole or ignores it.
+    guard let stop, hasGap || !isBehind else { return nil }
+    let missing = next
+    func later(_ matches: (LogRecordHead) -> Bool) -> Bool {
+      log.hasRecord(from: stop.offset) { data in
+        // No log holds 2^32 changes: this spares the checksum of most bytes that begin no record.
+        LogRecordHead(data).map { $0.first &- missing < 1 << 32 && matches($0) } ?? false
       }
     }
+    // A log is begun without a sync of the one before, whose end a power cut may take.
+    let isExplained = !hasGap || (stop.offset == 0 && !isOldest)
+    // Without marks, any record behind the gap may have been synced.
+    let hasMarks = isMarked || later { $0.syncMark != nil }
+    guard isExplained, !later({ head in hasMarks ? (head.syncMark ?? 0) >= missing : true }) else {
+      throw .corrupt(reason: "\(log.path): changes from \(missing) on are damaged or lost")
+    }
+    return TornTail(path: log.path, offset: stop.offset)
   }
 
   /// The file that `CURRENT` names.

@@ -77,7 +77,7 @@ struct StoreDirectory: Sendable {
 
   private static let dataEndings = [".sst", ".blob", ".log"]
 
-  private func files(_ endings: [String]) -> [(name: String, bytes: UInt64)] {
+  func files(_ endings: [String]) -> [(name: String, bytes: UInt64)] {
     guard let directory = opendir(path) else { return [] }
     defer { closedir(directory) }
     var files: [(name: String, bytes: UInt64)] = []

@@ -4,6 +4,7 @@ internal import Foundation
 internal import LedgerModel
 internal import NIOCore
 internal import NIOHTTP1
+internal import OutboundHTTP
 internal import Telemetry
 
 /// Sends a program's spans to an OpenTelemetry collector, by OTLP over HTTP in JSON.
@@ -12,12 +13,7 @@ internal import Telemetry
 struct TraceExport: Sendable {
   private static let interval = Duration.seconds(1)
   private static let timeout = TimeAmount.seconds(2)
-  /// Follows no redirect: spans go only to the collector that the environment names.
-  private static let client: HTTPClient = {
-    var configuration = HTTPClient.Configuration.singletonConfiguration
-    configuration.redirectConfiguration = .disallow
-    return HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
-  }()
+  private static let client: WebClient = WebClient(timeout: Duration(timeout))
 
   private let url: String
   private let service: String

@@ -74,9 +74,12 @@ public struct APIServer: Service {
   /// Changes what new connections and new event streams meet; open ones stay.
   /// - Parameter certificate: Replaces the served one. It turns HTTPS neither on nor off.
   public func reload(certificate: ServedCertificate?, eventStreams limit: Int) {
-    if let certificate { slot?.certificate = certificate }
+    if let certificate { serve(certificate) }
     eventStreams?.limit = limit
   }
+
+  /// Gives new connections another certificate. It does not turn HTTPS on.
+  package func serve(_ certificate: ServedCertificate) { slot?.certificate = certificate }
 
   /// Bounds what the listener accepts.
   private static func bound(_ listener: any Channel, connections: Int, logger: Logger) async {

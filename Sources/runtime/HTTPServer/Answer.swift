@@ -10,6 +10,8 @@ package enum Answer {
   /// Larger bodies are written in slices, so that the time to read each can be bounded.
   package static let sliceBytes = 64 * 1_024
   package static let eventStreamType = "text/event-stream"
+  /// The scheme of signed queries. A 401 must name one (RFC 9110, 15.5.2).
+  private static let signedQueryChallenge: String = "Yilian"
 
   /// A message in the form that the client asked for.
   package static func message(
@@ -28,6 +30,7 @@ package enum Answer {
       }
     var answer = response(problem.httpStatus, form.problemContentType, ByteBuffer(bytes: bytes))
     if let seconds = problem.retryAfter { answer.headers[.retryAfter] = "\(seconds)" }
+    if problem.status == 401 { answer.headers[.wwwAuthenticate] = signedQueryChallenge }
     return answer
   }
 

@@ -17,7 +17,7 @@ public struct ServedCertificate: Sendable {
     for path in [files.certificateChain, files.privateKey]
     where !FileManager.default.isReadableFile(atPath: path) {
       throw .certificate(
-        path: path, reason: "the node's user may not read it, or it does not exist")
+        path: path, reason: "the program's user may not read it, or it does not exist")
     }
     let chain: [NIOSSLCertificate]
     let key: NIOSSLPrivateKey

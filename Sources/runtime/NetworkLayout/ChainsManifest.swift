@@ -40,6 +40,8 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
   public struct Shares: Codable, Hashable, Sendable {
     public var channel: String
     public var member: String
+    /// Whether the member shares each invoice that a ground covers, without a request.
+    public var subscription: Bool?
   }
 
   /// A system without a chain, at the other end of a channel that names it as its place.
@@ -83,9 +85,13 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
     public var gateway: String?
   }
 
+  /// The name of a provider for trials, which checks nobody. All chains and desks use it.
+  public var standInProvider: String?
   public var chains: [Chain]
   public var routers: [Router]
   public var channels: [Channel]
+  /// Name of the chain that passes records on between its neighbours that have no direct link.
+  public var hub: String?
 
   /// The mechanism of routers and channels that name none.
   public static let mechanism = "intl"
@@ -126,6 +132,19 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
   }
 
   public func chain(_ name: String) -> Chain? { chains.first { $0.name == name } }
+
+  /// The channels that join two chains.
+  package func channels(between chain: String, and other: String) -> [Channel] {
+    channels.filter { $0.chains.contains(chain) && $0.other(than: chain) == other }
+  }
+
+  /// The first channel from a chain to the hub, if it reaches another chain only that way.
+  package func hubChannel(from chain: String, to other: String) -> Channel? {
+    guard let hub, chain != other, channels(between: chain, and: other).isEmpty,
+      !channels(between: other, and: hub).isEmpty
+    else { return nil }
+    return channels(between: chain, and: hub).first
+  }
 
   /// Members of a chain who may open content on its way, in the order in which terms name them.
   public func carriers(of chain: String) -> [String] {
@@ -191,9 +210,11 @@ extension ChainsManifest {
       names("chain", chains.map(\.name)) ?? names("router", routers.map(\.name))
       ?? names("channel", channels.map(\.id))
     if let twice { return twice }
+    if let standInObstacle { return standInObstacle }
     for chain in chains { if let reason = obstacle(chain) { return reason } }
     for channel in channels { if let reason = obstacle(channel) { return reason } }
     for router in routers { if let reason = obstacle(router) { return reason } }
+    if let hub, chain(hub) == nil { return unknown(hub, "field", "hub") }
     return nil
   }
 

@@ -20,6 +20,10 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
     public var adopt: [String] = []
     /// Who is told of the member's postings; nobody unless said.
     public var feedback: Recipient?
+    /// The flows that run, by name.
+    public var flows: [String]?
+    /// The parties that flows report to: `finance`, `national`, `trading` and `centre`.
+    public var partners: [String: Recipient]?
   }
 
   /// A member of another chain, or of a place without one.
@@ -33,6 +37,8 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
     public var url: String
     /// Sent as `Authorization: Bearer TOKEN`.
     public var token: String?
+    /// Signs each request: `whsec_` and a key in Base64. Several are separated by blanks.
+    public var secret: String?
     /// All unless said.
     public var kinds: [String]?
     /// All unless said.
@@ -66,6 +72,8 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
   public var styles: String?
   /// Files that say how provinces write e-invoices; the national form is always known.
   public var dialects: [String]?
+  /// The service that checks identities.
+  public var provider: ProviderAccess?
   public var rules = Rules()
   public var webhooks: [Webhook]?
 

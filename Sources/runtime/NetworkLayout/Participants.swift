@@ -23,6 +23,9 @@ public struct Participants: Codable, Hashable, Sendable {
     public var region: String
     /// Whether the member may look persons up by identity number.
     public var indexKey: Bool
+    /// The flows of its desk, and the parties that they report to.
+    public var flows: [String]?
+    public var partners: [String: DeskConfiguration.Recipient]?
   }
 
   /// An organisation that records everything of a kind whose name begins alike.
@@ -54,6 +57,8 @@ public struct Participants: Codable, Hashable, Sendable {
   /// The safeguards that are on from the start.
   public var safeguards: [String]?
   public var custodians: [Custodian]?
+  /// Whether the chain is a trial, on which a stand-in provider counts.
+  public var trial: Bool?
 
   public init(organisations: [Organisation], members: [Member]) {
     self.organisations = organisations

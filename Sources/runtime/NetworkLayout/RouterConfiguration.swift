@@ -29,6 +29,8 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
     public var memberKey: String
     /// The policy under which they are released.
     public var policy: String?
+    /// Whether the member shares each invoice that a ground covers, without a request.
+    public var subscription: Bool?
 
     public init(channel: String, member: String, memberKey: String, policy: String? = nil) {
       self.channel = channel

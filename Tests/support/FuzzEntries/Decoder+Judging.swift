@@ -40,6 +40,7 @@ extension Decoder {
       case .dialect: try Self.accepted(Dialect.load(json: String(decoding: input, as: UTF8.self)))
       case .writtenValue: Self.writtenValue(String(decoding: input, as: UTF8.self))
       case .file: try Self.readFile(input)
+      case .workbook: try Self.readFile(input.first == 0xD0 ? input : WorkbookParts.file(of: input))
       case .handshake: try chain.handshake(input)
       case .sm2Signature: Self.sm2Signature(input)
       }

@@ -26,6 +26,8 @@ public enum Decoder: String, CaseIterable, Sendable {
   case writtenValue = "written-value"
   /// A file of any kind that `yilian read` knows, with all of its rows.
   case file
+  /// An .xls file, or the parts of an .xlsx file as `WorkbookParts` takes them.
+  case workbook
   /// Suite and number of the message 1 ‖ the message.
   case handshake
   /// Form 1 ‖ four numbers, which make a signature that the tables and OpenSSL both check.

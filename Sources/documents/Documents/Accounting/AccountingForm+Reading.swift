@@ -25,6 +25,7 @@ extension AccountingForm {
       throw .otherVoucher(taxonomies.first { Self.kinds[$0] != nil } ?? taxonomies[0], Self.kinds)
     }
     self = try reader.read(at: 0)
+    try Self.checkUnits(of: reader)
     reader.skip("context", "unit", "schemaRef")
     // The standard's own field holds both; the others are an addition of some issuers.
     let parts = (identifier ?? "").split(separator: "-").map(String.init)
@@ -39,6 +40,21 @@ extension AccountingForm {
         (reader.path(of: \Self.number) ?? "", "\(code ?? "")-\(number ?? "")"))
     }
     for posting in postings { try posting.check(place: AccountingPosting.elementName) }
+  }
+
+  /// Refuses an amount whose unit is another currency than yuan, such as `iso4217:USD`.
+  private static func checkUnits(of reader: ContentReader) throws(DocumentFault) {
+    let document = reader.document
+    let used = Set(document.key("@unitRef").map { document.nodes(of: $0).map(document.text) } ?? [])
+    for unit in document.children(of: 0, named: "unit") {
+      let ids = document.children(of: unit, named: "@id").map(document.text)
+      guard !used.isDisjoint(with: ids) else { continue }
+      for measure in document.children(of: unit, named: "measure") {
+        let name = String(document.text(of: measure).split(separator: ":").last ?? "")
+        guard case .other = Currency(name) else { continue }
+        throw .otherCurrency(place: reader.path(of: measure), value: name)
+      }
+    }
   }
 
   /// The last parts of the addresses of the Ministry's taxonomies: their dates differ by year.

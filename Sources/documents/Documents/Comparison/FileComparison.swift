@@ -5,7 +5,7 @@
 public struct FileComparison: Sendable {
   /// What files can say something about.
   public enum Subject: Hashable, Sendable {
-    /// A settlement, or its reversal, which has the same number.
+    /// A settlement, or a reversal, which may have the number of its settlement.
     case settlement(id: String, isReversal: Bool)
     /// An invoice.
     case invoice(InvoiceReference)

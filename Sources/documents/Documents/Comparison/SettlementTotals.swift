@@ -55,11 +55,23 @@ public struct ReconciliationCheck: Sendable {
   ) throws(DocumentFault) {
     (file, settlements) = (sums.file, lines.file)
     let (stated, table) = (sums.1, lines.1)
+    func insurance(of line: SettlementLine) -> String? {
+      insurances[line.settlement ?? ""] ?? insurances[line.reversed ?? ""]
+    }
+    // A reversal with a number of its own is of the insurance of its treatment.
+    var visits: [String: String] = [:]
+    if insurances.values.contains(where: { $0 != stated.insurance }) {
+      var lines = try table.lines()
+      while let line = try lines.next() {
+        if let visit = line.visit, let known = insurance(of: line) { visits[visit] = known }
+      }
+    }
     func isOther(_ line: SettlementLine) -> Bool {
-      guard let insurance = stated.insurance, let known = insurances[line.settlement ?? ""] else {
+      let ofVisit = line.total ?? .zero < .zero ? visits[line.visit ?? ""] : nil
+      guard let own = stated.insurance, let known = insurance(of: line) ?? ofVisit else {
         return false
       }
-      return known != insurance
+      return known != own
     }
     var lines = try table.lines()
     while let line = try lines.next() {

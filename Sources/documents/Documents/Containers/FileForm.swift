@@ -24,6 +24,13 @@ public enum FileForm: Sendable {
     }
   }
 
+  /// The ending of a file's name, which unlike `nameExtension` tells JSON from XML.
+  package static func ending(of bytes: [UInt8]) -> String {
+    let form = FileForm(bytes)
+    guard case .text = form else { return form.nameExtension }
+    return bytes.first(where: "<{[".utf8.contains) == UInt8(ascii: "<") ? "xml" : "json"
+  }
+
   /// Looks at the beginning of a file.
   public init(_ bytes: some Collection<UInt8>) {
     let start = Array(bytes.prefix(1_024))

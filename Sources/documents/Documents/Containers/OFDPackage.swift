@@ -4,10 +4,10 @@
 /// another; both are followed.
 struct OFDPackage {
   private static let limits = DocumentLimits(bytes: 8 << 20, elements: 200_000)
-  /// Most attachments and pages that are looked at.
+  /// Most attachments that are looked at.
   private static let filesMax = 64
-  /// Most pictures: a program needs up to some seconds for each.
-  private static let picturesMax = 16
+  /// Most bytes of all pages together, and of all attachments that are no text.
+  private static let bytesMax: Int = 64 << 20
 
   private let archive: ZIPArchive
   private let entries: [ZIPArchive.Entry]
@@ -22,43 +22,61 @@ struct OFDPackage {
     guard names["ofd.xml"] != nil else { return nil }
   }
 
-  /// The attachments that are text: named by the list of attachments, or else wherever they are.
+  /// The attachments: named by the list of attachments, or else wherever they are.
   func attachments() throws(DocumentFault) -> [(name: String, bytes: [UInt8])] {
     var found = try listedAttachments()
     if found.isEmpty {
       found = entries.filter { $0.name.lowercased().contains("/attach") }
     }
     var files: [(String, [UInt8])] = []
+    var otherBytes = 0
     for entry in found.prefix(Self.filesMax) {
       let bytes = try archive.read(entry)
-      if case .text = FileForm(bytes) { files.append((entry.name, bytes)) }
+      if case .text = FileForm(bytes) {
+        files.append((entry.name, bytes))
+      } else if otherBytes + bytes.count <= Self.bytesMax {
+        otherBytes += bytes.count
+        files.append((entry.name, bytes))
+      }
     }
     return files
   }
 
-  /// The text of the pages, one object of text a line.
-  func text() throws(DocumentFault) -> String {
-    var lines: [String] = []
-    for entry in entries.filter({ $0.name.lowercased().hasSuffix("content.xml") })
-      .prefix(Self.filesMax)
-    {
-      let page = try document(entry)
-      guard let key = page.key("TextCode") else { continue }
-      lines += page.nodes.indices.filter { page.nodes[$0].key == key }.map(page.text)
+  /// The text of each page and of each template behind pages, one object of text a line.
+  func texts() throws(DocumentFault) -> [(name: String, text: String, isTemplate: Bool)] {
+    let pages = entries.filter { $0.name.lowercased().hasSuffix("content.xml") }
+    guard pages.count <= PrintedPage.countMax else {
+      throw .expandsTooFar(
+        "OFD document", what: "\(pages.count) pages", limit: "\(PrintedPage.countMax)")
     }
-    return lines.joined(separator: "\n")
+    let bytes = pages.reduce(Int128(0)) { $0 + Int128($1.bytes) }
+    guard bytes <= Self.bytesMax else {
+      throw .expandsTooFar(
+        "OFD document", what: "\(bytes) bytes of pages", limit: "\(Self.bytesMax)")
+    }
+    var texts: [(String, String, Bool)] = []
+    for entry in pages {
+      let page = try document(entry)
+      let lines = page.key("TextCode").map { page.nodes(of: $0).map(page.text) } ?? []
+      let name = entry.name.lowercased()
+      let isTemplate = name.contains("/tpl") || name.contains("/temp")
+      texts.append((entry.name, lines.joined(separator: "\n"), isTemplate))
+    }
+    return texts
   }
 
-  /// The pictures, of which one may be the QR code.
-  func pictures() throws(DocumentFault) -> [[UInt8]] {
-    var pictures: [[UInt8]] = []
-    for entry in entries.filter({ $0.name.lowercased().contains("/res/") })
-      .prefix(Self.picturesMax)
-    {
-      let bytes = try archive.read(entry)
-      if case .picture = FileForm(bytes) { pictures.append(bytes) }
+  /// The resources, of which any picture may show a QR code. Fonts are left out by their names.
+  var resources: [ZIPArchive.Entry] {
+    entries.filter { entry in
+      let name = entry.name.lowercased()
+      return name.contains("/res/") && ![".ttf", ".otf", ".ttc"].contains(where: name.hasSuffix)
     }
-    return pictures
+  }
+
+  /// - Returns: `nil` for a resource that is no picture.
+  func picture(_ resource: ZIPArchive.Entry) throws(DocumentFault) -> [UInt8]? {
+    let bytes = try archive.read(resource)
+    return if case .picture = FileForm(bytes) { bytes } else { nil }
   }
 
   // OFD.xml names the documents, a document its list of attachments, the list the files.

@@ -86,8 +86,8 @@ public final class OriginalFiles {
     }
   }
 
-  /// The file, or what is in it if it is an archive and no OFD document. One that cannot be opened
-  /// is listed by itself: whoever reads it is told why.
+  /// The file, or what is in it if it is an archive and no OFD document or workbook. One that
+  /// cannot be opened is listed by itself: its reader is told why.
   private static func files(at path: String) -> [OriginalFile] {
     // Foundation would resolve the path part by part, and look up the owner's name.
     var status = stat()
@@ -95,7 +95,8 @@ public final class OriginalFiles {
     let itself = OriginalFile(name: path, bytesCount: Int(status.st_size), path: path, entry: nil)
     guard case .zip = FileForm(beginning(of: path)), let archive = try? ZIPArchive(path: path),
       let entries = try? archive.entries(),
-      !entries.contains(where: { $0.name.lowercased() == "ofd.xml" })
+      !entries.contains(where: { $0.name.lowercased() == "ofd.xml" }),
+      !XLSXFile.isSpreadsheet(entries)
     else { return [itself] }
     return entries.filter { !isHidden($0.name) }.map { entry in
       OriginalFile(

@@ -1,23 +1,33 @@
 /// A PDF file, read by Poppler's programs.
 struct PDFFile {
   private static let package = "poppler-utils"
-  /// Most embedded files and pages that are looked at.
+  /// Most embedded files that are looked at.
   private static let attachmentsMax = 16
-  private static let pagesMax = 3
+
+  /// In points.
+  private typealias Size = (width: Double, height: Double)
 
   private let sandbox: Sandbox
+  private let pageCount: Int
+  /// By the number of the page.
+  private let sizes: [Int: Size]
 
   /// - Throws: For a file that cannot be read, needs a password, or has a script.
   init(_ bytes: [UInt8]) throws(DocumentFault) {
     sandbox = try Sandbox(bytes)
+    let arguments = ["-box", "-l", "\(PrintedPage.countMax)", Sandbox.input]
     let lines = String(
-      decoding: try sandbox.run("pdfinfo", [Sandbox.input], package: Self.package), as: UTF8.self
+      decoding: try sandbox.run("pdfinfo", arguments, package: Self.package), as: UTF8.self
     ).split(separator: "\n")
     let hasScript = lines.contains { $0.hasPrefix("JavaScript:") && $0.hasSuffix("yes") }
     // pdfinfo does not look at what runs when the file is opened.
     guard !hasScript, bytes.offset(of: "/JavaScript") == nil else {
       throw .scriptRefused("PDF file")
     }
+    // The last such line: the file's title, which may say anything, comes before it.
+    let count = lines.last { $0.hasPrefix("Pages:") }?.split(separator: " ").last
+    pageCount = count.flatMap { Int($0) } ?? 1
+    sizes = Self.sizes(in: lines)
   }
 
   /// The embedded files.
@@ -37,32 +47,55 @@ struct PDFFile {
     return files
   }
 
-  /// The text of the first pages as it stands on them; empty where its author forbids copying.
-  func text() throws(DocumentFault) -> String {
+  /// The text of each page as it stands there; empty where its author forbids copying.
+  func texts() throws(DocumentFault) -> [String] {
+    guard pageCount <= PrintedPage.countMax else {
+      throw .expandsTooFar("PDF file", what: "\(pageCount) pages", limit: "\(PrintedPage.countMax)")
+    }
     let notPermitted: Int32 = 3
-    return String(
-      decoding: try sandbox.run(
-        "pdftotext", ["-layout", "-l", "\(Self.pagesMax)", "-enc", "UTF-8", Sandbox.input, "-"],
-        package: Self.package, succeeds: [0, notPermitted]), as: UTF8.self)
+    let formFeed: UInt8 = 0x0C
+    let texts = try sandbox.run(
+      "pdftotext", ["-layout", "-enc", "UTF-8", Sandbox.input, "-"], package: Self.package,
+      succeeds: [0, notPermitted]
+    ).split(separator: formFeed, maxSplits: max(0, pageCount - 1), omittingEmptySubsequences: false)
+    return texts.map { String(decoding: $0, as: UTF8.self) }
+      + Array(repeating: "", count: max(0, pageCount - texts.count))
   }
 
-  /// The first page as a picture.
-  func picture() throws(DocumentFault) -> [UInt8] {
+  /// A page as a grey picture, at a lower resolution if it is as large as a poster. Programs make
+  /// such pages of photos.
+  /// - Parameter page: From 1.
+  func picture(ofPage page: Int) throws(DocumentFault) -> [UInt8] {
+    let pointsPerInch = 72.0
+    var dotsPerInch = 200.0
+    if let size = sizes[page] {
+      let byArea = (Double(QRCodes.pixelsMax) / (size.width * size.height)).squareRoot()
+      let bySide = Double(QRCodes.sideMax) / max(size.width, size.height)
+      dotsPerInch = min(dotsPerInch, min(byArea, bySide) * pointsPerInch)
+    }
+    return try Self.draw(page: page, in: sandbox, dotsPerInch: dotsPerInch)
+  }
+
+  /// A page of the sandbox's file as a grey picture (PGM).
+  static func draw(
+    page: Int, in sandbox: Sandbox, dotsPerInch: Double
+  ) throws(DocumentFault) -> [UInt8] {
     try sandbox.run(
-      "pdftoppm", ["-r", "200", "-gray", "-png", "-singlefile", "-l", "1", Sandbox.input],
-      package: Self.package)
+      "pdftoppm",
+      ["-r", "\(dotsPerInch)", "-gray", "-singlefile", "-f", "\(page)", "-l", "\(page)"]
+        + [Sandbox.input], package: package)
   }
-}
 
-/// QR codes in pictures, read by ZBar's program.
-enum QRCodes {
-  /// The text of each code in a picture.
-  static func read(_ picture: [UInt8]) throws(DocumentFault) -> [String] {
-    let sandbox = try Sandbox(picture)
-    let nothingFound: Int32 = 4
-    let output = try sandbox.run(
-      "zbarimg", ["--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable", "-"],
-      package: "zbar-tools", succeeds: [0, nothingFound])
-    return String(decoding: output, as: UTF8.self).split(separator: "\n").map(String.init)
+  /// The sizes in lines such as `Page    1 MediaBox:  0.00  0.00  595.00  397.00`.
+  private static func sizes(in lines: [Substring]) -> [Int: Size] {
+    var sizes: [Int: Size] = [:]
+    for line in lines {
+      let words = line.split(separator: " ")
+      let box = words.dropFirst(3).compactMap { Double($0) }
+      guard box.count == 4, words[2] == "MediaBox:", let page = Int(words[1]) else { continue }
+      let size = (width: abs(box[2] - box[0]), height: abs(box[3] - box[1]))
+      if (size.width * size.height).isNormal { sizes[page] = size }
+    }
+    return sizes
   }
 }

@@ -1,12 +1,11 @@
 internal import Foundation
-internal import Glibc
 
 /// One file in memory, and programs of the host that read it.
 ///
 /// Each program is a process of its own with bounds on time, memory and what it writes, and without
 /// the caller's environment. A fault in it ends the process and nothing else. Neither the file nor
 /// what is made of it has a name on a disk: patients' data is gone with the last process that has
-/// it, however that ends.
+/// it, however that ends. A program can make temporary files only in a `ScratchFolder`.
 struct Sandbox {
   /// The file, for arguments of programs that want a path.
   static let input = "/dev/stdin"
@@ -15,27 +14,34 @@ struct Sandbox {
 
   private static let memoryMax = 1 << 30
   private static let outputMax = 32 << 20
+  /// A folder in which nobody can make a file, not even root.
+  private static let closedFolder: String = "/proc"
+
+  /// On a busy machine a program waits for a core, so the clock allows this many times its share.
+  private static let slowdownMax: Int = 6
 
   private let secondsMax: Int
   private let file: FileHandle
 
-  /// - Parameter secondsMax: Most that one program may take.
+  /// - Parameter secondsMax: Most processor time that one program may take.
   init(_ bytes: [UInt8], secondsMax: Int = 10) throws(DocumentFault) {
     self.secondsMax = secondsMax
     do {
-      file = try Self.memoryFile()
-      try file.write(contentsOf: Data(bytes))
+      file = try MemoryFile(bytes).handle
     } catch {
       throw .programFailed("the sandbox", reason: error.localizedDescription)
     }
   }
 
   /// Runs a program with the file as its standard input, and waits for its end.
-  /// - Parameter succeeds: Exit codes that mean it read the file.
+  /// - Parameters:
+  ///   - succeeds: Exit codes that mean it read the file.
+  ///   - scratch: For its temporary files; without one it can make none.
   /// - Returns: What it printed.
   /// - Throws: `programMissing` naming the package to install, or `programFailed`.
   func run(
-    _ program: String, _ arguments: [String], package: String, succeeds: Set<Int32> = [0]
+    _ program: String, _ arguments: [String], package: String, succeeds: Set<Int32> = [0],
+    scratch: ScratchFolder? = nil
   ) throws(DocumentFault) -> [UInt8] {
     let search = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
     guard
@@ -45,17 +51,26 @@ struct Sandbox {
     else { throw .programMissing(program, package: package) }
     let process = Process()
     process.executableURL = URL(filePath: "/usr/bin/env")
-    process.arguments =
-      ["timeout", "--signal=KILL", "\(secondsMax)", "prlimit", "--cpu=\(secondsMax)"]
-      + ["--as=\(Self.memoryMax)", "--fsize=\(Self.outputMax)", "--core=0", program] + arguments
-    process.environment = ["PATH": search, "HOME": "/nonexistent", "LC_ALL": "C.UTF-8"]
-    process.currentDirectoryURL = URL(filePath: "/")
+    let fileBytesMax = scratch == nil ? Self.outputMax : ScratchFolder.bytesMax
+    let limited =
+      ["timeout", "--signal=KILL", "\(secondsMax * Self.slowdownMax)"]
+      + ["prlimit", "--cpu=\(secondsMax)"]
+      + ["--as=\(Self.memoryMax)", "--fsize=\(fileBytesMax)", "--core=0", program]
+    process.arguments = (scratch?.command ?? []) + limited + arguments
+    defer { scratch?.remove() }
+    let temporary = scratch?.path ?? Self.closedFolder
+    process.environment = [
+      "PATH": search, "HOME": "/nonexistent", "LC_ALL": "C.UTF-8", "TMPDIR": temporary,
+      "MAGICK_TEMPORARY_PATH": temporary, "MAGICK_TMPDIR": temporary,
+      "MAGICK_DISK_LIMIT": "\(fileBytesMax)",
+    ]
+    process.currentDirectoryURL = URL(filePath: Self.closedFolder)
     let (output, errors): (FileHandle, FileHandle)
     // Foundation may keep a process and its files for ever, so these are closed by hand.
     var handles: [FileHandle] = []
     defer { for handle in handles { try? handle.close() } }
     do {
-      (output, errors) = (try Self.memoryFile(), try Self.memoryFile())
+      (output, errors) = (try MemoryFile().handle, try MemoryFile().handle)
       handles = [output, errors]
       try file.seek(toOffset: 0)
       process.standardInput = FileHandle(fileDescriptor: file.fileDescriptor, closeOnDealloc: false)
@@ -78,15 +93,6 @@ struct Sandbox {
       throw .programFailed(program, reason: words.map(String.init) ?? "it ended with \(status)")
     }
     return Self.contents(of: output)
-  }
-
-  /// A file that loses its name at once, and ends with the last process that has it open.
-  private static func memoryFile() throws -> FileHandle {
-    let name = "/yilian-\(UUID().uuidString)"
-    let descriptor = shm_open(name, O_CREAT | O_EXCL | O_RDWR, 0o600)
-    guard descriptor >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
-    shm_unlink(name)
-    return FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
   }
 
   private static func contents(of file: FileHandle) -> [UInt8] {

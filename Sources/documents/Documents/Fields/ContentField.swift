@@ -91,16 +91,29 @@ extension Field {
             return true
           },
           isUsual: { CodeText.read($0) == $0 },
-          fault: { place, value in
-            .malformedCode(
-              place: place, value: value,
-              allowed: CodeText.isShortened(value)
-                ? "all of its digits: a spreadsheet has shortened it"
-                : "1 to 64 letters, digits and signs of ASCII without spaces")
-          },
+          fault: { place, value in .unlikeCode(value, at: place) },
           outline: { content in
             content[keyPath: slot].map { .code($0, meaning: meanings?[$0]) }
           })))
+  }
+
+  /// A field that files name by its key, its label, or a further name.
+  static func named<Value: FieldValue>(
+    _ slot: any Slot<Content, Value?>, _ key: String, _ label: String, _ further: String...
+  ) -> Field {
+    Field(key: key, label: label, names: [key, label] + further, form: .value(ValueForm(slot)))
+  }
+
+  /// The same for a code of a list, which files may also write in words.
+  static func word(
+    _ slot: any Slot<Content, String?>, _ key: String, _ label: String, _ further: [String],
+    _ meanings: CodeList
+  ) -> Field {
+    let plain = ValueForm(slot)
+    let form = ValueForm(
+      slot: slot, set: plain.set, isUsual: plain.isUsual, fault: plain.fault,
+      outline: { $0[keyPath: slot].map { .code($0, meaning: meanings[$0]) } })
+    return Field(key: key, label: label, names: [key, label] + further, form: .value(form))
   }
 
   /// Elements that repeat, each with fields of its own. No element gives an empty list.
@@ -121,6 +134,15 @@ extension Field {
             let parts = content[keyPath: slot]
             return parts.isEmpty ? nil : .list(parts.map(\.outline))
           })))
+  }
+
+  /// A list that is read elsewhere, and only shown here.
+  static func shownList<Part: Tabular>(
+    _ slot: any Slot<Content, [Part]>, _ key: String, _ label: String
+  ) -> Field {
+    let shown = list(slot, key, label)
+    let form = PartForm(isList: true, set: { _, _, _ in }, outline: { shown.outline(of: $0) })
+    return Field(key: key, label: label, names: [], form: .part(form))
   }
 
   /// An element with fields of its own.

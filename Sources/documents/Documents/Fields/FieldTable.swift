@@ -32,12 +32,15 @@ struct FieldTable<Content: Sendable>: Sendable {
 
   let list: [Field<Content>]
   let reach: Reach
+  /// The fields as columns of a table, in their order.
+  let columnNames: ColumnNames
   private let matches: [String: Match]
 
   /// Takes fields in the order in which they are shown. A name belongs to one field.
   init(reach: Reach = .children, _ list: [Field<Content>]) {
     self.list = list
     self.reach = reach
+    columnNames = ColumnNames(list.map { TableColumn([$0.label] + $0.names) })
     var matches: [String: Match] = [:]
     for (field, entry) in list.enumerated() {
       for (name, text) in entry.names.enumerated() {
@@ -69,7 +72,7 @@ extension FieldTable {
 
   /// Whether a table has a column for the field of this name.
   func isNamed(_ name: String, in header: [String]) -> Bool {
-    header.contains { match(column: $0)?.field == match(name)?.field }
+    header.contains { columnNames.match($0)?.column == match(name)?.field }
   }
 }
 

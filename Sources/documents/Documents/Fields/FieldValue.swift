@@ -122,8 +122,8 @@ extension WrittenDate: DayValue {
 
 /// Answers to yes or no.
 extension Bool: FieldValue {
-  private static let yes: Set = ["1", "true", "yes", "y", "是", "已", "t"]
-  private static let no: Set = ["0", "false", "no", "n", "否", "未", "f"]
+  private static let yes: Set = ["1", "true", "yes", "y", "是", "已", "t", "有效", "启用"]
+  private static let no: Set = ["0", "false", "no", "n", "否", "未", "f", "无效", "停用"]
 
   init?(written text: String) {
     var text = text.lowercased()

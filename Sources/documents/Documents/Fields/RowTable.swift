@@ -7,43 +7,87 @@ struct RowTable<Content: Tabular>: Sendable {
     let form: Field<Content>.ValueForm
     let isRequired: Bool
     let mayLieAhead: Bool
+    let measure: TableColumn.Measure?
+    let isInPercent: Bool
+    /// The first column for the same field, if that is another and money depends on it.
+    let twin: Int?
   }
 
+  let headings: Headings
   private let columns: [Column]
 
   /// - Parameter names: What each column is called, in order; unknown names are not read.
   init(_ names: [String]) {
-    columns = names.enumerated().compactMap { column, name in
-      guard let match = Content.fields.match(column: name),
-        case .value(let form) = Content.fields.list[match.field].form
-      else { return nil }
-      let field = Content.fields.list[match.field]
-      return Column(
-        column: column, name: name, label: field.label, form: form, isRequired: field.isRequired,
-        mayLieAhead: field.mayLieAhead)
+    let sought = Content.fields.columnNames
+    var headings = Headings(names, sought)
+    var columns: [Column] = []
+    for (field, column) in zip(Content.fields.list, sought.columns) {
+      guard case .value(let form) = field.form else { continue }
+      let measure = column.usage.measure
+      var places = headings[column]
+      if measure == nil {
+        let exact = places.filter { Content.fields.match(column: names[$0]) != nil }
+        places = exact.isEmpty ? Array(places.prefix(1)) : exact
+        headings.keep(places, for: column)
+      }
+      columns += places.map { place in
+        Column(
+          column: place, name: names[place], label: field.label, form: form,
+          isRequired: field.isRequired, mayLieAhead: field.mayLieAhead, measure: measure,
+          isInPercent: Heading(names[place]).unit?.contains { "%百".contains($0) } == true,
+          twin: measure == nil || place == places.first ? nil : places.first)
+      }
     }
+    self.headings = headings
+    self.columns = columns.sorted { $0.column < $1.column }
   }
 
   /// Takes the fields of a row, and notes the first unusual value of each column.
   func read(_ row: TableRow, _ notes: inout ColumnNotes) throws(DocumentFault) -> Content {
     var content = Content()
     for column in columns {
-      let place = { "line \(row.line), \(column.name)" }
-      guard let text = row[column.column] else {
+      let place = { row.place(of: column.column, named: column.name) }
+      let written = try row.value(at: column.column, named: column.name)
+      if let twin = column.twin, row[twin] != written {
+        throw .twoValues(row, twin, column.column, headings, of: column.label)
+      }
+      guard let written else {
         if column.isRequired { throw .missing(column.label, sought: [place()]) }
         continue
       }
-      guard column.form.set(text, &content) else { throw column.form.fault(place(), text) }
-      if !notes.has(column: column.column), !column.form.isUsual(text),
+      var text = written
+      if column.measure == .share {
+        let share = try notes.shares.share(of: text, isInPercent: column.isInPercent, at: place())
+        if share != DecimalNumber(text) { text = "\(share)" }
+      } else if column.form.day != nil {
+        text = SerialDate.text(ofUnformatted: text) ?? text
+      }
+      guard column.form.set(text, &content) else { throw column.form.fault(place(), written) }
+      if !notes.has(column: column.column), text != written || !column.form.isUsual(text),
         let value = column.form.outline(content)?.words
       {
-        notes.add(column: column.column, place: place(), value: text, meaning: "read as \(value)")
+        notes.add(
+          column: column.column, place: place(), value: written, meaning: "read as \(value)")
       }
       if !column.mayLieAhead, let day = column.form.day?(content) {
-        notes.add(future: day, column: column.column, place: place(), value: text)
+        notes.add(future: day, column: column.column, place: place(), value: written)
       }
     }
     return content
+  }
+}
+
+extension DocumentFault {
+  /// Two columns for one field differ in a row.
+  fileprivate static func twoValues(
+    _ row: TableRow, _ first: Int, _ second: Int, _ headings: Headings, of label: String
+  ) -> DocumentFault {
+    let values = [first, second].map { "\(headings.texts[$0]) “\(clipped(row[$0] ?? ""))”" }
+    let both = values.joined(separator: ", ")
+    return DocumentFault(
+      code: "table.two_columns", place: row.place, value: both,
+      description: "\(row.place) has \(both), and each could be the \(label).",
+      remedy: "Give the one that is meant the heading \(label), and the other another.")
   }
 }
 
@@ -58,6 +102,7 @@ struct ColumnNotes: Hashable, Sendable {
   /// The day of reading.
   let today: CalendarDate?
   private(set) var list: [Note] = []
+  var shares = WrittenShares()
   private var habits: Set<Habit> = []
 
   init(today: CalendarDate? = nil) {
@@ -77,9 +122,9 @@ struct ColumnNotes: Hashable, Sendable {
   }
 
   /// A row that has no values of its own; the first of its kind tells of all.
-  mutating func add(remark meaning: String, line: Int, value: String) {
+  mutating func add(remark meaning: String, place: String, value: String) {
     guard habits.insert(.remark(meaning)).inserted else { return }
-    list.append(Note(place: "line \(line)", value: value, meaning: meaning))
+    list.append(Note(place: place, value: value, meaning: meaning))
   }
 
   /// A day that cannot have come yet.

@@ -20,6 +20,9 @@ extension DocumentFault {
   /// Whether the file was read, but is no medical e-invoice.
   public var isOtherKind: Bool { code == "invoice.other_kind" || isUnknownKind }
 
+  /// Whether the file has more than one invoice.
+  var isSeveral: Bool { code == "invoice.several" }
+
   /// Whether nobody here can tell what the file is.
   var isUnknownKind: Bool {
     ["invoice.unknown_kind", "document.form_unread"].contains(code)

@@ -15,6 +15,11 @@ extension FieldReader {
     }
     let settlementID = try text(.settlementID)
     guard settlementID != nil || !funds.isEmpty || parts.contains(where: { $0 != nil }) else {
+      for field in [Dialect.Field.selfPaid, .selfFunded] {
+        guard let node = try? node(field), DecimalNumber(values.document.text(of: node)) != .zero
+        else { continue }
+        values.note(node, "not read, since the file names no way of payment")
+      }
       return nil
     }
     let base = parts.reduce(0) { $0 + Int128($1?.rawValue ?? 0) }
@@ -22,7 +27,13 @@ extension FieldReader {
     funds = Self.funds(funds, filling: gap)
     let rest = funds.reduce(gap) { $0 - Int128($1.amount.rawValue) }
     let (selfPaid, selfFunded) = (try amount(.selfPaid), try amount(.selfFunded))
-    if rest != 0 { try checkRest(rest, of: total, isWhole: !parts.contains(nil)) }
+    if rest != 0 {
+      try checkRest(rest, of: total, isWhole: !parts.contains(nil))
+      for case (.fund, let node) in taken
+      where DecimalNumber(values.document.text(of: node)) ?? .zero != .zero {
+        values.note(node, "not counted, since the ways of payment do not make the total with it")
+      }
+    }
     return Invoice.Payment(
       settlementID: settlementID, settlementDate: try date(.settlementDate)?.date,
       pooledFund: parts[0] ?? .zero, account: parts[1] ?? .zero, cash: parts[2] ?? .zero,

@@ -61,6 +61,11 @@ struct FieldReader {
     if let other = numbers.first(where: { document.text(of: $0) != text && !inside.contains($0) }) {
       throw .severalInvoices(places: [number, other].map { document.path(of: $0) })
     }
+    let copies = scopes.filter { !$0.1.overlaps(inside) }
+    // Issuers count by themselves, so that two invoices may have one number.
+    for (other, scope) in copies where Self.differ(scope, inside, dialect, places) {
+      throw .severalInvoices(places: [number, other].map { document.path(of: $0) })
+    }
     self.dialect = dialect
     self.places = places
     values = ValueReader(document, today: today)
@@ -69,6 +74,38 @@ struct FieldReader {
     auxiliaryItems = Self.rows(
       lines.filter(inside.contains), of: dialect.auxiliaryItems, isBreakdown: true, in: document)
     isHead = Self.head(inside, without: self.items + auxiliaryItems, in: document)
+    noteMoney(outside: [inside] + copies.map(\.1), lines: lines)
+  }
+
+  /// Whether two elements with one number have another code, payer or total.
+  private static func differ(
+    _ one: Range<Int>, _ other: Range<Int>, _ dialect: CompiledDialect, _ places: PlaceFinder
+  ) -> Bool {
+    [.code, .checkCode, .payerIdentifier, .payerName, .totalAmount].contains {
+      (field: Dialect.Field) in
+      let nodes = nodes(at: dialect.fields[field], places)
+      let texts = [one, other].compactMap { nodes.first(where: $0.contains) }
+        .map(places.document.text).filter { !$0.isEmpty }
+      guard texts.count == 2, texts[0] != texts[1] else { return false }
+      return field != .totalAmount || DecimalNumber(texts[0]) != DecimalNumber(texts[1])
+    }
+  }
+
+  /// Notes ways of payment and a breakdown that only the message around the invoice has.
+  private mutating func noteMoney(outside invoices: [Range<Int>], lines: [Int]) {
+    guard invoices.first?.lowerBound != 0 else { return }
+    let ways = [.pooledFund, .account, .cash, .other, .selfPaid, .selfFunded]
+      .map { dialect.fields[$0] ?? [] }
+    let groups = (ways + dialect.funds.map { [$0.place] }).map { Self.nodes(at: $0, places) }
+    for nodes in groups + [lines] {
+      let written = nodes.filter {
+        document.nodes[$0].hasElements || !document.text(of: $0).isEmpty
+      }
+      guard let first = written.first,
+        !written.contains(where: { node in invoices.contains { $0.contains(node) } })
+      else { continue }
+      values.note(first, "not read, since it stands outside the invoice")
+    }
   }
 
   /// The smallest element with a number and an item. What is around it is the message that brought

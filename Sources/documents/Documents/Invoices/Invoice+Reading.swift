@@ -91,14 +91,15 @@ extension FieldReader {
     }
   }
 
-  /// Amounts are yuan. Platforms have codes of their own for that; another currency has the three
-  /// letters of ISO 4217.
+  /// Amounts are yuan. Platforms have codes of their own for that, which are noted.
   fileprivate mutating func checkCurrency() throws(DocumentFault) {
-    guard let text = try text(.currency)?.withoutWideLetters.uppercased(), text.utf8.count == 3,
-      text.utf8.allSatisfy({ UInt8(ascii: "A")...UInt8(ascii: "Z") ~= $0 }),
-      !["CNY", "RMB"].contains(text)
-    else { return }
-    throw .otherCurrency(place: place(of: .currency), value: text)
+    guard let node = try node(.currency), let text = try values.text(node) else { return }
+    switch Currency(text) {
+    case .yuan: break
+    case .unknown: values.note(node, "not a known currency: the amounts are read as yuan")
+    case .other:
+      throw .otherCurrency(place: place(of: .currency), value: text.withoutWideLetters.uppercased())
+    }
   }
 
   /// The number of a person, unit or institution. What has no letter or digit, such as `无` or `/`,

@@ -48,7 +48,7 @@ public struct Invoice: Sendable, Hashable {
     /// The `name` of the dialect that matched.
     public let dialectName: String
     /// What was unusual, but clear.
-    public let notes: [Note]
+    public internal(set) var notes: [Note]
     /// The signatures of issuer and supervisor, which nobody has checked yet.
     public internal(set) var signatures: [InvoiceSignature] = []
   }

@@ -25,6 +25,8 @@ public enum InvoiceFile: Sendable, Hashable {
 extension InvoiceParser {
   /// Most files inside each other: a message with an OFD with its XML needs 3.
   static let depthMax = 4
+  /// Most attached PDF files, OFD documents and pictures that are searched for other invoices.
+  private static let containersMax: Int = 4
 
   /// Reads a file of any form: XML or JSON, also as a text inside a message; OFD and PDF with the
   /// invoice attached; and prints without data, which name an invoice by their QR code or text.
@@ -46,9 +48,7 @@ extension InvoiceParser {
     case .text: return try readText(file, named: name, depth: depth)
     case .zip: return try readOFD(file, depth: depth)
     case .pdf: return try readPDF(file, depth: depth)
-    case .picture:
-      let codes = try QRCodes.read(file)
-      return .named(try Self.print(codes, text: { "" }, form: "picture"))
+    case .picture: return .named(try Print(picture: file).onlyInvoice())
     case .other(let form): throw .unreadForm("a \(form)")
     case .gzip: return try read(GzipFile.contents(of: file), named: name, depth: depth + 1)
     case .unknown:
@@ -93,93 +93,88 @@ extension InvoiceParser {
     guard let package = try OFDPackage(file) else {
       throw .unreadForm("a ZIP archive inside another file")
     }
-    if let found = try only(of: package.attachments(), depth: depth) {
-      try Self.check(found, against: (try? package.text()) ?? "")
-      return found
+    return try read(attachments: package.attachments(), depth: depth) {
+      Print(package, attached: $0)
     }
-    var codes: [String] = []
-    for picture in try package.pictures() where codes.isEmpty { codes = try QRCodes.read(picture) }
-    return .named(
-      try Self.print(codes, text: { () throws(DocumentFault) in try package.text() }, form: "OFD"))
   }
 
   private func readPDF(_ file: [UInt8], depth: Int) throws(DocumentFault) -> InvoiceFile {
     let document = try PDFFile(file)
-    // A container in a container costs too much.
-    let texts = try document.attachments().filter {
-      if case .text = FileForm($0.bytes) { true } else { false }
+    return try read(attachments: document.attachments(), depth: depth) {
+      Print(document, attached: $0)
     }
-    if let found = try only(of: texts, depth: depth) {
-      try Self.check(found, against: (try? document.text()) ?? "")
-      return found
-    }
-    let codes = try QRCodes.read(document.picture())
-    return .named(
-      try Self.print(codes, text: { () throws(DocumentFault) in try document.text() }, form: "PDF"))
   }
 
-  /// The only invoice among files, or else the first that one of them names.
+  /// The invoice that is attached as a text, or else the one that the pages name.
+  private func read(
+    attachments: [(name: String, bytes: [UInt8])], depth: Int, print: (InvoiceReference?) -> Print
+  ) throws(DocumentFault) -> InvoiceFile {
+    func isText(_ file: (name: String, bytes: [UInt8])) -> Bool {
+      if case .text = FileForm(file.bytes) { true } else { false }
+    }
+    let attached = try only(of: attachments.filter(isText), depth: depth)
+    let print = print(attached?.reference)
+    if let attached { try print.check(attached) }
+    var found = if let attached { attached } else { InvoiceFile.named(try print.onlyInvoice()) }
+    // A container in a container costs too much to go deeper.
+    for file in attachments.filter({ !isText($0) }).prefix(depth == 0 ? Self.containersMax : 0) {
+      try check(file, isOf: found.reference, depth: depth)
+    }
+    if let gap = print.gap, case .invoice(var invoice, let name) = found {
+      invoice.writing.notes.append(
+        Note(place: gap.place, value: gap.value, meaning: "not searched for other invoices"))
+      found = .invoice(invoice, inside: name)
+    }
+    return found
+  }
+
+  /// Refuses an attached container that has another invoice.
+  private func check(
+    _ file: (name: String, bytes: [UInt8]), isOf own: InvoiceReference, depth: Int
+  ) throws(DocumentFault) {
+    let other: InvoiceReference
+    do {
+      other = try read(file.bytes, named: file.name, depth: depth + 1).reference
+    } catch {
+      if error.isSeveral { throw error }
+      return
+    }
+    guard other != own else { return }
+    throw .severalInvoices(places: ["file (\(own.words))", "\(file.name) (\(other.words))"])
+  }
+
+  /// The only invoice among files, or else the only one that they name.
   /// - Returns: `nil` where all are something else.
   /// - Throws: `severalInvoices`, or why an invoice is refused if there is no good one.
   private func only(
     of files: [(name: String, bytes: [UInt8])], depth: Int
   ) throws(DocumentFault) -> InvoiceFile? {
     var invoices: [InvoiceFile] = []
-    var named: InvoiceFile?
+    var named: [InvoiceFile] = []
     var refusal: DocumentFault?
+    // An invoice with a fault is somebody's as well.
+    var refusedNumbers: [String] = []
     for file in files {
       do throws(DocumentFault) {
         let found = try read(file.bytes, named: file.name, depth: depth + 1)
-        if case .invoice = found { invoices.append(found) } else { named = named ?? found }
+        if case .invoice = found { invoices.append(found) } else { named.append(found) }
       } catch {
-        if !error.isUnknownKind { refusal = refusal ?? error }
+        if error.isSeveral { throw error }
+        guard !error.isUnknownKind else { continue }
+        refusal = refusal ?? error
+        let taken = (try? trace(file.bytes).taken) ?? []
+        refusedNumbers += taken.filter { $0.field == "number" }.map(\.value.withoutWideLetters)
       }
     }
-    guard invoices.dropFirst().allSatisfy({ $0.isSame(as: invoices[0]) }) else {
-      throw .severalInvoices(places: files.map(\.name))
+    guard let first = invoices.first ?? (refusal == nil ? named.first : nil) else {
+      if let refusal { throw refusal }
+      return nil
     }
-    if let invoice = invoices.first { return invoice }
-    if let refusal { throw refusal }
-    return named
-  }
-
-  /// What is attached must stand on the pages that people see. Where on them is no matter: programs
-  /// write the texts of a page in any order.
-  private static func check(
-    _ found: InvoiceFile, against page: String
-  ) throws(DocumentFault) {
-    guard case .invoice(let invoice, let name) = found,
-      let printed = NamedInvoice(print: page, form: "page")
-    else { return }
-    let shown = page.withoutWideLetters.replacing(",", with: "")
-    let total = "\(invoice.totalAmount)"
-    let values = [
-      ("票据代码", printed.reference.code, invoice.code),
-      ("票据号码", printed.reference.number, invoice.number),
-      ("金额合计", printed.totalAmount.map { "\($0)" } ?? "another", total),
-    ]
-    for (title, other, attached) in values
-    where !shown.contains(attached.drop { $0 == "-" }) {
-      throw .contradictory(title, ("page", other), (name ?? "attachment", attached))
-    }
-  }
-
-  /// The invoice that a print names by its QR code, or else its text.
-  private static func print(
-    _ codes: [String], text: () throws(DocumentFault) -> String, form: String
-  ) throws(DocumentFault) -> NamedInvoice {
-    let form = "\(form) without data"
-    for code in codes {
-      if let invoice = NamedInvoice(qrCode: code, form: form) { return invoice }
-    }
-    let text = try text()
-    if let invoice = NamedInvoice(print: text, form: form) { return invoice }
-    // `01,10,code,number,amount,date,…`
-    let isTax = codes.contains { $0.hasPrefix("01,") } || text.contains("价税合计")
-    if isTax { throw .otherKind("the print of a tax invoice", remedy: "Use it as a tax invoice.") }
-    let unclear = NamedInvoice.unclear(inPrint: text)
-    throw unclear.isEmpty
-      ? .unreadForm("a document in which no code and number of an e-invoice were found")
-      : .unclearPrint(form, unclear)
+    let number = first.reference.number.trimmingPrefix(/0+/)
+    guard invoices.allSatisfy({ $0.isSame(as: first) }),
+      named.allSatisfy({ $0.reference == first.reference }),
+      refusedNumbers.allSatisfy({ $0.trimmingPrefix(/0+/) == number })
+    else { throw .severalInvoices(places: files.map(\.name)) }
+    return first
   }
 }

@@ -75,6 +75,11 @@ public struct InvoiceParser: Sendable {
         "the accounting form of \(form.reference.code) \(form.reference.number)",
         remedy: "Record the invoice itself first.")
     }
+    if Document.folded(document.name(of: 0)) == "xbrl", document.key("EInvoiceID") != nil {
+      // Why it is not a good accounting form says more than what it lacks of an invoice.
+      var reader = ContentReader(document, notes: Notes(today: today))
+      _ = try AccountingForm(&reader)
+    }
     for dialect in dialects {
       guard let fields = try FieldReader(document, dialect, today: today) else { continue }
       // A message may name the invoice that it carries as a file.

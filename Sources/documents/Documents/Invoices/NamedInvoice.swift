@@ -5,11 +5,11 @@ public struct NamedInvoice: Sendable, Hashable {
   /// The code and number of the invoice.
   public let reference: InvoiceReference
   /// The check code (校验码).
-  public let checkCode: String?
+  public internal(set) var checkCode: String?
   /// The day of issue (开票日期).
-  public let issueDate: CalendarDate?
+  public internal(set) var issueDate: CalendarDate?
   /// The total (金额合计).
-  public let totalAmount: Fen?
+  public internal(set) var totalAmount: Fen?
   /// Who paid (交款人).
   public let payerName: String?
   /// What is needed to record the invoice and the file does not have.
@@ -20,26 +20,46 @@ public struct NamedInvoice: Sendable, Hashable {
 
   private static let missingInPrint = ["开票单位代码", "监管机构代码", "交款人代码", "收费项目"]
 
+  /// The values that the print does not say clearly, and that cannot be compared with the ledger.
+  package var omissions: [Note] {
+    guard totalAmount == nil else { return [] }
+    return [Note(place: "金额合计", value: "", meaning: "not found in the print, so not compared")]
+  }
+
   /// Reads the text of an invoice's QR code:
-  /// `CZ-EI-33,1.0.0,33060125,0000000001,Ab12Cd,20260101,41.00`.
+  /// `CZ-EI-33,1.0.0,33060125,0000000001,Ab12Cd,20260101,41.00`, or an address for checking it.
   /// - Returns: `nil` for another text.
   init?(qrCode text: String, form: String) {
     let parts = text.split(separator: ",", omittingEmptySubsequences: false)
       .map { String($0).withoutSpaceAround }
-    guard parts.count >= 7, parts[0].hasPrefix("CZ-EI"), !parts[2].isEmpty, !parts[3].isEmpty else {
+    if parts.count >= 7, parts[0].hasPrefix("CZ-EI"), !parts[2].isEmpty, !parts[3].isEmpty {
+      reference = InvoiceReference(code: parts[2], number: parts[3])
+      checkCode = parts[4]
+      issueDate = WrittenDate(parts[5])?.date
+      totalAmount = Fen(yuan: parts[6])
+    } else if let address = CheckingAddress(text) {
+      reference = address.reference
+      checkCode = address.checkCode
+    } else {
       return nil
     }
     self.form = form
-    reference = InvoiceReference(code: parts[2], number: parts[3])
-    checkCode = parts[4]
-    issueDate = WrittenDate(parts[5])?.date
-    totalAmount = Fen(yuan: parts[6])
     payerName = nil
     missing = Self.missingInPrint
     bareInvoice = nil
   }
 
+  /// With the values that only the text of the same print has.
+  func completed(by printed: NamedInvoice) -> NamedInvoice {
+    var whole = self
+    whole.checkCode = checkCode ?? printed.checkCode
+    whole.issueDate = issueDate ?? printed.issueDate
+    whole.totalAmount = totalAmount ?? printed.totalAmount
+    return whole
+  }
+
   /// Looks for an invoice's code and number in the text of a print.
+  /// - Parameter text: As a `PrintedPage` has it.
   /// - Returns: `nil` where one is missing, or not clear.
   init?(print text: String, form: String) {
     let text = Self.beginning(of: text)
@@ -63,7 +83,7 @@ public struct NamedInvoice: Sendable, Hashable {
 
   /// Tables, and pages of a breakdown, repeat what the first page says.
   private static func beginning(of text: String) -> String {
-    String(text.prefix(20_000)).withoutWideLetters
+    PrintedValues.closingDays(in: String(text.prefix(20_000)))
   }
 
   /// Reads an instance of the accounting standard (XBRL, prefix `efi`).

@@ -19,8 +19,8 @@ extension FieldReader {
   }
 }
 
-/// A tax e-invoice (数电票), as pharmacies and private hospitals issue it. It has the same root as a
-/// fiscal one.
+/// A tax e-invoice, as pharmacies and private hospitals issue it: a fully digital one (数电票), or a
+/// VAT invoice (增值税发票) with a code and a short number. It has the same root as a fiscal one.
 public struct TaxInvoice: Sendable, Hashable {
   /// The number (发票号码).
   public let number: String
@@ -59,6 +59,26 @@ public struct TaxInvoice: Sendable, Hashable {
       totalAmount.map { "\($0) yuan" }, issueDate.map { "\($0)" },
       seller.map { "sold by \($0)" }, buyer.map { "to \($0)" },
     ]
-    return (["a tax invoice (数电票) \(number)"] + parts.compactMap { $0 }).joined(separator: ", ")
+    let kind =
+      number.utf8.count == Self.fullyDigitalDigits
+      ? "a tax invoice (数电票) \(number)" : "a value-added tax invoice (增值税发票) \(number)"
+    return ([kind] + parts.compactMap { $0 }).joined(separator: ", ")
+  }
+
+  /// The digits in the number of a fully digital invoice; a VAT invoice has eight.
+  private static let fullyDigitalDigits: Int = 20
+
+  /// The number in a QR code such as `01,10,CODE,NUMBER,AMOUNT,DATE,…`.
+  static func number(inQRCode text: String) -> String? {
+    let parts = text.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+    guard parts.count >= 6, parts[0] == "01", parts[1].isNumber(digits: 2) else { return nil }
+    return parts[3]
+  }
+
+  /// The number in the text of a print.
+  static func number(inPrint text: String) -> String? {
+    guard text.utf8.offset(of: "价税合计") != nil else { return nil }
+    return [fullyDigitalDigits, 8]
+      .flatMap { PrintedValues.numbers(beside: "发票号码", digits: $0, in: text) }.first
   }
 }

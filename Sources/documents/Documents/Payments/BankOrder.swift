@@ -55,51 +55,84 @@ public struct BankOrder: Sendable {
   /// - Parameter payer: The digits of the account that pays.
   /// - Throws: If the format cannot hold a value, or the host cannot write GB18030.
   public func file(_ format: Format, from payer: String) throws(DocumentFault) -> [UInt8] {
+    try file(format, from: payer, profile: nil)
+  }
+
+  /// The same with the bank's fixed elements, and with each payee's bank.
+  package func file(_ format: Format, from payer: String, profile: BankProfile?)
+    throws(DocumentFault) -> [UInt8]
+  {
     let cells = try BankCells()
+    if let profile {
+      guard profile.format == format else {
+        throw .profileValue("format", "\(profile.format)", allowed: "\(format)")
+      }
+      try checkRouting(format, cells)
+    }
     try cells.check([number, payer], in: format, place: "批次号")
     for payee in payees {
-      let reference = format == .icbc ? [payee.payment] : []
+      let reference = format == .icbc || profile != nil ? [payee.payment] : []
       try cells.check(
         [payee.name, payee.account] + reference, in: format, place: "payment \(payee.payment)")
     }
     let text =
       switch format {
-      case .icbc: icbc(payer)
-      case .cmb: cmb(payer)
+      case .icbc: icbc(payer, profile)
+      case .cmb: cmb(payer, profile)
       case .text: lines(payer)
       }
     return try cells.written(text, place: "批次号")
   }
 
-  private func icbc(_ payer: String) -> String {
+  private func icbc(_ payer: String, _ profile: BankProfile?) -> String {
+    let time = profile?["SignTime"]
     let common = Self.elements([
-      "TransCode": "PAYPER", "BankCode": "102", "TranDate": "\(date.number)", "fSeqno": number,
+      "TransCode": "PAYPER", "CIS": profile?["CIS"], "BankCode": "102", "ID": profile?["ID"],
+      "TranDate": time.map { String($0.prefix(8)) } ?? "\(date.number)",
+      "TranTime": time.map { String($0.dropFirst(8)) }, "fSeqno": number,
     ])
-    let sums = Self.elements(["TotalNum": "\(payees.count)", "TotalAmt": "\(total.rawValue)"])
+    let sums = Self.elements([
+      "OnlBatF": profile?["OnlBatF"], "SettleMode": profile?["SettleMode"],
+      "TotalNum": "\(payees.count)", "TotalAmt": "\(total.rawValue)", "SignTime": time,
+    ])
     let lines = payees.enumerated().map { index, payee in
-      Self.elements(
+      let isOther = profile.map { _ in !payee.banks(with: .icbc) }
+      let other = isOther == true ? payee : nil
+      let reference = profile == nil ? payee.payment : payee.reference
+      return Self.elements(
         [
-          "iSeqno": "\(index + 1)", "PayType": "1", "PayAccNo": payer, "RecAccNo": payee.account,
-          "RecAccNameCN": payee.name, "CurrType": "001", "PayAmt": "\(payee.amount.rawValue)",
-          "UseCN": Self.purpose, "Ref": payee.payment,
+          "iSeqno": "\(index + 1)", "PayType": profile?["PayType"] ?? "1", "PayAccNo": payer,
+          "PayAccNameCN": profile?["PayAccNameCN"], "RecAccNo": payee.account,
+          "RecAccNameCN": payee.name, "SysIOFlg": isOther.map { $0 ? "2" : "1" },
+          "RecCityName": other?.city, "RecBankName": other?.bank, "CurrType": "001",
+          "PayAmt": "\(payee.amount.rawValue)", "UseCN": Self.purpose, "Ref": reference,
         ], in: "rd")
     }
     return Self.declaration
       + "<CMS><eb><pub>\(common)</pub><in>\(sums)\n\(lines.joined())</in></eb></CMS>\n"
   }
 
-  private func cmb(_ payer: String) -> String {
-    let info = Self.elements(["FUNNAM": "AgentRequest", "DATTYP": "2"], in: "INFO")
+  private func cmb(_ payer: String, _ profile: BankProfile?) -> String {
+    let info = Self.elements(
+      ["FUNNAM": "AgentRequest", "DATTYP": "2", "LGNNAM": profile?["LGNNAM"]], in: "INFO")
     let sums = Self.elements(
       [
-        "DBTACC": payer, "CCYNBR": "10", "SUM": "\(total)", "TOTAL": "\(payees.count)",
-        "YURREF": number, "MEMO": Self.purpose,
+        "BUSCOD": profile?["BUSCOD"], "BUSMOD": profile?["BUSMOD"], "MODALS": profile?["MODALS"],
+        "C_TRSTYP": profile?["C_TRSTYP"], "TRSTYP": profile?["TRSTYP"], "DBTACC": payer,
+        "BBKNBR": profile?["BBKNBR"], "BANKAREA": profile?["BANKAREA"], "CCYNBR": "10",
+        "SUM": "\(total)", "TOTAL": "\(payees.count)", "YURREF": number, "MEMO": Self.purpose,
+        "GRTFLG": profile?["GRTFLG"],
       ], in: "SDKATSRQX")
     let lines = payees.map { payee in
-      Self.elements(
+      let isOther = profile.map { _ in !payee.banks(with: .cmb) }
+      let other = isOther == true ? payee : nil
+      // The details that this bank reports have no line numbers, but repeat the remark.
+      let remark = profile.flatMap { _ in payee.reference } ?? Self.purpose
+      return Self.elements(
         [
           "ACCNBR": payee.account, "CLTNAM": payee.name, "TRSAMT": "\(payee.amount)",
-          "TRSDSP": Self.purpose,
+          "BNKFLG": isOther.map { $0 ? "N" : "Y" }, "EACBNK": other?.bank, "EACCTY": other?.city,
+          "TRSDSP": remark,
         ], in: "SDKATDRQX")
     }
     return Self.declaration + "<CMBSDKPGK>\(info)\(sums)\(lines.joined())</CMBSDKPGK>\n"
@@ -117,14 +150,14 @@ public struct BankOrder: Sendable {
 
   private static let declaration = "<?xml version=\"1.0\" encoding=\"GB18030\"?>\n"
 
-  private static func elements(_ values: KeyValuePairs<String, String>, in group: String) -> String
+  private static func elements(_ values: KeyValuePairs<String, String?>, in group: String) -> String
   {
     "<\(group)>\(elements(values))</\(group)>\n"
   }
 
-  private static func elements(_ values: KeyValuePairs<String, String>) -> String {
+  private static func elements(_ values: KeyValuePairs<String, String?>) -> String {
     var text = ""
-    for (name, value) in values {
+    for case (let name, let value?) in values {
       text += "<\(name)>"
       // By scalars: a mark with an accent is another character, and the same to a parser.
       for scalar in value.unicodeScalars {
@@ -138,21 +171,28 @@ public struct BankOrder: Sendable {
   // Reading the answer.
 
   /// What a bank's file says of this order's payments; it may leave some out.
-  /// - Parameter needsNumber: Whether the file must name the batch. Without that, an old answer
-  ///   could pass for the one to a payment that was ordered again.
+  /// - Parameter needsNumber: Whether the file must name the batch, or each of its payments.
+  ///   Without that, an old answer could pass for the one to a payment that was ordered again.
   /// - Throws: If any line is not about an ordered payment, with its account and amount.
   public func answers(
     in file: PaymentBatch, needsNumber: Bool = true
   ) throws(DocumentFault) -> [Answer] {
     guard file.isResult else { throw .noAnswer }
-    guard file.number == number || file.number == nil && !needsNumber else {
+    let lines = OrderLines(payees, answer: file)
+    let isUnnamed = file.number == nil || file.isNumberOfQuery
+    guard file.number == number || isUnnamed && (!needsNumber || lines.areNamed) else {
       throw .otherBatch(file.number, number)
     }
     var (answers, seen) = ([Answer](), Set<Int>())
     for (place, var payment) in file.payments.enumerated() {
-      let written = payment.number ?? "\(place + 1)"
+      let written = try lines.line(of: payment, place: place, taken: seen)
       guard let line = Int(written), line >= 1, line <= payees.count, seen.insert(line).inserted
       else { throw .notOrdered("line", "序号", line: written, written, "1…\(payees.count)") }
+      if let label = payment.label, isUnnamed || lines.has(label),
+        label != payees[line - 1].payment.withoutRegion
+      {
+        throw .notOrdered("line", "业务编号", line: written, label, payees[line - 1].payment)
+      }
       try check(payment, is: payees[line - 1], line: written)
       try payment.judge(ordered: payees[line - 1].name)
       answers.append(

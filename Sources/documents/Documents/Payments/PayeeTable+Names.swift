@@ -1,15 +1,18 @@
 extension PayeeTable {
-  /// Refuses a name that no format can hold, or that reviewers would not see as it is written.
+  /// Refuses a name, bank or city that no format can hold, or that reviewers would not see as it
+  /// is written.
   ///
   /// Reading a table does not ask this: one that is sealed in a batch must open.
   public func checkNames() throws(DocumentFault) {
     let cells = try BankCells()
     for payee in payees {
       let place = "payment \(payee.payment)"
-      if let scalar = payee.name.unicodeScalars.first(where: { $0.breaksFiles || $0.misleads }) {
-        throw .unwritable(scalar, in: payee.name, place: place)
+      for text in [payee.name, payee.bank, payee.city].compactMap(\.self) {
+        if let scalar = text.unicodeScalars.first(where: { $0.breaksFiles || $0.misleads }) {
+          throw .unwritable(scalar, in: text, place: place)
+        }
+        _ = try cells.written(text, place: place)
       }
-      _ = try cells.written(payee.name, place: place)
     }
   }
 }

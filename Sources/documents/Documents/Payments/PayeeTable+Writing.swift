@@ -5,14 +5,17 @@ extension PayeeTable {
   /// The one form in which a table is sealed: UTF-8, fixed columns, and nothing beside them.
   /// - Throws: If the file would not read as these payees.
   package static func file(of payees: [Payee]) throws(DocumentFault) -> [UInt8] {
-    var text = "\u{feff}payment,claims,name,account,amount,replaces,bank,blindings\r\n"
+    let hasCities = payees.contains { $0.city != nil }
+    var text = "\u{feff}payment,claims,name,account,amount,replaces,bank,blindings"
+    text += hasCities ? ",city\r\n" : "\r\n"
     for payee in payees {
       let cells = [
         payee.payment, payee.claims.joined(separator: " "), payee.name, payee.account,
         "\(payee.amount)", payee.replaces ?? "", payee.bank ?? "",
         payee.blindings.joined(separator: " "),
       ]
-      text += cells.map(quoted).joined(separator: ",") + "\r\n"
+      let city = hasCities ? [payee.city ?? ""] : []
+      text += (cells + city).map(quoted).joined(separator: ",") + "\r\n"
     }
     let file = Array(text.utf8)
     let read = try PayeeTable(file).payees
@@ -65,6 +68,7 @@ extension Payee {
     outline.add("name", "收款人", .text(name))
     outline.add("account", "收款账号", .text(account))
     outline.add("bank", "开户行", bank.map { .text($0) })
+    outline.add("city", "开户地", city.map { .text($0) })
     outline.add("amount", "金额", .text("\(amount)"))
     return outline
   }

@@ -14,6 +14,8 @@ public struct Payee: Hashable, Sendable {
   public let replaces: String?
   /// The payee's bank (开户行), if the table names it.
   public var bank: String?
+  /// The city of that bank (开户地), if the table names it.
+  public var city: String?
   /// For each claim, the blinding of its commitment to name and account; empty if it has none.
   public var blindings: [String] = []
 }
@@ -22,36 +24,32 @@ public struct Payee: Hashable, Sendable {
 ///
 /// Money follows this file, so nothing is guessed: a doubtful unit, currency or account is refused.
 public struct PayeeTable: Sendable {
-  /// The columns, each with the names that it may have.
-  private enum Column: CaseIterable {
-    case payment, claims, name, account, amount, replaces, currency, bank, blindings
-
-    var headings: [String] {
-      switch self {
-      case .payment: ["进账单号", "payment"]
-      case .claims: ["受理单号", "申报", "claims"]
-      case .name: ["收款人", "户名", "name"]
-      case .account: ["收款账号", "账号", "account"]
-      case .amount: ["金额", "拨付金额", "amount"]
-      case .replaces: ["原进账单号", "replaces"]
-      case .currency: ["币种", "currency"]
-      case .bank: ["开户行", "收款银行", "bank"]
-      case .blindings: ["blindings"]
-      }
-    }
+  private enum Column {
+    static let payment = TableColumn("进账单号", "payment")
+    static let claims = TableColumn("受理单号", "申报", "claims")
+    static let name = TableColumn("收款人", "户名", "name")
+    static let account = TableColumn("收款账号", "账号", "account")
+    static let amount = TableColumn("金额", "拨付金额", "amount")
+    static let replaces = TableColumn("原进账单号", "replaces")
+    static let currency = TableColumn("币种", "currency")
+    static let bank = TableColumn("开户行", "收款银行", "开户银行", "收款开户行", "bank")
+    static let city = TableColumn("开户地", "开户城市", "开户行所在地", "city")
+    static let region = TableColumn("统筹区", "region")
+    static let blindings = TableColumn("blindings")
+    static let single = [payment, claims, name, account, amount, replaces, currency, blindings]
   }
 
   /// The purpose for which a table is read.
   package enum Use: Sendable {
     case batch
+    /// A table that a batch may have sealed already: it opens with the values that were reviewed.
+    case sealed
     /// A row may leave out both name and account, which are then empty.
     case draft
     /// Only claims, names and accounts: the first claim stands for the payment, of 0 yuan.
     case holders
   }
 
-  /// Most rows of titles above the names.
-  private static let titlesMax = 10
   /// Most bytes of a name, in UTF-8: banks take 60 Chinese characters.
   private static let nameBytes = 180
 
@@ -59,145 +57,158 @@ public struct PayeeTable: Sendable {
   public private(set) var payees: [Payee] = []
   /// What all payments make.
   public private(set) var total = Fen.zero
+  /// Which columns are read as what, and what is left out.
+  package private(set) var notes: [Note] = []
+  /// Whether the file is a workbook, which may hold much that reviewers would not see.
+  package let isWorkbook: Bool
 
-  private var columns: [Column: Int] = [:]
   private let use: Use
 
-  /// Reads a table with commas, semicolons or tabs. A row that begins with 合计 must have the sum.
+  /// Reads a workbook, or a table with commas, semicolons or tabs. A row that begins with 合计 must
+  /// have the sum.
   /// - Throws: `DocumentFault`, which names the line.
-  public init(_ bytes: [UInt8]) throws(DocumentFault) { try self.init(bytes, for: .batch) }
+  public init(_ bytes: [UInt8]) throws(DocumentFault) { try self.init(bytes, for: .sealed) }
 
   package init(_ bytes: [UInt8], for use: Use) throws(DocumentFault) {
     self.use = use
-    for form in try TableForm.all(of: TextSource(ByteSource(bytes)), today: nil) {
-      var rows = try form.rows()
-      guard try readNames(&rows) else { continue }
-      var lines: [String: Int] = [:]
-      while let row = try rows.next() {
-        guard !row.isEmpty else { continue }
-        if !row.isSum { try add(row, &lines) } else if use != .holders { try checkSum(row) }
-      }
-      guard !payees.isEmpty else { throw .missing("明细", sought: ["the payments of the batch"]) }
-      return
+    let file: TableFile
+    if let workbook = try Workbook.read(bytes) {
+      file = TableFile(workbook, today: nil)
+    } else {
+      file = try TableFile(TextSource(ByteSource(bytes)), today: nil)
     }
-    let first: Column = use == .holders ? .claims : .payment
-    throw .missing(first.headings[0], sought: first.headings)
+    isWorkbook = file.text == nil
+    let first = use == .holders ? Column.claims : Column.payment
+    let further = [Column.bank, Column.city] + (use == .holders ? [Column.region] : [])
+    // A table without its first column is told which headings that may have.
+    let found = try HeadedTable.all(in: file, columns: Column.single + further) {
+      $0.contains(first) || use != .sealed && $0.count > 3
+    }
+    guard var table = found.tables.first else { throw .missing(first.label, sought: first.names) }
+    guard found.tables.count == 1 else { throw .severalSheets(found.tables.map(\.form)) }
+    try checkColumns(of: &table)
+    var rows = try table.rows()
+    var lines: [String: Int] = [:]
+    while let row = try rows.next() {
+      if !row.isSum {
+        try add(payee(in: row), line: row.row.line, &lines)
+      } else if use != .holders {
+        try checkSum(row)
+      }
+    }
+    guard !payees.isEmpty else { throw .missing("明细", sought: ["the payments of the batch"]) }
+    notes = table.notes + found.notes + rows.notes
   }
 
-  /// - Returns: Whether one of the first rows names the columns.
-  private mutating func readNames(_ rows: inout RowReader) throws(DocumentFault) -> Bool {
-    for _ in 0..<Self.titlesMax {
-      guard let row = try rows.next() else { break }
-      columns = [:]
-      var hasTwoBanks = false
-      for place in 0..<row.count {
-        guard let text = row[place] else { continue }
-        // The unit stands in a title, or in brackets after the name.
-        if text.contains("万元") { throw .otherUnit(place: "line \(row.line)", value: text) }
-        let parts = text.lowercased().split { "()（）".contains($0) }.map {
-          String($0).withoutSpaceAround
-        }
-        guard let column = Column.allCases.first(where: { $0.headings.contains(parts.first ?? "") })
-        else { continue }
-        // A table may name the banks of both sides. Then neither is taken for the payee's.
-        if column == .bank, columns[.bank] != nil {
-          hasTwoBanks = true
-          continue
-        }
-        guard columns.updateValue(place, forKey: column) == nil else {
-          throw .repeated(text, line: row.line, first: row.line)
-        }
-        if column == .amount, let unit = parts.dropFirst().first, !Payment.isYuan(unit) {
-          throw .otherUnit(place: "line \(row.line)", value: text)
-        }
-      }
-      guard columns[use == .holders ? .claims : .payment] != nil else { continue }
-      if hasTwoBanks { columns[.bank] = nil }
-      let isOpen = use == .draft && columns[.name] == nil && columns[.account] == nil
-      let needed: [Column] =
-        [.claims] + (isOpen ? [] : [.name, .account]) + (use == .holders ? [] : [.amount])
-      for column in needed where columns[column] == nil {
-        throw .missing(column.headings[0], sought: column.headings)
-      }
-      return true
+  /// A draft with one claim in each payment, and without names and accounts.
+  package init(
+    paying rows: [(payment: String, claim: String, amount: Fen, replaces: String?)]
+  ) throws(DocumentFault) {
+    use = .draft
+    isWorkbook = false
+    var lines: [String: Int] = [:]
+    for (row, line) in zip(rows, 1...) {
+      let payee = Payee(
+        payment: row.payment, claims: [row.claim], name: "", account: "", amount: row.amount,
+        replaces: row.replaces)
+      try add(payee, line: line, &lines)
     }
-    return false
+  }
+
+  /// - Returns: `nil` for a file without the columns of a batch's table.
+  package static func recognised(in source: ByteSource) throws(DocumentFault) -> PayeeTable? {
+    let found = try HeadedTable.all(in: source, columns: Column.single) {
+      $0.contains(Column.payment)
+    }
+    guard !found.tables.isEmpty else { return nil }
+    return try PayeeTable(source.bytes(most: FileLimits.document.bytes), for: .draft)
+  }
+
+  private func checkColumns(of table: inout HeadedTable) throws(DocumentFault) {
+    for column in [Column.currency, Column.replaces] where use == .sealed {
+      let own = table.headings[column].filter {
+        column.names.contains(Heading(table.headings.texts[$0]).key)
+      }
+      table.headings.keep(own, for: column)
+    }
+    for column in Column.single where table.headings[column].count > 1 {
+      let line = table.titles.last.map { $0.line + 1 } ?? 1
+      let texts = table.headings[column].map { table.headings.texts[$0] }
+      throw .repeated(texts.joined(separator: ", "), line: line, first: line)
+    }
+    // A table may name the banks of both sides. Then neither is taken for the payee's.
+    for column in [Column.bank, Column.city] where table.headings[column].count > 1 {
+      table.headings.keep([], for: column)
+    }
+    let isOpen = use == .draft && !table.has(Column.name) && !table.has(Column.account)
+    try table.need(
+      (use == .holders ? [] : [Column.payment]) + [Column.claims]
+        + (isOpen ? [] : [Column.name, Column.account])
+        + (use == .holders ? [] : [Column.amount]))
   }
 
   /// - Parameter lines: Where each payment and claim was seen.
-  private mutating func add(_ row: TableRow, _ lines: inout [String: Int]) throws(DocumentFault) {
-    let payee = try payee(in: row)
+  private mutating func add(
+    _ payee: Payee, line: Int, _ lines: inout [String: Int]
+  ) throws(DocumentFault) {
     for (kind, number) in [("进账单号", payee.payment)] + payee.claims.map({ ("受理单号", $0) }) {
-      guard let first = lines.updateValue(row.line, forKey: kind + number) else { continue }
-      throw .repeated(number, line: row.line, first: first)
+      guard let first = lines.updateValue(line, forKey: kind + number) else { continue }
+      throw .repeated(number, line: line, first: first)
     }
     guard let sum = total.adding(payee.amount) else {
-      throw .malformedAmount(place: "line \(row.line)", value: "\(payee.amount)")
+      throw .malformedAmount(place: "line \(line)", value: "\(payee.amount)")
     }
     total = sum
     payees.append(payee)
   }
 
-  private func payee(in row: TableRow) throws(DocumentFault) -> Payee {
-    let place = "line \(row.line)"
-    if let currency = cell(.currency, in: row), !Payment.isYuan(currency) {
-      throw .otherUnit(place: place, value: currency)
+  private func payee(in row: HeadedRow) throws(DocumentFault) -> Payee {
+    try row.checkCurrency(Column.currency)
+    let isOpen = try [row.text(Column.name), row.text(Column.account)] == [nil, nil]
+    let (name, account) = use == .draft && isOpen ? ("", "") : try holder(in: row)
+    for column in [Column.payment, Column.claims, Column.replaces] where use != .sealed {
+      _ = try row.name(column)
     }
-    let isOpen = use == .draft && cell(.name, in: row) == nil && cell(.account, in: row) == nil
-    let (name, account) = isOpen ? ("", "") : try holder(in: row)
-    let claims = try needed(.claims, in: row).split { $0.isWhitespace || ",;，；、".contains($0) }
-    guard !claims.isEmpty else { throw .missing(Column.claims.headings[0], sought: [place]) }
+    let region = try row.code(Column.region)
+    let claims = try row.list(Column.claims).map { claim in
+      claim.contains(":") ? claim : region.map { "\($0):\(claim)" } ?? claim
+    }
+    let first = try row.need(Column.claims, claims.first)
     return Payee(
-      payment: use == .holders ? String(claims[0]) : try needed(.payment, in: row),
-      claims: claims.map(String.init), name: name, account: account,
-      amount: use == .holders ? .zero : try amount(in: row), replaces: cell(.replaces, in: row),
-      bank: cell(.bank, in: row),
-      blindings: cell(.blindings, in: row)?.split(separator: " ").map(String.init) ?? [])
+      payment: use == .holders ? first : try row.need(Column.payment, row.text(Column.payment)),
+      claims: claims, name: name, account: account,
+      amount: use == .holders ? .zero : try row.need(Column.amount, row.amount(Column.amount)),
+      replaces: try row.text(Column.replaces), bank: try oneLine(Column.bank, in: row),
+      city: try oneLine(Column.city, in: row), blindings: try row.list(Column.blindings))
   }
 
-  private func holder(in row: TableRow) throws(DocumentFault) -> (name: String, account: String) {
-    let place = "line \(row.line)"
-    let (name, written) = (try needed(.name, in: row), try needed(.account, in: row))
+  private func holder(in row: HeadedRow) throws(DocumentFault) -> (name: String, account: String) {
+    let name = try row.need(Column.name, row.text(Column.name))
+    let written = try row.need(Column.account, row.name(Column.account))
     let isPlain = name.unicodeScalars.allSatisfy { $0 >= " " && $0 != "|" }
     guard isPlain, name.utf8.count <= Self.nameBytes else {
-      throw .malformedCode(place: place, value: name, allowed: "a name of at most 60 characters")
+      throw .malformedCode(
+        place: row.place(of: Column.name), value: name, allowed: "a name of at most 60 characters")
     }
     guard let account = BankOrder.account(written) else {
-      throw .malformedCode(place: place, value: written, allowed: "an account of 10 to 32 digits")
+      throw .malformedCode(
+        place: row.place(of: Column.account), value: written,
+        allowed: "an account of 10 to 32 digits")
     }
     return (name, account)
   }
 
-  private func amount(in row: TableRow) throws(DocumentFault) -> Fen {
-    let text = try needed(.amount, in: row)
-    // Capitals such as 壹万元 are yuan; digits before 万 are not.
-    let isScaled = text.contains("万") && text.withoutWideLetters.utf8.contains(where: \.isDigit)
-    guard !isScaled, !text.contains(where: { $0.isCurrencySymbol && !"¥￥".contains($0) }) else {
-      throw .otherUnit(place: "line \(row.line)", value: text)
-    }
-    guard let fen = Fen(yuan: text) else {
-      throw .malformedAmount(place: "line \(row.line)", value: text)
-    }
-    return fen
-  }
-
-  private func checkSum(_ row: TableRow) throws(DocumentFault) {
-    let stated = try amount(in: row)
+  private func checkSum(_ row: HeadedRow) throws(DocumentFault) {
+    let stated = try row.need(Column.amount, row.amount(Column.amount))
     guard stated == total else {
       throw .amountsDiffer(
         place: "总金额", stated: stated, sum: DecimalNumber(total), of: "the payments")
     }
   }
 
-  private func cell(_ column: Column, in row: TableRow) -> String? {
-    columns[column].flatMap { row[$0] }
-  }
-
-  private func needed(_ column: Column, in row: TableRow) throws(DocumentFault) -> String {
-    guard let text = cell(column, in: row) else {
-      throw .missing(column.headings[0], sought: ["line \(row.line)"])
-    }
-    return text
+  /// People break long names of banks inside their cell.
+  private func oneLine(_ column: TableColumn, in row: HeadedRow) throws(DocumentFault) -> String? {
+    try row.text(column)?.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 }
 

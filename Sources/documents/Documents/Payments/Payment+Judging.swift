@@ -5,10 +5,12 @@ extension Payment {
   /// - Throws: If the words contradict each other or a known code.
   mutating func judge(ordered: String? = nil) throws(DocumentFault) {
     var cells = remarks
+    var others = asides
     var code = stated
     if let ordered, name != ordered {
       // The columns were told apart by their values, and the name was taken for something else.
       if let place = cells.firstIndex(of: ordered) { cells[place] = name ?? "" }
+      if let place = others.firstIndex(of: ordered) { others[place] = name ?? "" }
       if result == ordered { code = .pending }
     }
     let words = BankWords(cells, quoting: [name, ordered].compactMap(\.self))
@@ -19,7 +21,16 @@ extension Payment {
       throw .contradictoryResult(of: number ?? "", paid: paid, failed: failed)
     }
     reason = reason ?? words.failure ?? words.doubt
-    if words.doubt != nil || code == .pending {
+    // Zeros in a text may mean that the bank has taken the line; XML defines its codes.
+    let isOnlyTaken = words.step != nil && words.success == nil && statusCode == nil
+    let aside = BankWords(others, quoting: [name, ordered].compactMap(\.self))
+    let notPaid = [objection, words.trouble, isOnlyTaken ? words.step : nil, aside.failure]
+    let against =
+      paid != nil ? notPaid + [aside.trouble, aside.doubt] : [aside.success, aside.doubt]
+    let hesitation = (paid ?? failed) == nil ? nil : against.compactMap(\.self).first
+    let isUnsure = hesitation != nil
+    reason = reason ?? hesitation
+    if words.doubt != nil || code == .pending || isUnsure {
       status = .pending
     } else if let code {
       status = code

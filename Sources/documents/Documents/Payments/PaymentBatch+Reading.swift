@@ -7,13 +7,19 @@ extension PaymentBatch {
   init?(_ reader: inout ContentReader) throws(DocumentFault) {
     guard Self.roots.contains(reader.document.name(of: 0).lowercased()) else { return nil }
     self = try reader.read(at: 0)
+    if let replyCode, replyCode.isError { throw .bankError(replyCode, replyText) }
     total = total ?? totalInFen.map { Fen(rawValue: Int64($0)) }
+    // The reply to a query has the query's own numbers beside those of the order.
+    let isQuery = queriedNumber != nil || kind?.uppercased().hasPrefix("QPAY") == true
+    isNumberOfQuery = isQuery && queriedNumber == nil
+    number = queriedNumber ?? number
+    let message = BankMessage.of(reader.document)
     for index in payments.indices {
-      payments[index].amount =
-        payments[index].amount
-        ?? payments[index].amountInFen.map { Fen(rawValue: Int64($0)) }
-      payments[index].stated = payments[index].status
-      payments[index].remarks = [payments[index].reason].compactMap(\.self)
+      let status = try message?.status(of: payments[index], place: index + 1)
+      payments[index].complete(status, currency: currency, isQuery: isQuery)
+    }
+    if let other = payments.compactMap(\.currency).first(where: { !Payment.isYuan($0) }) {
+      reader.note("币种", other, "another currency than yuan")
     }
     account = account ?? payments.first?.payer
     try settle(&reader.notes)
@@ -47,7 +53,36 @@ extension PaymentBatch {
   }
 }
 
+extension DocumentFault {
+  /// The lines of such a reply may say failed of a batch that came twice, and was paid once.
+  fileprivate static func bankError(_ code: String, _ text: String?) -> DocumentFault {
+    DocumentFault(
+      code: "payment.bank_error", place: "交易返回码", value: code,
+      description: "The bank did not carry out the request or query: code \(clipped(code)), "
+        + "“\(clipped(text ?? ""))”.",
+      remedy: "Ask the bank what became of the batch; nothing of this file was taken.")
+  }
+}
+
+extension String {
+  fileprivate var isError: Bool { contains { $0 != "0" } }
+}
+
 extension Payment {
+  /// Brings together what the banks' messages keep in different elements.
+  fileprivate mutating func complete(_ code: Status?, currency common: String?, isQuery: Bool) {
+    let hasError = replyCode?.isError == true
+    number = queriedNumber ?? number
+    amount = amount ?? amountInFen.map { Fen(rawValue: Int64($0)) }
+    currency = currency ?? common
+    // A query that failed says nothing of the payment, and one that succeeded may say 成功.
+    status = hasError && (isQuery || code == nil || code == .paid) ? .pending : code
+    stated = status
+    remarks = [reason, detail, hasError ? replyText : nil].compactMap(\.self)
+    reason = remarks.first
+    result = result ?? (hasError ? replyCode : nil)
+  }
+
   /// What two lines about one payment say together. Banks repeat a payment when its status changes.
   fileprivate func joined(with other: Payment) throws(DocumentFault) -> Payment {
     guard (account, amount) == (other.account, other.amount) else {

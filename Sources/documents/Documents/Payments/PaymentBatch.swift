@@ -17,6 +17,15 @@ public struct PaymentBatch: Hashable, Sendable {
 
   /// 工商银行 writes whole fen.
   var totalInFen: Int?
+  /// The batch that a query asked about.
+  var queriedNumber: String?
+  /// Whether `number` is that of a query, which did not name the batch.
+  var isNumberOfQuery: Bool = false
+  /// The code of the currency (币种), where the batch has one for all payments.
+  var currency: String?
+  /// Whether the bank carried out the request or query: zeros, or the code of its error.
+  var replyCode: String?
+  var replyText: String?
 
   init() {}
 
@@ -68,10 +77,27 @@ public struct Payment: Hashable, Sendable {
   var payer: String?
   /// The code of the currency (币种), if the file has one.
   var currency: String?
+  /// The line that a query asked about.
+  var queriedNumber: String?
+  /// The status as an XML message writes it.
+  var statusCode: String?
+  /// How far 招商银行 is with a request (业务请求状态).
+  var stage: String?
+  /// 招商银行's words, which it writes instead of `reason` or beside it.
+  var detail: String?
+  /// Whether 工商银行 carried out this line of a request or query: zeros, or the code of its error.
+  var replyCode: String?
+  var replyText: String?
   /// The status that the bank's code stands for, if that is known.
   var stated: Status?
   /// The cells in which the bank may have said something.
   var remarks: [String] = []
+  /// Cells such as the purpose. Their words can make the payment wait, and decide nothing.
+  var asides: [String] = []
+  /// A cell which speaks against a success without any words, such as a flag of returned payments.
+  var objection: String?
+  /// Whether `number` may count the rows of the answer instead of the lines of the order.
+  var mayCountRows: Bool = false
 
   init() {}
 }
@@ -88,6 +114,10 @@ extension PaymentBatch: Tabular {
       Field(\.count, "count", "总笔数", "TotalNum", "TOTAL", "TRSNUM"),
       Field(\.total, "total", "总金额", "SUM", "TOTAMT"),
       Field(\.totalInFen, "totalInFen", "总金额", "TotalAmt").hidden,
+      .code(\.queriedNumber, "queriedNumber", "原批次号", "QryfSeqno").hidden,
+      .code(\.currency, "currency", "币种", "CCYNBR").hidden,
+      Field(\.replyCode, "replyCode", "交易返回码", "RetCode", "RETCOD").hidden,
+      Field(\.replyText, "replyText", "交易返回描述", "RetMsg", "ERRMSG").hidden,
       .list(
         \.payments, "payments", "明细", "rd", "SDKATDRQX", "NTAGCDTLY1", "NTQATDQYZ", "DCOPDPAYX",
         "NTQPAYQYZ", "NTQPAYRQZ"),
@@ -105,7 +135,13 @@ extension Payment: Tabular {
     .code(\.currency, "currency", "币种", "CurrType", "CCYNBR").hidden,
     Field(\.purpose, "purpose", "用途", "UseCN", "NUSAGE", "TRSDSP"),
     Field(\.reference, "reference", "业务编号", "Ref"),
-    Field(\.status, "status", "状态", "Result", "RTNFLG", "STSCOD"),
+    Field(\.status, "status", "状态"),
+    Field(\.statusCode, "statusCode", "状态码", "Result", "RTNFLG", "STSCOD").hidden,
+    Field(\.stage, "stage", "请求状态", "REQSTS").hidden,
+    .code(\.queriedNumber, "queriedNumber", "原序号", "QryiSeqno").hidden,
+    Field(\.detail, "detail", "结果描述", "ERRDSP", "RTNNAR").hidden,
+    Field(\.replyCode, "replyCode", "明细返回码", "iRetCode").hidden,
+    Field(\.replyText, "replyText", "明细返回描述", "iRetMsg").hidden,
     Field(\.result, "result", "返回码", "instrRetCode", "ERRCOD"),
     Field(\.reason, "reason", "原因", "instrRetMsg", "ERRTXT"),
     Field(\.answered, "answered", "银行返回时间", "BankRetTime"),
@@ -113,19 +149,8 @@ extension Payment: Tabular {
 }
 
 extension Payment.Status: FieldValue {
-  /// The banks' codes: digits are 工商银行's, letters 招商银行's.
-  private static let codes: [String: Payment.Status] = [
-    "0": .pending, "1": .pending, "2": .pending, "3": .pending, "4": .pending, "5": .pending,
-    "6": .refused, "7": .paid, "8": .refused, "9": .pending, "10": .pending, "11": .refused,
-    "86": .pending, "95": .pending, "98": .pending,
-    "S": .paid, "F": .refused, "B": .returned, "R": .refused, "D": .refused, "C": .refused,
-    "I": .pending, "U": .pending, "M": .refused, "V": .refused,
-  ]
-
-  init?(written text: String) {
-    guard let status = Self.codes[text.uppercased()] else { return nil }
-    self = status
-  }
+  /// The banks' own codes are those of a `BankMessage`.
+  init?(written text: String) { self.init(rawValue: text) }
 
   static func isUsual(_ text: String) -> Bool { true }
 

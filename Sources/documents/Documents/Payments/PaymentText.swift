@@ -24,28 +24,44 @@ struct PaymentText {
     where lines.prefix(Self.titlesMax).contains(where: { $0.contains(separator) }) {
       guard lines.allSatisfy({ $0.count { $0 == separator } < Self.columnsMax }) else { continue }
       let hasQuotes = ",;".utf8.contains(separator)
-      let rows = lines.map {
-        TableRow(line: 0, $0, separator: separator, hasQuotes: hasQuotes)
-      }
-      .filter { !$0.isEmpty && !$0.isSum }
-      .map { row in
-        // Spreadsheets take accounts for numbers.
-        (0..<row.count).map { row[$0].map { CodeText.read($0) ?? $0 } ?? "" }
-      }
-      // The first line that counts those after it.
-      for (place, head) in rows.prefix(Self.titlesMax).enumerated()
-      where head.contains(where: { Int($0) == rows.count - place - 1 }) {
-        let columns = rows[(place + 1)...].map(\.count)
-        // A line may end with a separator or leave out empty cells.
-        guard let most = columns.max(), most > 2, columns.allSatisfy({ most - $0 <= 2 }) else {
-          continue
-        }
-        self.head = head
-        self.rows = rows[(place + 1)...].map { row in
-          row + Array(repeating: "", count: most - row.count)
-        }
+      let rows = lines.map { TableRow(line: 0, $0, separator: separator, hasQuotes: hasQuotes) }
+      if let text = Self(rows: rows) {
+        self = text
         return
       }
+    }
+    return nil
+  }
+
+  /// - Returns: `nil` for a sheet of another form.
+  init?(_ sheet: Workbook.Sheet) throws(DocumentFault) {
+    guard sheet.rows.count <= Self.paymentsMax + Self.titlesMax,
+      sheet.rows.allSatisfy({ $0.count <= Self.columnsMax }), let text = Self(rows: sheet.rows)
+    else { return nil }
+    for row in sheet.rows where !row.isSum {
+      if let column = row.flaws.keys.min() { _ = try row.value(at: column, named: "a payment") }
+    }
+    self = text
+  }
+
+  private init?(rows: [TableRow]) {
+    let rows = rows.filter { !$0.isEmpty && !$0.isSum }.map { row in
+      // Spreadsheets take accounts for numbers.
+      (0..<row.count).map { row[$0].map { CodeText.read($0) ?? $0 } ?? "" }
+    }
+    // The first line that counts those after it.
+    for (place, head) in rows.prefix(Self.titlesMax).enumerated()
+    where head.contains(where: { Int($0) == rows.count - place - 1 }) {
+      let columns = rows[(place + 1)...].map(\.count)
+      // A line may end with a separator or leave out empty cells.
+      guard let most = columns.max(), most > 2, columns.allSatisfy({ most - $0 <= 2 }) else {
+        continue
+      }
+      self.head = head
+      self.rows = rows[(place + 1)...].map { row in
+        row + Array(repeating: "", count: most - row.count)
+      }
+      return
     }
     return nil
   }
@@ -102,6 +118,12 @@ struct PaymentText {
     10...32 ~= text.utf8.count && text.utf8.allSatisfy(\.isDigit)
   }
 
+  /// Other codes differ by bank.
+  static func meaning(of code: String) -> Payment.Status? {
+    if code == "F" { return .refused }
+    return code == "S" || code.allSatisfy { $0 == "0" } ? .paid : nil
+  }
+
   /// What the columns hold.
   private struct Roles {
     let amount: Int
@@ -113,6 +135,8 @@ struct PaymentText {
     /// A further column that could be the result.
     private(set) var otherResult: Int?
     private(set) var reason: Int?
+    /// The column of the purpose, unless it is one of results in words.
+    private(set) var aside: Int?
 
     init(_ rows: [[String]], amount: Int) {
       self.amount = amount
@@ -142,20 +166,31 @@ struct PaymentText {
           purpose = purpose ?? column
         }
       }
+      aside = purpose.flatMap { column in
+        let said = rows.filter { !$0[column].isEmpty }
+        let results = said.count { BankWords([$0[column]], quoting: []).hasResult }
+        return results * 2 > said.count ? nil : column
+      }
       // A column may have codes of other forms, or none yet, beside those that are known.
       let mixed = rows[0].indices.filter { column in
         result == nil && column > amount
-          && rows.contains { Self.isResult($0[column]) && Self.meaning(of: $0[column]) != nil }
+          && rows.contains { Self.isResult($0[column]) && meaning(of: $0[column]) != nil }
           && rows.allSatisfy { $0[column].utf8.count <= 8 }
       }
       result = result ?? mixed.first
       otherResult = otherResult ?? mixed.dropFirst().first
+      result =
+        result
+        ?? rows[0].indices.last { column in
+          column > amount && column != name && rows.contains { Self.hasLetterCode($0[column]) }
+            && rows.allSatisfy { $0[column].utf8.count <= 8 }
+        }
     }
 
-    /// Other codes differ by bank.
-    private static func meaning(of code: String) -> Payment.Status? {
-      if code == "F" { return .refused }
-      return code == "S" || code.allSatisfy { $0 == "0" } ? .paid : nil
+    /// `Y`, `N`, `AAAAAAA` and `E001` mark an answer, though each bank has its own meanings.
+    private static func hasLetterCode(_ text: String) -> Bool {
+      ["Y", "N"].contains(text) || text.count > 3 && text.allSatisfy { $0 == "A" }
+        || text.count > 2 && text.first == "E" && text.utf8.dropFirst().allSatisfy(\.isDigit)
     }
 
     private static func hasLetters(_ text: String) -> Bool { text.contains(where: \.isLetter) }
@@ -186,9 +221,12 @@ struct PaymentText {
       payment.result = text(result)
       payment.reason = text(reason)
       payment.status = payment.result.map { _ in .pending }
-      payment.stated = payment.result.flatMap(Self.meaning)
-      payment.remarks = row.indices.filter { $0 != name }.map { row[$0] }
+      payment.stated = payment.result.flatMap(PaymentText.meaning)
+      payment.remarks = row.indices.filter { $0 != name && $0 != aside }.map { row[$0] }
         .filter(Self.hasLetters)
+      payment.asides = text(aside).map { [$0] } ?? []
+      payment.objection = result.flatMap { row[($0 + 1)...].first { ["N", "否"].contains($0) } }
+      payment.mayCountRows = number == nil
       return payment
     }
   }

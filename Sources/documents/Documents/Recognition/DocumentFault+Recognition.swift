@@ -4,7 +4,7 @@ extension DocumentFault {
     DocumentFault(
       code: "file.other_kind", place: "file", value: kind,
       description: "The file is \(kind).",
-      remedy: "Give the data itself: XML, JSON, text with tabs, OFD, PDF or ZIP.")
+      remedy: "Give the data itself: XML, JSON, a workbook, CSV, OFD, PDF or ZIP.")
   }
 
   /// A table has as many columns as a known one, and other values.
@@ -35,7 +35,7 @@ extension DocumentFault {
   }
 
   /// Whether nobody here knows the kind of the file.
-  var isUnknownFile: Bool { code == "file.unknown_kind" || code == "file.other_kind" }
+  package var isUnknownFile: Bool { code == "file.unknown_kind" || code == "file.other_kind" }
 
   /// Nothing in the file is known; `places` lists the first elements.
   static func unknownFile(places: [String]) -> DocumentFault {

@@ -35,6 +35,7 @@ public enum FileContent: Sendable {
         ? ("invoice", "red e-invoice", "医疗收费电子票据（红票）") : ("invoice", "e-invoice", "医疗收费电子票据")
     case .print: ("invoicePrint", "print of an e-invoice", "医疗收费电子票据（版式文件）")
     case .settlementList: ("settlementList", "settlement list", "医保结算清单")
+    case .settlement(let details) where details.isFeeDetails: ("feeDetails", "fee details", "费用明细")
     case .settlement: ("settlement", "settlement", "医保结算")
     case .voucher: ("settlementVoucher", "settlement voucher", "电子结算凭证")
     case .reconciliation: ("reconciliation", "reconciliation", "费用结算对账")
@@ -89,6 +90,8 @@ public struct FileReading: Sendable {
   public var checked: [String] = []
   /// What was unusual, but clear.
   public var notes: [Note] = []
+  /// Which columns of a table are read as what.
+  public var headings: [Note] = []
   /// Notes beyond the most that are kept.
   public var notesLeftOut = 0
   /// The texts that no field took.

@@ -28,9 +28,13 @@ public struct FileReader: Sendable {
     func unpacked(_ file: [UInt8]) throws(DocumentFault) -> FileReading {
       try read(ByteSource(file), in: folder, depth: depth + 1)
     }
-    let head = try Self.head(of: source)
+    let head = try source.head()
     guard !head.isEmpty else { throw .truncated(bytes: 0) }
-    if Self.isWebPage(head) { throw .otherFile("a web page") }
+    if Self.isWebPage(head) {
+      // Web applications export such pages under the name of a workbook.
+      let isTable = head.offset(of: "office:excel") != nil || head.offset(of: "<table") != nil
+      throw isTable ? .otherWorkbook("a web page") : .otherFile("a web page")
+    }
     switch FileForm(head) {
     case .text: return try document(source, folder, depth)
     case .gzip: return try unpacked(GzipFile.contents(of: Self.bytes(of: source)))
@@ -42,8 +46,16 @@ public struct FileReader: Sendable {
         return try unpacked(file)
       }
       return try table(source)
-    case .pdf, .zip, .picture: return try invoice(in: Self.bytes(of: source))
-    case .other(let form): throw .otherFile("a \(form)")
+    case .pdf, .picture: return try invoice(in: Self.bytes(of: source))
+    case .zip:
+      let bytes = try Self.bytes(of: source)
+      if let reading = try workbook(bytes) { return reading }
+      return try invoice(in: bytes)
+    case .other(let form):
+      guard head.starts(with: CompoundFile.signature),
+        let reading = try workbook(Self.bytes(of: source))
+      else { throw .otherFile("a \(form)") }
+      return reading
     }
   }
 
@@ -72,6 +84,7 @@ public struct FileReader: Sendable {
       if let folder { try transfer.complete(from: folder, &reader.notes) }
       return reading(.transfer(transfer))
     }
+    if reader.document.name(of: 0) == "Workbook" { throw .otherWorkbook("a workbook in XML") }
     if let batch = try PaymentBatch(&reader) { return reading(.payments(batch)) }
     if let content = try reader.nationalMessage() { return reading(content) }
     do throws(DocumentFault) {
@@ -117,67 +130,22 @@ public struct FileReader: Sendable {
     }
   }
 
+  private func workbook(_ bytes: [UInt8]) throws(DocumentFault) -> FileReading? {
+    guard let workbook = try Workbook.read(bytes) else { return nil }
+    let file = TableFile(workbook, today: invoices.today)
+    var tables = KnownTables(file, today: invoices.today)
+    guard let reading = try tables.reading() else { throw tables.refusal }
+    return reading
+  }
+
   private func table(_ source: ByteSource) throws(DocumentFault) -> FileReading {
     let text = try TextSource(source)
-    func reading(_ content: FileContent, _ notes: Notes = Notes()) -> FileReading {
-      FileReading(
-        content: content, encodingName: text.encodingName, notes: notes.list,
-        notesLeftOut: notes.leftOut)
+    var tables = KnownTables(try TableFile(text, today: invoices.today), today: invoices.today)
+    if let reading = try tables.reading() { return reading }
+    if let transfer = try ArchiveTransfer(explanation: SourceText(Self.bytes(of: source)).bytes) {
+      return FileReading(content: .transfer(transfer), encodingName: text.encodingName)
     }
-    var refusal: DocumentFault?
-    for form in try TableForm.all(of: text, today: invoices.today) {
-      let head = try TableHead(form, isName: Self.isName)
-      if let file = CatalogueFile(head) { return reading(.catalogue(file)) }
-      if let file = SettlementTable(head) { return reading(.settlements(file)) }
-      refusal = refusal ?? Self.refusal(of: head)
-    }
-    var notes = Notes(today: invoices.today)
-    let bytes = try SourceText(Self.bytes(of: source)).bytes
-    if let batch = try PaymentText(bytes)?.batch(&notes) { return reading(.payments(batch), notes) }
-    if let transfer = try ArchiveTransfer(explanation: bytes) {
-      return reading(.transfer(transfer))
-    }
-    throw refusal ?? .unknownFile(places: [])
-  }
-
-  /// Why a table is refused that has the columns of a known one.
-  private static func refusal(of head: TableHead) -> DocumentFault? {
-    if let header = head.header {
-      if SettlementLine.fields.isNamed("medfee_sumamt", in: header) {
-        return head.fault(header, of: SettlementLine.self)
-          ?? .missing("基金支付总额", sought: ["fund_pay_sumamt"])
-      }
-      return CatalogueEntry.fields.isNamed("med_list_codg", in: header)
-        ? head.fault(header, of: CatalogueEntry.self) : nil
-    }
-    let kind: String
-    let fault: DocumentFault?
-    if head.columns == SettlementTable.columns.count + 1 {
-      (kind, fault) = ("3202", head.fault(SettlementTable.columns, of: SettlementLine.self))
-    } else if let layout = CatalogueLayout.all.first(where: { $0.columns == head.columns }) {
-      kind = layout.call
-      fault = head.fault(layout.names(of: head.columns), of: CatalogueEntry.self)
-    } else {
-      return nil
-    }
-    return fault.map { .unlikeTable(of: kind, columns: head.columns, $0) }
-  }
-
-  private static func isName(_ text: String) -> Bool {
-    CatalogueEntry.fields.match(column: text) != nil
-      || SettlementLine.fields.match(column: text) != nil
-  }
-
-  private static func head(of source: ByteSource) throws(DocumentFault) -> [UInt8] {
-    let headBytes = 4_096
-    let next = try source.start()
-    var head: [UInt8] = []
-    while head.count < headBytes {
-      let piece = try next()
-      if piece.isEmpty { break }
-      head += piece.prefix(headBytes - head.count)
-    }
-    return head
+    throw tables.refusal
   }
 
   private static func bytes(of source: ByteSource) throws(DocumentFault) -> [UInt8] {

@@ -76,8 +76,9 @@ extension Invoice.AuxiliaryItem {
 extension NamedInvoice {
   /// What is unusual about it for who reads it on a day.
   func notes(on today: CalendarDate?) -> [Note] {
-    guard let issueDate, issueDate.isFuture(on: today) else { return [] }
-    return [Note(place: "开票日期", value: "\(issueDate)", meaning: "later than the day of reading")]
+    guard let issueDate, issueDate.isFuture(on: today) else { return omissions }
+    return omissions
+      + [Note(place: "开票日期", value: "\(issueDate)", meaning: "later than the day of reading")]
   }
 
   /// What a print names, under the names of the fields of an invoice.

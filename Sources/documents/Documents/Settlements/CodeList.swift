@@ -8,6 +8,11 @@ struct CodeList: Sendable {
 
   subscript(code: String) -> String? { meanings[code] }
 
+  /// The code that a text is, or whose meaning it is.
+  func code(of text: String) -> String? {
+    meanings[text] == nil ? meanings.filter { $0.value == text }.keys.min() : text
+  }
+
   /// Kinds of insurance (险种类型).
   static let insurances = CodeList([
     "310": "职工基本医疗保险", "320": "公务员医疗补助", "330": "大额医疗费用补助",
@@ -23,6 +28,7 @@ struct CodeList: Sendable {
     "370100": "企业补充医疗保险基金", "390100": "城乡居民基本医疗保险基金",
     "390200": "城乡居民大病医疗保险基金", "391100": "城乡居民大病医疗保险基金",
     "311800": "城乡居民大病医疗保险基金", "510100": "生育基金", "610100": "医疗救助基金",
+    "310201": "个人账户", "999996": "医院负担", "999997": "医院负担",
   ])
 
   /// Ways of treatment (医疗类别).
@@ -38,6 +44,9 @@ struct CodeList: Sendable {
     "07": "护理费", "08": "卫生材料费", "09": "西药费", "10": "中药饮片费", "11": "中成药费",
     "12": "一般诊疗费", "13": "挂号费", "14": "其他费",
   ])
+
+  /// Classes of charges (收费项目等级).
+  static let grades: CodeList = CodeList(["01": "甲类", "02": "乙类", "03": "丙类"])
 
   /// Documents of identity (人员证件类型).
   static let identityDocuments = CodeList([

@@ -8,7 +8,12 @@ extension ContentReader {
     var settlement = Settlement()
     try fill(&settlement, at: body, envelope)
     try addUpFunds(of: &settlement)
-    try check(settlement.shares, SettlementShares.rules)
+    try checkShares(of: &settlement)
+    addFeeLines(to: &settlement)
+    if settlement.isReversal == true, !settlement.reverses {
+      note(
+        "refd_setl_flag", "1", "the amounts are positive: read as the settlement that was reversed")
+    }
     return settlement
   }
 
@@ -22,7 +27,8 @@ extension ContentReader {
     list.settlement.shares.total = try whole(
       list.settlement.shares.total, \SettlementShares.total,
       of: list.charges.compactMap(\.amount), \Charge.amount)
-    try check(list.settlement.shares, SettlementShares.rules)
+    try checkShares(of: &list.settlement)
+    addFeeLines(to: &list.settlement)
     return list
   }
 
@@ -56,13 +62,32 @@ extension ContentReader {
     settlement.add(envelope)
   }
 
-  /// The account is no fund, though some lists name it among them.
-  private func addUpFunds(of settlement: inout Settlement) throws(DocumentFault) {
-    let funds = settlement.funds.filter { $0.fund != FundShare.account }.compactMap(\.amount)
-    let all = settlement.funds.compactMap(\.amount)
-    if let stated = settlement.shares.fund, try sum(all) == stated { return }
+  /// Platforms list the account and the institution's share among the funds.
+  private mutating func addUpFunds(of settlement: inout Settlement) throws(DocumentFault) {
+    let funds = settlement.amounts(of: [.pool, .otherFund])
+    if let stated = settlement.shares.fund {
+      let withAccount = funds + settlement.amounts(of: [.account])
+      let all = withAccount + settlement.amounts(of: [.institution])
+      if try [sum(all), sum(withAccount), sum(funds)].contains(stated) { return }
+      if let others = settlement.sharesAmongFunds(beside: stated) {
+        for other in others {
+          note("fund_pay_type", other.fund ?? "", "no fund: its amount is that of another share")
+        }
+        return
+      }
+    }
     settlement.shares.fund = try whole(
       settlement.shares.fund, \SettlementShares.fund, of: funds, \FundShare.amount)
+  }
+
+  /// Takes the shares that stand elsewhere in the message if the total needs them, and checks it.
+  private mutating func checkShares(of settlement: inout Settlement) throws(DocumentFault) {
+    for (slot, amount) in settlement.sharesStatedElsewhere {
+      settlement.shares[keyPath: slot] = try sum([
+        settlement.shares[keyPath: slot] ?? .zero, amount,
+      ])
+    }
+    try check(settlement.shares, SettlementShares.rules.map { $0.fitted(to: settlement.shares) })
   }
 
   /// What a list of amounts makes, which must be what the file states.
@@ -98,6 +123,7 @@ extension Settlement {
     enrolmentPlace = enrolmentPlace ?? envelope.enrolmentPlace
     institution = institution ?? envelope.institution
     institutionName = institutionName ?? envelope.institutionName
+    isOfReversalCall = envelope.isOfReversalCall
   }
 }
 
@@ -106,9 +132,10 @@ extension SettlementShares {
   static let rules = [
     SumRule(
       \SettlementShares.total, is: [\.fund, \.account, \.cash], optional: [\.institution],
-      ambiguous: [\.familyAccount]),
+      ambiguous: [\.familyAccount, \.wallet]),
     SumRule(
-      \SettlementShares.personal, is: [\.account, \.cash], ambiguous: [\.familyAccount]),
+      \SettlementShares.personal, is: [\.account, \.cash],
+      ambiguous: [\.familyAccount, \.wallet, \.institutionOfUncovered]),
   ]
 
   /// In a voucher, 其他支付 is all that no other part has.

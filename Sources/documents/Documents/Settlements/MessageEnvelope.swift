@@ -20,6 +20,8 @@ public struct MessageEnvelope: Hashable, Sendable {
   public internal(set) var error: String?
 
   init() {}
+
+  var isOfReversalCall: Bool { ["2103", "2208", "2305"].contains(call) }
 }
 
 extension MessageEnvelope: Tabular {

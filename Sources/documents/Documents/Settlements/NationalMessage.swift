@@ -7,13 +7,34 @@ extension ContentReader {
   mutating func nationalMessage() throws(DocumentFault) -> FileContent? {
     var envelope = MessageEnvelope()
     if MessageMarks.isEnvelope(document) { envelope = try read(at: 0) }
+    let reversed = askedToReverse(envelope)
     if let (name, inner) = try documentInside() {
       note(name, "", "a text that holds JSON, read as its content")
       self = ContentReader(inner, notes: notes)
     }
-    if let content = try content(MessageMarks(document), envelope) { return content }
+    let content = try content(MessageMarks(document), envelope)
+    if case .settlement(var reversal) = content, let reversed, reversal.id != reversed {
+      reversal.reversed = reversal.reversed ?? reversed
+      return .settlement(reversal)
+    }
+    if let content { return content }
+    if let reversed, envelope.status ?? 0 == 0 {
+      var request = Settlement()
+      request.reversed = reversed
+      request.add(envelope)
+      return .settlement(request)
+    }
     guard envelope.call != nil || envelope.status != nil else { return nil }
     throw .unreadMessage(envelope)
+  }
+
+  /// The settlement that the request of a reversal names. Its reply may have another number.
+  private func askedToReverse(_ envelope: MessageEnvelope) -> String? {
+    guard envelope.isOfReversalCall, let input = document.children(of: 0, named: "input").first
+    else { return nil }
+    let holder = document.children(of: input, named: "data").first ?? input
+    let text = document.children(of: holder, named: "setl_id").first.map(document.text(of:))
+    return text.flatMap { $0.isNothing ? nil : CodeText.read($0) }
   }
 
   /// The document that a text inside the envelope holds: `output` is often a text of JSON.
@@ -46,13 +67,14 @@ extension ContentReader {
       return .reconciliation(try read(at: body))
     }
     if let page = marks.holder(of: ["med_list_codg", "hilist_code", "medins_list_codg"]),
-      marks.holder(of: ["feedetl_sn"]) == nil
+      marks.holder(of: ["feedetl_sn"] + FeeLine.marks) == nil
     {
       return .cataloguePage(try catalogue(besides: page))
     }
     if let body = try marks.onlyHolder(of: ["medfee_sumamt", "medfee_amt"]) {
       return .settlement(try settlement(at: body, envelope))
     }
+    if marks.holder(of: FeeLine.marks) != nil { return .settlement(try feeDetails(envelope)) }
     if let body = marks.holder(of: ["file_qury_no"]) {
       let reply: Reconciliation = try read(at: body)
       throw .namedFile(reply.fileName ?? reply.file ?? "")
@@ -71,7 +93,7 @@ struct MessageMarks {
       "elec_bill_chkcode", "stmt_begndate", "stmt_rslt", "file_qury_no", "setlym",
       "med_list_codg", "hilist_code", "medins_list_codg", "feedetl_sn", "medfee_sumamt",
       "medfee_amt",
-    ].map(FieldName.folded))
+    ].map(FieldName.folded) + FeeLine.marks.map(FieldName.folded))
 
   /// Looks at all names, the outermost first.
   init(_ document: Document) {
@@ -119,6 +141,12 @@ extension DocumentFault {
         description: "The file is a reply that reports a failure: "
           + "“\(clipped(envelope.error ?? "no reason"))”.",
         remedy: "Correct the error that the platform reports, and send the request again.")
+    }
+    if envelope.call == "5204" {
+      return DocumentFault(
+        code: "message.unread", place: "infno", value: "5204",
+        description: "The file is a message of call 5204 (费用明细查询) without fee lines.",
+        remedy: "Give the reply, whose lines each have det_item_fee_sumamt.")
     }
     let name = envelope.call.flatMap { MessageCall.names[$0] }.map { " (\($0))" } ?? ""
     let what = envelope.call.map { "call \($0)\(name)" } ?? "a reply"

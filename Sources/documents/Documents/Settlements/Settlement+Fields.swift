@@ -1,6 +1,7 @@
 extension Settlement: Tabular {
   static let fields = FieldTable<Settlement>([
     .code(\.id, "id", "结算ID", "setl_id"),
+    .code(\.reversed, "reversed", "原结算ID", "init_setl_id"),
     .code(\.visit, "visit", "就诊ID", "mdtrt_id"),
     Field(\.settled, "settled", "结算时间", "setl_time"),
     Field(\.begin, "begin", "结算开始日期", "setl_begn_date"),
@@ -21,6 +22,7 @@ extension Settlement: Tabular {
     .part(\.person, "person", "参保人"),
     .part(\.shares, "shares", "费用"),
     .list(\.funds, "funds", "基金支付", "payinfo", "setldetail"),
+    .shownList(\.feeLines, "feeLines", "费用明细"),
   ])
 
   static var spans: [DaySpan<Settlement>] { [DaySpan(\.begin, \.end)] }
@@ -51,6 +53,8 @@ extension SettlementShares: Tabular {
     Field(\.familyAccount, "familyAccount", "账户共济支付", "acct_mulaid_pay"),
     Field(\.cash, "cash", "个人现金支付", "psn_cash_pay", "pdn_cash_pay", "cash_payamt"),
     Field(\.institution, "institution", "医院负担", "hosp_part_amt"),
+    Field(\.institutionOfUncovered, "institutionOfUncovered", "自费中医院负担", "ownpay_hosp_part"),
+    Field(\.wallet, "wallet", "医保钱包支付", "wltpay_amt"),
     Field(\.other, "other", "其他支付", "oth_pay"),
     Field(\.personal, "personal", "个人负担总额", "psn_part_amt"),
     Field(\.selfPaid, "selfPaid", "个人自付", "psn_selfpay", "psn_selfpay_amt"),

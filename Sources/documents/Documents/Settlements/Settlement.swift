@@ -4,8 +4,10 @@
 /// `nil` means that the source does not say. Amounts of a reversal are negative.
 public struct Settlement: Hashable, Sendable {
   // Which settlement.
-  /// The number of the settlement (结算ID). A reversal has the same.
+  /// The number of the settlement (结算ID). A reversal has its own, or that of its settlement.
   public internal(set) var id: String?
+  /// The number of the settlement that it reverses (原结算ID).
+  public internal(set) var reversed: String?
   /// The number of the treatment (就诊ID).
   public internal(set) var visit: String?
   /// When it was settled (结算时间).
@@ -14,7 +16,7 @@ public struct Settlement: Hashable, Sendable {
   public internal(set) var begin: CalendarDate?
   /// The last day of the treatment that is settled (结算结束日期).
   public internal(set) var end: CalendarDate?
-  /// Whether it reverses the settlement of the same number (退费).
+  /// The flag of a reversal (退费结算标志). The settlement that was reversed may have it too.
   public internal(set) var isReversal: Bool?
 
   // Where and for whom.
@@ -47,6 +49,16 @@ public struct Settlement: Hashable, Sendable {
   public internal(set) var shares = SettlementShares()
   /// What each fund paid (基金支付信息).
   public internal(set) var funds: [FundShare] = []
+
+  /// The fee details (费用明细).
+  package internal(set) var feeLines: [FeeLine] = []
+  /// Why the message's fee lines are not read, or do not make its total.
+  package internal(set) var feeFault: DocumentFault?
+  /// Whether the message has only the fee lines of the settlement, and none of its shares.
+  public internal(set) var isFeeDetails: Bool = false
+
+  /// Whether its envelope names a call that reverses.
+  var isOfReversalCall: Bool = false
 
   init() {}
 
@@ -116,6 +128,12 @@ public struct SettlementShares: Hashable, Sendable {
   public internal(set) var deductible: Fen?
   /// What is left in the account (余额).
   public internal(set) var balance: Fen?
+  /// The amount that the insurance's wallet paid (医保钱包支付).
+  public internal(set) var wallet: Fen?
+
+  /// The institution's share of the uncovered part (自费中医院负担部分). Platforms count it in
+  /// `cash`, in `institution`, or beside both.
+  var institutionOfUncovered: Fen?
 
   init() {}
 }
@@ -132,7 +150,4 @@ public struct FundShare: Hashable, Sendable {
   public internal(set) var eligible: Fen?
 
   init() {}
-
-  /// The personal account, which some lists name among the funds.
-  static let account = "310200"
 }

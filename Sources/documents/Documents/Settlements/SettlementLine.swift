@@ -1,9 +1,11 @@
 /// One settlement in the file that 3202 compares, or in the file of its result.
 ///
-/// A reversal has the number of the settlement that it reverses, and negative amounts.
+/// A reversal has negative amounts, and a number of its own or that of its settlement.
 public struct SettlementLine: Hashable, Sendable {
   /// The number of the settlement (结算ID).
   public internal(set) var settlement: String?
+  /// The number of the settlement that it reverses (原结算ID), if the file has that column.
+  public internal(set) var reversed: String?
   /// The number of the treatment (就诊ID).
   public internal(set) var visit: String?
   /// The number of the person in the insurance (人员编号).
@@ -14,7 +16,7 @@ public struct SettlementLine: Hashable, Sendable {
   public internal(set) var fund: Fen?
   /// What the personal account paid (个人账户支出).
   public internal(set) var account: Fen?
-  /// Whether it is a reversal (退费结算标志).
+  /// The flag of a reversal (退费结算标志). The settlement that was reversed may have it too.
   public internal(set) var isReversal: Bool?
   /// What the comparison found (对账结果); only in a result.
   public internal(set) var result: String?
@@ -30,6 +32,7 @@ public struct SettlementLine: Hashable, Sendable {
 extension SettlementLine: Tabular {
   static let fields = FieldTable<SettlementLine>([
     .code(\.settlement, "settlement", "结算ID", "setl_id"),
+    .code(\.reversed, "reversed", "原结算ID", "init_setl_id"),
     .code(\.visit, "visit", "就诊ID", "mdtrt_id"),
     .code(\.person, "person", "人员编号", "psn_no"),
     Field(\.total, "total", "医疗费总额", "medfee_sumamt").required,

@@ -27,4 +27,17 @@ public struct ByteSource: Sendable {
 
   /// Begins at the first byte.
   func start() throws(DocumentFault) -> Next { try open() }
+
+  /// The first bytes, which tell the file's form.
+  func head() throws(DocumentFault) -> [UInt8] {
+    let headBytes = 4_096
+    let next = try start()
+    var head: [UInt8] = []
+    while head.count < headBytes {
+      let piece = try next()
+      if piece.isEmpty { break }
+      head += piece.prefix(headBytes - head.count)
+    }
+    return head
+  }
 }

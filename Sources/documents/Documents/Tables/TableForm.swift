@@ -2,14 +2,18 @@
 struct TableForm: Sendable {
   /// Programs write tabs. People save tables from spreadsheets, which write commas, or semicolons
   /// where a comma stands before decimals.
-  private static let separators = "\t,;".utf8
+  private static let separators = "\t,;|".utf8
   /// Most lines that are looked at.
   private static let linesMax = 200
   /// Most columns; the largest catalogue has some hundred.
-  private static let columnsMax = 1_000
+  static let columnsMax = 1_000
 
-  let source: TextSource
-  let separator: UInt8
+  private enum Source {
+    case text(TextSource, separator: UInt8)
+    case sheet(Workbook.Sheet)
+  }
+
+  private let source: Source
   /// Cells of a row.
   let columns: Int
   /// Titles, and names of columns, above the first row of values.
@@ -17,8 +21,48 @@ struct TableForm: Sendable {
   /// What is unusual about the table as a whole.
   var notes = ColumnNotes()
 
-  func rows() throws(DocumentFault) -> RowReader {
-    try RowReader(source, columns: columns, separator: separator)
+  /// `nil` for a text.
+  var sheet: Workbook.Sheet? { if case .sheet(let sheet) = source { sheet } else { nil } }
+
+  /// Whether `|` separates the cells, as in the texts of banks.
+  var hasBars: Bool {
+    if case .text(_, let separator) = source { separator == UInt8(ascii: "|") } else { false }
+  }
+
+  private init(_ text: TextSource, separator: UInt8, columns: Int) {
+    source = .text(text, separator: separator)
+    self.columns = columns
+  }
+
+  init(_ sheet: Workbook.Sheet, today: CalendarDate?) {
+    source = .sheet(sheet)
+    columns = sheet.rows.lazy.map(\.count).max() ?? 0
+    notes = ColumnNotes(today: today)
+    for note in sheet.notes { notes.add(note) }
+  }
+
+  /// `column C`, or `sheet 明细, column C`.
+  func place(ofColumn column: Int) -> String {
+    sheet.map { "\(SheetPlace.column(column, sheet: $0.name))" }
+      ?? "column \(SheetPlace.letters(of: column))"
+  }
+
+  func rows() throws(DocumentFault) -> TableRows {
+    switch source {
+    case .text(let text, let separator):
+      TableRows(try RowReader(text, columns: columns, separator: separator))
+    case .sheet(let sheet): TableRows(sheet)
+    }
+  }
+
+  /// The rows below titles and headings.
+  func values() throws(DocumentFault) -> TableRows {
+    var rows = try rows()
+    var above = rowsAbove
+    while above > 0, let row = try rows.next() {
+      if !row.isEmpty { above -= 1 }
+    }
+    return rows
   }
 
   /// The forms that a text may have; none for a text that is no table.
@@ -31,7 +75,7 @@ struct TableForm: Sendable {
       let isTab = separator == UInt8(ascii: "\t")
       for columns in isTab ? try columnsWithTabs(source) : try columns(source, separator)
       where columns <= columnsMax {
-        var form = TableForm(source: source, separator: separator, columns: columns)
+        var form = TableForm(source, separator: separator, columns: columns)
         form.notes = ColumnNotes(today: today)
         if !isTab {
           form.notes.add(

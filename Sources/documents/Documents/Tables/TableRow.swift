@@ -1,5 +1,5 @@
 /// A row of a table: the texts of its cells, made when they are asked for.
-struct TableRow {
+struct TableRow: Sendable {
   private static let quote = UInt8(ascii: "\"")
   /// What people call a row that adds up others.
   private static let sums: Set = [
@@ -10,6 +10,10 @@ struct TableRow {
   let line: Int
   /// Whether it ends inside quotes: then the next line belongs to its last cell.
   private(set) var isOpen = false
+  /// The name of its sheet; `nil` in a text.
+  private(set) var sheet: String?
+  /// By column.
+  private(set) var flaws: [Int: Flaw] = [:]
   private var bytes: [UInt8]
   /// Where each cell ends; one byte is between two cells.
   private var ends: [Int]
@@ -45,6 +49,22 @@ struct TableRow {
     self.isOpen = isInside
   }
 
+  /// A row of a sheet, whose cells lie anywhere in `text`.
+  init(line: Int, of sheet: String, cells: [Range<Int>], in text: [UInt8], flaws: [Int: Flaw]) {
+    self.line = line
+    self.sheet = sheet
+    self.flaws = flaws
+    bytes = []
+    ends = []
+    bytes.reserveCapacity(text.count + cells.count)
+    ends.reserveCapacity(cells.count)
+    for cell in cells {
+      bytes += text[cell]
+      ends.append(bytes.count)
+      bytes.append(0)
+    }
+  }
+
   var count: Int { ends.count }
 
   var bytesCount: Int { bytes.count }
@@ -54,7 +74,9 @@ struct TableRow {
   subscript(column: Int) -> String? {
     guard ends.indices.contains(column) else { return nil }
     let start = column == 0 ? 0 : ends[column - 1] + 1
-    let text = Self.text(of: bytes[start..<ends[column]]).withoutSpaceAround
+    let cell = bytes[start..<ends[column]]
+    let text = (sheet == nil ? Self.text(of: cell) : String(decoding: cell, as: UTF8.self))
+      .withoutSpaceAround
     return text.isNothing ? nil : text
   }
 
@@ -73,6 +95,18 @@ struct TableRow {
   var isSum: Bool {
     guard let first = texts(most: 1).first else { return false }
     return Self.sums.contains(first.filter { $0.isLetter || $0.isNumber }.lowercased())
+  }
+
+  /// Replaces a cell of a sheet's row.
+  mutating func set(_ column: Int, to text: String, flaw: Flaw?) {
+    while ends.count <= column {
+      ends.append(bytes.count)
+      bytes.append(0)
+    }
+    let cell = (column == 0 ? 0 : ends[column - 1] + 1)..<ends[column]
+    bytes.replaceSubrange(cell, with: text.utf8)
+    for later in column..<ends.count { ends[later] += text.utf8.count - cell.count }
+    flaws[column] = flaw
   }
 
   /// Takes the next line as the rest of the last cell and what follows it.

@@ -14,6 +14,9 @@ public struct Note: Hashable, Sendable, CustomStringConvertible {
     self.meaning = meaning
   }
 
+  /// The value, cut if it is long.
+  package var shownValue: String { DocumentFault.clipped(value) }
+
   /// One line for people, with a long value cut.
   public var description: String {
     value.isEmpty

@@ -157,5 +157,5 @@ struct XMLReader: ~Copyable {
   }
 
   /// libxml2 must be set up once, before threads use it; a static constant is set up once.
-  private static let library: Void = xmlInitParser()
+  static let library: Void = xmlInitParser()
 }

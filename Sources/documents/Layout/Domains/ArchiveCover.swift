@@ -11,8 +11,9 @@ enum ArchiveCover {
     "pages": "页数",
   ]
 
-  /// Reads a package, a transfer or a JSON object; any other file gets a remark instead.
+  /// Reads a form, a package, a transfer or a JSON object; any other file gets a remark instead.
   static func content(of file: [UInt8]) -> Outline {
+    if let form = ArchiveForm(recorded: file) { return form.outline }
     if case .object(let entry) = JSONValue(file) {
       return Outline().with("file", .group(outline(entry)))
     }

@@ -73,7 +73,15 @@ extension PrintedForm {
       {"title": "输血", "fields": "transfusions", "frame": "grid"},
       {"title": "医疗收费信息", "fields": "charges", "frame": "grid"},
       {"title": "基金支付", "fields": "settlement.funds", "frame": "grid"},
-      {"title": "费用分担", "fields": "settlement.shares", "across": 3, "frame": "grid"}]}
+      {"title": "费用分担", "fields": "settlement.shares", "across": 3, "frame": "grid"},
+      {"title": "费用明细", "each": "feeLines", "frame": "grid", "cells": [
+        {"head": "项目名称", "text": "{name}", "width": 9},
+        {"head": "医疗目录编码", "text": "{code}", "width": 9, "size": 2.6},
+        {"head": "类别", "text": "{charge}", "width": 4},
+        {"head": "等级", "text": "{grade}", "width": 2},
+        {"head": "数量", "text": "{quantity}", "width": 2, "align": "right"},
+        {"head": "单价", "text": "{price}", "width": 3, "align": "right"},
+        {"head": "金额", "text": "{amount}", "width": 4, "align": "right"}]}]}
     """#
 
   private static let archiveStyle = #"""
@@ -87,6 +95,12 @@ extension PrintedForm {
         {"text": "{key}", "qr": 18, "align": "right"}]},
       {"when": "remark", "frame": "box", "cells": [{"text": "{remark}"}]},
       {"title": "著录信息", "fields": "file", "across": 2, "frame": "grid"},
+      {"title": "参保人", "fields": "person", "across": 2, "frame": "grid"},
+      {"title": "参保信息", "fields": "enrolments", "frame": "grid"},
+      {"title": "缴费记录", "fields": "contributions", "frame": "grid"},
+      {"title": "社保转移记录", "fields": "transfers", "frame": "grid"},
+      {"title": "参保信息变更", "fields": "changes", "frame": "grid"},
+      {"title": "其他信息", "fields": "further", "across": 2, "frame": "grid"},
       {"title": "文件目录", "each": "files", "frame": "grid", "cells": [
         {"head": "档号", "text": "{code}", "width": 2},
         {"head": "责任者", "text": "{author}", "width": 2},

@@ -5,11 +5,13 @@ internal import Documents
 enum PrintedForm: String {
   case invoice, settlement, archive
 
-  /// The values in a record's main file; `nil` if it is of another kind.
-  func content(of file: [UInt8], _ invoices: InvoiceParser) -> Outline? {
-    switch self {
+  /// The values in a record's main file, with the fee lines of a further one; `nil` if it is of
+  /// another kind.
+  func content(of files: [[UInt8]], _ invoices: InvoiceParser) -> Outline? {
+    guard let file = files.first else { return nil }
+    return switch self {
     case .invoice: Self.invoice(file, invoices)
-    case .settlement: Self.settlement(file)
+    case .settlement: Self.settlement(file).map { Self.addingFeeLines(to: $0, from: files) }
     case .archive: ArchiveCover.content(of: file)
     }
   }
@@ -48,6 +50,22 @@ enum PrintedForm: String {
     }
     let stars = String(repeating: "*", count: number.count - 10)
     return "\(number.prefix(6))\(stars)\(number.suffix(4))"
+  }
+
+  /// The newest fee lines count.
+  private static func addingFeeLines(to outline: Outline, from files: [[UInt8]]) -> Outline {
+    let later = files.dropFirst().reversed().lazy.compactMap { file -> Outline.Value? in
+      guard case .text = FileForm(file) else { return nil }
+      return (try? FileReader().read(ByteSource(file)))?.content.outline?["feeLines"]
+    }
+    guard case .list(let lines) = later.first ?? outline.value(at: "settlement.feeLines") else {
+      return outline
+    }
+    let named = lines.map { line in
+      line.with("name", line["name"] ?? line["ownName"] ?? .text(""))
+        .with("code", line["code"] ?? line["listCode"] ?? line["ownCode"] ?? .text(""))
+    }
+    return outline.with("feeLines", .list(named))
   }
 
   private static func settlement(_ file: [UInt8]) -> Outline? {

@@ -128,6 +128,8 @@ extension WireSettings: WireMessage {
     while let value = reader.string(7, evenEmpty: true) { self.safeguards.append(value) }
     while let value = reader.string(8, evenEmpty: true) { self.lifted.append(value) }
     while let value = reader.message(9, WireCustodian.self) { self.custodians.append(value) }
+    if let value = reader.bool(10) { self.trial = value }
+    while let value = reader.message(11, WireProvider.self) { self.providers.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -140,6 +142,22 @@ extension WireSettings: WireMessage {
     for value in self.safeguards { writer.string(7, value, evenEmpty: true) }
     for value in self.lifted { writer.string(8, value, evenEmpty: true) }
     for value in self.custodians { writer.message(9, value) }
+    writer.bool(10, self.trial)
+    for value in self.providers { writer.message(11, value) }
+  }
+}
+
+extension WireProvider: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.string(2) { self.suite = value }
+    if let value = reader.data(3) { self.signingKey = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.string(2, self.suite)
+    writer.data(3, self.signingKey)
   }
 }
 
@@ -198,6 +216,8 @@ extension WireRegister: WireMessage {
     if let value = reader.string(3) { self.organisation = value }
     if let value = reader.data(4) { self.chain = value }
     if let value = reader.string(5) { self.place = value }
+    if let value = reader.string(6) { self.through = value }
+    if let value = reader.data(7) { self.hub = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -206,6 +226,8 @@ extension WireRegister: WireMessage {
     writer.string(3, self.organisation)
     writer.data(4, self.chain)
     writer.string(5, self.place)
+    writer.string(6, self.through)
+    writer.data(7, self.hub)
   }
 }
 

@@ -236,6 +236,31 @@ public nonisolated struct WireSettings: Sendable {
   /// a change replaces the entries of these organisations
   public var custodians: [WireCustodian] = []
 
+  /// a chain for trials; only its genesis says so
+  public var trial: Bool = false
+
+  /// a change replaces the entries of these names
+  public var providers: [WireProvider] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A service that checks identities, and whose signed outcomes count on this chain.
+public nonisolated struct WireProvider: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var name: String = String()
+
+  /// of its key: sm, intl or nist
+  public var suite: String = String()
+
+  /// empty only in a change: it withdraws the provider
+  public var signingKey: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -327,6 +352,12 @@ public nonisolated struct WireRegister: Sendable {
 
   /// name of a place without a chain that must agree to each use of them
   public var place: String = String()
+
+  /// From version 2 of the rules on, both or neither.
+  public var through: String = String()
+
+  /// the chain at that channel's other end
+  public var hub: Data = Data()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -913,7 +944,7 @@ nonisolated extension WireRoster: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Settings"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}heartbeat_ms\0\u{3}block_calls\0\u{3}block_bytes\0\u{3}pool_transactions_per_member\0\u{3}pool_bytes_per_member\0\u{3}rules_version\0\u{1}safeguards\0\u{1}lifted\0\u{1}custodians\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}heartbeat_ms\0\u{3}block_calls\0\u{3}block_bytes\0\u{3}pool_transactions_per_member\0\u{3}pool_bytes_per_member\0\u{3}rules_version\0\u{1}safeguards\0\u{1}lifted\0\u{1}custodians\0\u{1}trial\0\u{1}providers\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -930,6 +961,8 @@ nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 7: try { try decoder.decodeRepeatedStringField(value: &self.safeguards) }()
       case 8: try { try decoder.decodeRepeatedStringField(value: &self.lifted) }()
       case 9: try { try decoder.decodeRepeatedMessageField(value: &self.custodians) }()
+      case 10: try { try decoder.decodeSingularBoolField(value: &self.trial) }()
+      case 11: try { try decoder.decodeRepeatedMessageField(value: &self.providers) }()
       default: break
       }
     }
@@ -963,6 +996,12 @@ nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if !self.custodians.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.custodians, fieldNumber: 9)
     }
+    if self.trial != false {
+      try visitor.visitSingularBoolField(value: self.trial, fieldNumber: 10)
+    }
+    if !self.providers.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.providers, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -976,6 +1015,48 @@ nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.safeguards != rhs.safeguards {return false}
     if lhs.lifted != rhs.lifted {return false}
     if lhs.custodians != rhs.custodians {return false}
+    if lhs.trial != rhs.trial {return false}
+    if lhs.providers != rhs.providers {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireProvider: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Provider"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}suite\0\u{3}signing_key\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.suite) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.signingKey) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.suite.isEmpty {
+      try visitor.visitSingularStringField(value: self.suite, fieldNumber: 2)
+    }
+    if !self.signingKey.isEmpty {
+      try visitor.visitSingularBytesField(value: self.signingKey, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: WireProvider, rhs: WireProvider) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.suite != rhs.suite {return false}
+    if lhs.signingKey != rhs.signingKey {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1123,7 +1204,7 @@ nonisolated extension WireRegisters: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension WireRegister: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Register"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}prefix\0\u{1}organisation\0\u{1}chain\0\u{1}place\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}prefix\0\u{1}organisation\0\u{1}chain\0\u{1}place\0\u{1}through\0\u{1}hub\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1136,6 +1217,8 @@ nonisolated extension WireRegister: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 3: try { try decoder.decodeSingularStringField(value: &self.organisation) }()
       case 4: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.place) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.through) }()
+      case 7: try { try decoder.decodeSingularBytesField(value: &self.hub) }()
       default: break
       }
     }
@@ -1157,6 +1240,12 @@ nonisolated extension WireRegister: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if !self.place.isEmpty {
       try visitor.visitSingularStringField(value: self.place, fieldNumber: 5)
     }
+    if !self.through.isEmpty {
+      try visitor.visitSingularStringField(value: self.through, fieldNumber: 6)
+    }
+    if !self.hub.isEmpty {
+      try visitor.visitSingularBytesField(value: self.hub, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1166,6 +1255,8 @@ nonisolated extension WireRegister: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.organisation != rhs.organisation {return false}
     if lhs.chain != rhs.chain {return false}
     if lhs.place != rhs.place {return false}
+    if lhs.through != rhs.through {return false}
+    if lhs.hub != rhs.hub {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -1,0 +1,156 @@
+/// A bank's answer as a table with headings, as online banking exports it.
+enum PaymentTable {
+  private static let number: TableColumn = TableColumn("序号", "明细序号", "no")
+  private static let batch: TableColumn = TableColumn("批次号", "批次编号", "batch")
+  private static let account: TableColumn = TableColumn("收款账号", "账号", "account")
+  private static let name: TableColumn = TableColumn("收款人", "户名", "name")
+  private static let amount: TableColumn = TableColumn("金额", "amount")
+  private static let currency: TableColumn = TableColumn("币种", "currency")
+  private static let purpose: TableColumn = TableColumn("用途", "摘要", "附言", "purpose")
+  // No name of a result, code or reason goes before another: all such columns are read.
+  private static let result: TableColumn = TableColumn(
+    "处理结果", "结果", "状态", "交易结果", "支付结果", "付款结果", "代发结果", "处理状态", "交易状态", "支付状态", "付款状态", "result",
+    "status")
+  private static let isPaid: TableColumn = TableColumn("是否成功")
+  private static let reference: TableColumn = TableColumn("业务编号", "进账单号", "payment")
+  private static let code: TableColumn = TableColumn(
+    "返回码", "返回代码", "结果代码", "结果码", "响应码", "状态码", "错误码", "code")
+  private static let reason: TableColumn = TableColumn(
+    "原因", "失败原因", "退票原因", "返回信息", "错误信息", "结果描述", "结果说明", "reason")
+  private static let columns: [TableColumn] = [
+    number, batch, reference, account, name, amount, currency, purpose, result, isPaid, code,
+    reason,
+  ]
+
+  /// Parts of the headings of unread columns: those whose value speaks against a success, and
+  /// those whose zero or no does.
+  private static let failureHints: [String] = ["退", "冲", "撤", "失败"]
+  private static let successHints: [String] = ["成功", "到账", "入账", "实付"]
+
+  /// Banks may list what was paid and what failed on sheets of their own.
+  /// - Returns: `nil` for a file without such a table.
+  static func batch(in file: TableFile, _ notes: inout Notes) throws(DocumentFault) -> PaymentBatch?
+  {
+    let found = try HeadedTable.all(in: file, columns: columns) { present in
+      present.isSuperset(of: [account, amount])
+        && !present.isDisjoint(with: [result, isPaid, code])
+    }
+    guard !found.tables.isEmpty else { return nil }
+    var batch = PaymentBatch()
+    for table in found.tables {
+      let part = try self.batch(in: table, &notes)
+      guard found.tables.count > 1 else {
+        batch = part
+        break
+      }
+      try take(part.number, of: table.form.sheet?.name ?? "", into: &batch)
+      for var payment in part.payments {
+        payment.number = "\(batch.payments.count + 1)"
+        batch.payments.append(payment)
+      }
+    }
+    for note in found.notes { notes.add(note) }
+    return batch
+  }
+
+  private static func batch(
+    in table: HeadedTable, _ notes: inout Notes
+  ) throws(DocumentFault) -> PaymentBatch {
+    try table.needAtMostOne(of: [number, Self.batch, reference, account, name, amount, currency])
+    var batch = PaymentBatch()
+    var rows = try table.rows()
+    while let row = try rows.next() {
+      if !row.isSum {
+        try add(row, to: &batch)
+      } else if row.isTotal {
+        batch.total = try row.amount(amount)
+      }
+    }
+    readTitles(table.titles, into: &batch)
+    for note in table.notes + rows.notes { notes.add(note) }
+    try batch.settle(&notes)
+    return batch
+  }
+
+  private static func take(
+    _ number: String?, of place: String, into batch: inout PaymentBatch
+  ) throws(DocumentFault) {
+    guard let number else { return }
+    if let first = batch.number, first != number {
+      throw .contradictory("批次号", ("the first row", first), (place, number))
+    }
+    batch.number = number
+  }
+
+  private static func add(_ row: HeadedRow, to batch: inout PaymentBatch) throws(DocumentFault) {
+    guard batch.payments.count < PaymentText.paymentsMax else {
+      throw .expandsTooFar("table", what: "too many payments", limit: "\(PaymentText.paymentsMax)")
+    }
+    try row.checkCurrency(currency)
+    try take(row.name(Self.batch), of: row.place, into: &batch)
+    var payment = Payment()
+    let stated = try row.code(number).map { String($0.drop { $0 == "0" }) }
+    payment.number = stated ?? "\(batch.payments.count + 1)"
+    // An export that was filtered or sorted counts its own rows.
+    payment.mayCountRows = true
+    payment.reference = try row.name(reference)
+    let written = try row.need(account, row.name(account))
+    payment.account = BankOrder.account(written) ?? written
+    payment.name = try row.text(name)
+    payment.amount = try row.need(amount, row.amount(amount))
+    payment.purpose = try row.text(purpose)
+    payment.reason = try row.text(reason)
+    try readResult(of: row, into: &payment)
+    batch.payments.append(payment)
+  }
+
+  /// Only the columns of results, codes and reasons decide. A row without a result waits.
+  private static func readResult(of row: HeadedRow, into payment: inout Payment)
+    throws(DocumentFault)
+  {
+    let codes = try row.texts(code)
+    let results = try row.texts(result) + row.texts(isPaid).map(words)
+    payment.status = .pending
+    payment.result = (codes + results).first
+    payment.remarks = try codes + results + row.texts(reason)
+    // A lone 0 means failed as often as paid.
+    let meanings = Set((codes + results).filter { $0 != "0" }.compactMap(PaymentText.meaning))
+    payment.stated = meanings.count > 1 ? .pending : meanings.first
+    payment.objection = results.first {
+      PaymentText.meaning(of: $0) != .paid && BankWords([$0], quoting: []).success == nil
+    }
+    payment.asides = try row.texts(purpose)
+    for place in row.headings.unread {
+      guard let text = row.row[place] else { continue }
+      let heading = row.headings.texts[place]
+      let isNo = Bool(written: text) == false || ["无", "-"].contains(text)
+      if (isNo ? successHints : failureHints).contains(where: { heading.contains($0) }) {
+        payment.objection = payment.objection ?? "\(heading) \(text)"
+      }
+      payment.asides.append(text)
+    }
+  }
+
+  /// The answer to 是否成功. A payment that has not succeeded yet need not have failed.
+  private static func words(for flag: String) -> String {
+    Bool(written: flag) == true ? "成功" : flag
+  }
+
+  /// Takes `批次号：PC-1` from above the table, or the first line of the order that is answered.
+  private static func readTitles(_ titles: [TableRow], into batch: inout PaymentBatch) {
+    for cells in titles.map({ $0.texts() }) where batch.number == nil {
+      let words = cells.joined(separator: " ").split { $0.isWhitespace || "：:".contains($0) }
+      if let label = words.firstIndex(where: { Self.batch.names.contains(String($0)) }) {
+        batch.number = words.dropFirst(label + 1).first.flatMap { CodeText.read(String($0)) }
+      } else if cells.count == 5, let count = Int(cells[3]), let total = Fen(yuan: cells[4]),
+        let day = WrittenDate(cells[1])
+      {
+        batch.number = cells[0]
+        batch.date = day.date
+        batch.account = cells[2]
+        batch.count = count
+        batch.total = total
+      }
+    }
+  }
+}

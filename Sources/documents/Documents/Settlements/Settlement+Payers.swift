@@ -1,0 +1,117 @@
+// Each payer's amount, however a platform spreads it over the shares and the list of funds.
+
+extension FundShare {
+  enum Payer {
+    case pool, otherFund, account, institution
+  }
+
+  /// Provinces divide a national code by its last two digits.
+  var payer: Payer {
+    let code = fund ?? ""
+    if code.hasPrefix("3101") || code.hasPrefix("3901") { return .pool }
+    if code.hasPrefix("3102") { return .account }
+    return ["999996", "999997"].contains(code) ? .institution : .otherFund
+  }
+}
+
+extension Settlement {
+  /// Whether it reverses a settlement. The flag alone does not tell, unless no money moved.
+  package var reverses: Bool {
+    let total = shares.total ?? .zero
+    let namesOther = reversed != nil && reversed != id
+    return total < .zero || isOfReversalCall || isReversal == true && (namesOther || total == .zero)
+  }
+
+  /// The part of the basic insurance's pooled fund, as a share or among the funds; `nil` if the
+  /// message leaves that open.
+  package var pooledFund: Fen? {
+    if let pooled = shares.pooled { return pooled }
+    let lines = funds.filter { [.pool, .otherFund].contains($0.payer) && $0.amount != .zero }
+    if !lines.isEmpty {
+      guard lines.allSatisfy({ $0.fund != nil && ($0.amount != nil || $0.payer != .pool) }) else {
+        return nil
+      }
+      return amounts(of: [.pool]).sum.fen
+    }
+    return shares.fund == .zero || shares.fund == nil && isAccountedFor ? .zero : nil
+  }
+
+  /// The label of a share that the message leaves out, and that need not be zero.
+  package var unstatedShare: String? {
+    if pooledFund == nil { return "统筹基金支付" }
+    if isAccountedFor { return nil }
+    return shares.cash == nil ? "个人现金支付" : shares.account == nil ? "个人账户支出" : nil
+  }
+
+  func amounts(of payers: [FundShare.Payer]) -> [Fen] {
+    funds.filter { payers.contains($0.payer) }.compactMap(\.amount)
+  }
+
+  /// Lines with a province's own code that each repeat another share, and without which the list
+  /// makes the stated sum of the funds.
+  func sharesAmongFunds(beside stated: Fen) -> [FundShare]? {
+    var unknown = funds.filter { $0.payer == .otherFund && CodeList.funds[$0.fund ?? ""] == nil }
+    var repeats: [FundShare] = []
+    let others = [
+      shares.account, shares.familyAccount, shares.wallet, shares.cash, shares.institution,
+      shares.institutionOfUncovered,
+    ]
+    for case let share? in others where share != .zero {
+      guard let place = unknown.firstIndex(where: { $0.amount == share }) else { continue }
+      repeats.append(unknown.remove(at: place))
+    }
+    let listed = amounts(of: [.pool, .otherFund]).sum
+    return repeats.subsets.first { ($0.compactMap(\.amount) + [stated]).sum == listed }
+  }
+
+  /// The amounts that the account and the institution's share lack for the total to be right.
+  var sharesStatedElsewhere: [(slot: WritableKeyPath<SettlementShares, Fen?>, amount: Fen)] {
+    guard let total = shares.total, let fund = shares.fund, let cash = shares.cash else {
+      return []
+    }
+    let borne = amounts(of: [.institution]).sum.fen
+    let candidates: [(slot: WritableKeyPath<SettlementShares, Fen?>, amount: Fen?)] = [
+      (\.institution, shares.institutionOfUncovered),
+      (\.institution, (shares.institution ?? .zero) == .zero ? borne : nil),
+      (\.account, shares.account == nil ? amounts(of: [.account]).sum.fen : nil),
+    ]
+    let known = [fund, cash, shares.account, shares.institution].compactMap(\.self)
+    let found = candidates.compactMap { slot, amount in amount.map { (slot: slot, amount: $0) } }
+    return found.subsets.first { makes(total, known + $0.map(\.amount)) } ?? []
+  }
+
+  /// Whether the shares that are stated leave nothing of the total.
+  private var isAccountedFor: Bool {
+    let funds = shares.fund.map { [$0] } ?? [shares.pooled, shares.other].compactMap(\.self)
+    let parts = funds + [shares.account, shares.cash, shares.institution].compactMap(\.self)
+    return shares.total.map { makes($0, parts) } ?? false
+  }
+
+  private func makes(_ total: Fen, _ parts: [Fen]) -> Bool {
+    [shares.familyAccount, shares.wallet].compactMap(\.self).subsets.contains {
+      (parts + $0).sum == DecimalNumber(total)
+    }
+  }
+}
+
+extension SumRule {
+  /// The rule with only those of the ambiguous amounts that this content counts beside the others.
+  func fitted(to content: Content) -> SumRule {
+    let beside = ambiguous.subsets.first { extra in
+      (parts + optional + extra).compactMap { content[keyPath: $0] }.sum
+        == content[keyPath: total].map { DecimalNumber($0) }
+    }
+    return SumRule(total, is: parts, optional: optional + (beside ?? []))
+  }
+}
+
+extension [Fen] {
+  fileprivate var sum: DecimalNumber { reduce(.zero) { $0 + DecimalNumber($1) } }
+}
+
+extension Array {
+  /// The empty one first. For the few shares of a settlement only: there are 2ⁿ.
+  fileprivate var subsets: [[Element]] {
+    reduce([[]]) { subsets, element in subsets + subsets.map { $0 + [element] } }
+  }
+}

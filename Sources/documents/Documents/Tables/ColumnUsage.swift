@@ -1,0 +1,80 @@
+/// The names that provinces, hospitals and banks give a column beside its own.
+struct ColumnUsage: Sendable {
+  /// Further names, the likeliest first. A column with one of its own names goes before them.
+  let names: [String]
+  /// Parts of a heading that look like this column, without being sure to mean it.
+  let hints: [String]
+  let measure: TableColumn.Measure?
+
+  /// Takes names and hints with `|` between them.
+  init(_ names: String, hints: String = "", _ measure: TableColumn.Measure? = nil) {
+    self.names = names.split(separator: "|").map(String.init)
+    self.hints = hints.split(separator: "|").map(String.init)
+    self.measure = measure
+  }
+
+  /// By the usual name of each column.
+  static let all: [String: ColumnUsage] = [
+    // Catalogues.
+    "目录编码": ColumnUsage(
+      "医疗目录编码|医保编码|医保代码|国家医保编码|国家医保代码|国家编码|国家码|医保药品代码|医保药品编码|"
+        + "国家医保药品代码|国家医保药品编码|国家药品代码|药品代码|药品编码|医用耗材代码|医保耗材代码|耗材代码|耗材编码|医疗服务项目代码|"
+        + "医疗服务项目编码|国家项目代码|项目代码|项目编码|目录代码|code", hints: "编码|代码"),
+    "名称": ColumnUsage(
+      "目录名称|医保目录名称|医疗目录名称|药品名称|医保药品名称|医疗服务项目名称|项目名称|耗材名称|"
+        + "医保名称|单件产品名称|产品名称|name"),
+    "通用名": ColumnUsage("通用名称|药品通用名|药品通用名称|医保通用名"),
+    "剂型": ColumnUsage("注册剂型|医保剂型|药品剂型"),
+    "规格": ColumnUsage("注册规格|药品规格|规格型号"),
+    "计价单位": ColumnUsage("最小计价单位"),
+    "生产企业": ColumnUsage("生产企业名称|生产厂家|药品企业|耗材企业"),
+    "收费项目等级": ColumnUsage(
+      "甲乙类|甲乙丙类|甲乙丙|甲乙类别|甲乙分类|甲乙类标识|甲乙类标志|医保甲乙类|医保类别|医保分类|"
+        + "医保等级|医保属性|医保支付类别|支付类别|报销类别|目录等级|项目等级|费用等级|收费等级|grade|class",
+      hints: "甲乙|等级|类别|分类|grade|class", .grade),
+    "自付比例": ColumnUsage(
+      "先自付比例|先行自付比例|首先自付比例|首自付比例|首付比例|个人自付比例|个人先自付比例|"
+        + "个人先行自付比例|个人首先自付比例|乙类自付比例|乙类先自付比例|乙类先行自付比例|自负比例|"
+        + "先行自负比例|个人自负比例|自理比例|个人自理比例|selfpaidshare",
+      hints: "比例|比率|自付|自负|自理|先付|负担|selfpa|share", .share),
+    "定价上限金额": ColumnUsage(
+      "限价|最高限价|医保限价|定价上限|支付限价|最高支付限价|pricelimit",
+      hints: "限价|限额|上限|支付标准|支付价|类价|级价|最高价|limit", .yuan),
+    "开始日期": ColumnUsage(
+      "开始时间|起始日期|生效日期|生效时间|启用日期|执行日期|执行时间|参保日期|参保时间",
+      hints: "开始|生效|起始", .period),
+    "结束日期": ColumnUsage(
+      "结束时间|截止日期|截止时间|终止日期|终止时间|失效日期|失效时间|停用日期|停保日期|作废日期|废止日期|有效期至",
+      hints: "结束|失效|截止|终止|有效期|作废|废止", .period),
+    "有效标志": ColumnUsage("是否有效|有效标识|状态|启用状态|是否启用", hints: "停用|启用", .period),
+    // Settlements.
+    "结算ID": ColumnUsage("结算编号|结算流水号|医保结算ID|结算号"),
+    "就诊ID": ColumnUsage("就诊编号|就诊流水号|医保就诊ID"),
+    "人员编号": ColumnUsage("个人编号|医保人员编号"),
+    "医疗费总额": ColumnUsage("医疗费用总额|医疗总费用|费用总额|总费用", .yuan),
+    "基金支付总额": ColumnUsage("基金支付|基金支付合计|医保基金支付总额|医保基金支付", hints: "基金", .yuan),
+    "个人账户支出": ColumnUsage("个人账户支付|个人帐户支出|个账支付|个账支出|账户支付", hints: "账户|个账", .yuan),
+    "退费结算": ColumnUsage("退费结算标志|退费标志|是否退费", hints: "退费|撤销|状态"),
+    // Payments.
+    "进账单号": ColumnUsage("进帐单号|拨付单号|支付单号|付款单号"),
+    "受理单号": ColumnUsage("受理编号|受理号|申报单号|申报编号|报销单号"),
+    "收款人": ColumnUsage("收款户名|收款人户名|收款人姓名|收款人名称|收款账户名称|收款方名称|账户名称|开户名|姓名"),
+    "收款账号": ColumnUsage(
+      "收款人账号|收款帐号|收款方账号|收款账户|收款卡号|银行账号|对方账号|银行卡号|卡号|帐号", hints: "账号|卡号"),
+    "金额": ColumnUsage("支付金额|付款金额|交易金额|转账金额|实付金额|实发金额|代发金额|报销金额", hints: "金额", .yuan),
+    "原进账单号": ColumnUsage("原进帐单号|原拨付单号"),
+    "币种": ColumnUsage("币别|货币"),
+    // Claims and enrolments.
+    "身份证号": ColumnUsage("身份证号码|公民身份号码|证件号码|证件号|身份证|社会保障号码", hints: "证件|身份"),
+    "登记类别": ColumnUsage("名单类别|名单类型|类别", hints: "名单"),
+    "业务类别": ColumnUsage("业务类型|报销类型|申报类型"),
+    "险种": ColumnUsage("险种类型|参保险种"),
+    "统筹区": ColumnUsage("统筹区划|统筹区代码|统筹区编码|医保区划|参保地|参保地区划|区划代码"),
+    "申请日期": ColumnUsage("申报日期|受理日期|日期"),
+    "所属期": ColumnUsage("费款所属期|所属月份|结算月份"),
+    "医疗机构": ColumnUsage("医疗机构代码|医疗机构编码|定点医药机构编号"),
+    "费用总额": ColumnUsage("医疗费总额|医疗费用总额|总费用", hints: "总额|总费", .yuan),
+    "申请金额": ColumnUsage("申报金额|申请报销金额", hints: "金额", .yuan),
+    "票据": ColumnUsage("电子票据", hints: "票据|发票"),
+  ]
+}

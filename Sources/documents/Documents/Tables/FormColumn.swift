@@ -1,0 +1,25 @@
+/// A column of a table that people fill in, as its template shows it.
+package struct FormColumn: Sendable {
+  package enum Content: Sendable {
+    case text, yuan, date
+  }
+
+  /// The template's sheet that explains the columns.
+  package static let guideSheet: String = "填写说明"
+
+  package let column: TableColumn
+  package let content: Content
+  /// Whether no table can do without it.
+  package let isNeeded: Bool
+  /// Says what to write, in the language of the headings.
+  package let guidance: String
+
+  package init(
+    column: TableColumn, content: Content = .text, isNeeded: Bool = false, guidance: String
+  ) {
+    self.column = column
+    self.content = content
+    self.isNeeded = isNeeded
+    self.guidance = guidance
+  }
+}

@@ -1,0 +1,173 @@
+/// A row of a `HeadedTable`. Each value is `nil` for an empty cell, and a fault names its cell.
+package struct HeadedRow {
+  let row: TableRow
+  let headings: Headings
+
+  /// Such as `line 7`, or `sheet 明细, row 7`.
+  package var place: String { row.place }
+
+  /// Whether it adds up other rows.
+  package var isSum: Bool { row.isSum }
+
+  /// Whether it adds up all rows, and not those of a page or a group.
+  package var isTotal: Bool {
+    isSum
+      && row.texts(most: 1).allSatisfy { text in
+        !["小", "本页", "累", "sub"].contains(where: text.lowercased().hasPrefix)
+      }
+  }
+
+  /// The values of the columns that are read.
+  package func outline(of columns: [FormColumn]) throws(DocumentFault) -> Outline {
+    var outline = Outline()
+    for form in columns {
+      let text =
+        switch form.content {
+        case .text: try name(form.column)
+        case .yuan: try amount(form.column)?.description
+        case .date: try date(form.column)?.description
+        }
+      outline.add(form.column.names.last ?? "", form.column.label, text.map { .text($0) })
+    }
+    return outline
+  }
+
+  package func text(_ column: TableColumn) throws(DocumentFault) -> String? {
+    guard let place = headings[column].first else { return nil }
+    return try row.value(at: place, named: headings.texts[place])
+  }
+
+  /// The texts of all of the table's columns that could be this one.
+  func texts(_ column: TableColumn) throws(DocumentFault) -> [String] {
+    try headings[column].map { place throws(DocumentFault) in
+      try row.value(at: place, named: headings.texts[place])
+    }.compactMap(\.self)
+  }
+
+  /// Refuses another currency than yuan.
+  package func checkCurrency(_ column: TableColumn) throws(DocumentFault) {
+    guard let unit = try text(column), !Payment.isYuan(unit) else { return }
+    throw .otherUnit(place: place(of: column), value: unit)
+  }
+
+  /// A value that the row must have.
+  package func need<Value>(_ column: TableColumn, _ value: Value?) throws(DocumentFault) -> Value {
+    if let value { return value }
+    let place = place(of: column)
+    throw DocumentFault(
+      code: "document.value_missing", place: place, value: "nothing",
+      description: "The table has no \(column.label) at \(place).",
+      remedy: "Fill in the \(column.label) of this row.")
+  }
+
+  /// A number that names something, with all its digits.
+  package func code(_ column: TableColumn) throws(DocumentFault) -> String? {
+    guard let text = try text(column) else { return nil }
+    guard let code = CodeText.read(text) else { throw .unlikeCode(text, at: place(of: column)) }
+    return code
+  }
+
+  /// A number that may have Chinese characters, such as 琼医保〔2025〕1号.
+  package func name(_ column: TableColumn) throws(DocumentFault) -> String? {
+    guard let text = try text(column) else { return nil }
+    guard !CodeText.isShortened(text) else { throw .unlikeCode(text, at: place(of: column)) }
+    return text
+  }
+
+  /// Several texts in one cell.
+  package func list(_ column: TableColumn) throws(DocumentFault) -> [String] {
+    try text(column)?.split { $0.isWhitespace || ",;，；、".contains($0) }.map(String.init) ?? []
+  }
+
+  package func amount(_ column: TableColumn) throws(DocumentFault) -> Fen? {
+    guard let text = try text(column) else { return nil }
+    // Capitals such as 壹万元 are yuan; digits before 万 are not.
+    let isScaled = text.contains("万") && text.withoutWideLetters.utf8.contains(where: \.isDigit)
+    guard !isScaled, !text.contains(where: { $0.isCurrencySymbol && !"¥￥".contains($0) }) else {
+      throw .otherUnit(place: place(of: column), value: text)
+    }
+    guard let fen = Fen(yuan: text) else {
+      throw .malformedAmount(place: place(of: column), value: text)
+    }
+    return fen
+  }
+
+  package func date(_ column: TableColumn) throws(DocumentFault) -> CalendarDate? {
+    guard let text = try text(column) else { return nil }
+    guard let date = WrittenDate(SerialDate.text(ofUnformatted: text) ?? text)?.date else {
+      throw .malformedDate(place: place(of: column), value: text)
+    }
+    return date
+  }
+
+  /// `202510`, `2025-10`, `2025年10月` or a day of the month, as the number `yyyymm`.
+  package func month(_ column: TableColumn) throws(DocumentFault) -> UInt32? {
+    guard let text = try text(column)?.withoutWideLetters else { return nil }
+    // A spreadsheet shows 2025.10 as 2025.1, which is not January.
+    let endings = text.contains(".") && text.count < 7 ? [] : ["", "01", "-01", "/01", ".01", "1日"]
+    let days = endings.lazy.filter { $0 != "01" || text.count == 6 && Int(text) != nil }
+      .compactMap { WrittenDate(text + $0)?.date }
+    guard let day = days.first else {
+      throw unknown(text, in: column, accepted: "a month, such as 202510")
+    }
+    return day.number / 100
+  }
+
+  /// The value whose name the cell has, in any case and width.
+  package func choice<Value>(
+    _ column: TableColumn, of choices: [(names: [String], value: Value)]
+  ) throws(DocumentFault) -> Value? {
+    guard let text = try text(column) else { return nil }
+    let key = FieldName.folded(text.withoutWideLetters.filter { !$0.isWhitespace })
+    if let choice = choices.first(where: { $0.names.contains { FieldName.folded($0) == key } }) {
+      return choice.value
+    }
+    throw unknown(
+      text, in: column, accepted: choices.compactMap(\.names.first).joined(separator: ", "))
+  }
+
+  /// The national code of an insurance (险种), which the cell may give by its name.
+  package func insurance(_ column: TableColumn) throws(DocumentFault) -> String? {
+    guard let text = try text(column) else { return nil }
+    if let code = CodeText.read(text) ?? Self.insurances[text] { return code }
+    throw unknown(text, in: column, accepted: "a code such as 310, or 职工医保, 居民医保 or 生育保险")
+  }
+
+  /// Provinces add codes of insurances, so one that is not national may be right or a slip.
+  package func note(onInsurance column: TableColumn) -> Note? {
+    guard let code = try? insurance(column), CodeList.insurances[code] == nil else { return nil }
+    return Note(place: place(of: column), value: code, meaning: "not a national code: check it")
+  }
+
+  /// The fault of a value that is none of those that a column accepts.
+  package func unknown(_ text: String, in column: TableColumn, accepted: String) -> DocumentFault {
+    .unknownValue(text, at: place(of: column), accepted: accepted)
+  }
+
+  func place(of column: TableColumn) -> String {
+    headings[column].first.map { row.place(of: $0, named: headings.texts[$0]) } ?? row.place
+  }
+
+  private static let insurances: [String: String] = [
+    "职工基本医疗保险": "310", "城镇职工基本医疗保险": "310", "职工医保": "310", "职工": "310",
+    "城乡居民基本医疗保险": "390", "城乡居民医保": "390", "居民医保": "390", "城乡居民": "390",
+    "居民": "390", "生育保险": "510", "生育": "510",
+  ]
+}
+
+extension DocumentFault {
+  static func unknownValue(_ text: String, at place: String, accepted: String) -> DocumentFault {
+    DocumentFault(
+      code: "table.unknown_value", place: place, value: text,
+      description: "\(place) has “\(clipped(text))”, which is not understood.",
+      remedy: "Write \(accepted).")
+  }
+
+  static func unlikeCode(_ text: String, at place: String) -> DocumentFault {
+    .malformedCode(
+      place: place, value: text,
+      allowed: CodeText.isShortened(text)
+        ? "all of its digits, in a cell formatted as text: a spreadsheet has shortened it"
+        : "1 to 64 letters, digits and signs of ASCII without spaces")
+  }
+}

@@ -1,0 +1,90 @@
+/// The sheets of an .xlsx or .xls file, with each cell as the text that a person sees in it.
+struct Workbook: Sendable {
+  struct Sheet: Sendable {
+    let name: String
+    /// The rows that have a value, in order.
+    let rows: [TableRow]
+    let notes: [Note]
+  }
+
+  /// The visible sheets that have a value.
+  private(set) var sheets: [Sheet] = []
+  /// Names the hidden sheets, which are not read.
+  private(set) var notes: [Note] = []
+
+  /// - Returns: `nil` for a file of another form.
+  static func read(_ bytes: [UInt8]) throws(DocumentFault) -> Workbook? {
+    if bytes.starts(with: CompoundFile.signature) { return try XLSFile.read(bytes) }
+    guard case .zip = FileForm(bytes) else { return nil }
+    return try XLSXFile.read(bytes)
+  }
+
+  mutating func add(_ sheet: Sheet) {
+    if !sheet.rows.isEmpty { sheets.append(sheet) }
+  }
+
+  mutating func add(hidden name: String) {
+    notes.append(Note(sheet: name, meaning: "hidden, and not read"))
+  }
+}
+
+/// Counts what a workbook costs: a small file can repeat one long text in millions of cells.
+final class WorkbookBudget {
+  static let sheetsMax: Int = 256
+  static let formatsMax: Int = 1 << 16
+  private static let growthMax: Int = 100
+  private static let bytesRange: ClosedRange<Int> = (8 << 20)...(768 << 20)
+
+  private let limit: Int
+  private var spent: Int = 0
+
+  init(fileBytes: Int) {
+    let range = Self.bytesRange
+    limit = min(max(fileBytes * Self.growthMax, range.lowerBound), range.upperBound)
+  }
+
+  func spend(_ bytes: Int) throws(DocumentFault) {
+    spent += bytes
+    guard spent <= limit else { throw .largeWorkbook("cells of more than \(limit) bytes") }
+  }
+}
+
+/// The texts that cells refer to by their number, in one buffer.
+struct SharedTexts {
+  private var bytes: [UInt8] = []
+  private var ends: [Int] = []
+
+  mutating func append(_ text: [UInt8], _ budget: WorkbookBudget) throws(DocumentFault) {
+    try budget.spend(text.count + MemoryLayout<Int>.size)
+    bytes += text
+    ends.append(bytes.count)
+  }
+
+  func text(_ number: Int?) throws(DocumentFault) -> ArraySlice<UInt8> {
+    guard let number, ends.indices.contains(number) else {
+      throw .damagedWorkbook("a cell names a text that is missing")
+    }
+    return bytes[(number == 0 ? 0 : ends[number - 1])..<ends[number]]
+  }
+}
+
+extension DocumentFault {
+  static func damagedWorkbook(_ reason: String) -> DocumentFault {
+    .damaged("workbook", reason: reason)
+  }
+
+  static func largeWorkbook(_ what: String) -> DocumentFault {
+    DocumentFault(
+      code: "document.expands_too_far", place: "workbook", value: what,
+      description: "The workbook has \(what), which is more than is read.",
+      remedy: "If you trust the file's source, save the table as CSV, which has no such limit.")
+  }
+
+  /// A spreadsheet's file that is neither .xlsx nor .xls of 1997 or later.
+  static func otherWorkbook(_ form: String) -> DocumentFault {
+    DocumentFault(
+      code: "file.other_kind", place: "file", value: form,
+      description: "The file is \(form), which is not read.",
+      remedy: "Open it in a spreadsheet, and save it as .xlsx or CSV.")
+  }
+}
