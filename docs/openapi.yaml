@@ -671,6 +671,8 @@ components:
         application/x-protobuf;message=Problem: {schema: {$ref: "#/components/schemas/Binary"}}
     Unauthenticated:
       description: The member is unknown, or the signature or the time of the query is wrong.
+      headers:
+        WWW-Authenticate: {description: The scheme of signed queries., schema: {type: string, enum: [Yilian]}}
       content:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
         application/x-protobuf;message=Problem: {schema: {$ref: "#/components/schemas/Binary"}}

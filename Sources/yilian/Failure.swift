@@ -30,6 +30,8 @@ extension Failure {
     case let fault as ModelFault: self = .refused("\(fault)")
     case let fault as CryptographyFault: self = .refused("\(fault)")
     case let fault as DocumentFault: self = .refused(FileFault(fault).reason)
+    case let fault as ProviderFault:
+      self.init(fault.reason, kind: [.away, .slow].contains(fault.kind) ? .unreachable : .refused)
     case let fault as RecordFault: self = .usage(fault.reason)
     default: self = .refused("\(error)")
     }

@@ -10,6 +10,7 @@ internal import Workflows
 /// Follows a chain's log from where it ended last time, for as long as the program runs.
 struct LogFollower: Sendable {
   private let cursor: LogCursor?
+  private let ledger: RemoteLedger
 
   /// - Parameter service: A name for its position, of each member and chain one.
   init(
@@ -17,18 +18,34 @@ struct LogFollower: Sendable {
   ) {
     let name = "\(service)-\(member)-\(ledger.genesis.chainID.hex.prefix(16))"
     cursor = connection.outbox.map { LogCursor(file: $0.folder.appending(path: name)) }
+    self.ledger = ledger
   }
 
   /// - Parameter round: Does what is to be done from a position of the log on, and says where to go
   ///   on.
   /// - Throws: What does not end by itself: the member lacks a right, or is suspended.
   func run(_ round: @escaping @Sendable (_ position: UInt64) async throws -> UInt64) async throws {
-    var position = cursor?.read() ?? 0
+    var place = cursor?.read() ?? LogPlace()
+    var position: UInt64 { place.position }
+    var isConfirmed = false
     Terminal.print("started at position \(position) of the log")
     try await keepRunning {
-      position = try await round(position)
-      try cursor?.write(position)
+      let next = isConfirmed ? try await round(position) : position
+      // A signal must not come between finished work and the position after it.
+      let (confirmed, newest, wentBack) = try await Task { [place, ledger] in
+        try await place.confirmed(by: ledger)
+      }.value
+      if wentBack {
+        Terminal.error("the ledger has lost records since it was read: starting at position 0")
+      }
+      // The work for a record that is still there may be lost, so all is done again.
+      place = wentBack ? LogPlace() : confirmed.advanced(to: next, under: newest)
+      isConfirmed = !wentBack
+      // Services side by side share the file: a slow one must not set the others back.
+      if wentBack || position >= cursor?.read().position ?? 0 { try cursor?.write(place) }
     } failed: { error, pause in
+      isConfirmed = false
+      if error is LogNotHeld { ledger.leave(ledger.connection) }
       if case LedgerClientFault.refused(let code, _, _, _) = error, code.hasPrefix("registry.") {
         throw error
       }

@@ -4,16 +4,19 @@ internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
 
-/// Tables under headings, for people to file: on the terminal, as Markdown or as PDF.
+/// Tables under headings, for people to file: on the terminal, as Markdown, PDF or a workbook.
 struct Report {
   struct Section {
     let heading: Words
     /// Empty for a list of sentences, or of names with values.
     let heads: [Words]
     let rows: [[Words]]
+    /// The columns that a workbook has as numbers. All others are text, even if they are digits.
+    let figures: Range<Int>
 
-    init(heading: Words, heads: [Words] = [], rows: [[Words]]) {
+    init(heading: Words, heads: [Words] = [], rows: [[Words]], figures: Range<Int> = 0..<0) {
       (self.heading, self.heads) = (heading, heads)
+      self.figures = figures
       self.rows = rows.isEmpty ? [[Self.empty]] : rows
     }
 
@@ -24,7 +27,7 @@ struct Report {
     private static var empty: Words { "none" }
 
     /// Heads and rows as plain texts. An empty table has no heads.
-    fileprivate var texts: (heads: [String], rows: [[String]]) {
+    var texts: (heads: [String], rows: [[String]]) {
       let plain = { (row: [Words]) in row.map(\.description.plain) }
       return (rows[0].count == heads.count ? plain(heads) : [], rows.map(plain))
     }
@@ -47,12 +50,13 @@ struct Report {
     }
   }
 
-  /// Writes PDF if the file's name ends with `.pdf`, else Markdown.
+  /// Writes PDF if the file's name ends with `.pdf`, a workbook for `.xlsx`, else Markdown.
   /// - Parameter isSecret: Only the file's owner may read it.
   func write(to path: String, isSecret: Bool = false) throws {
     let file = URL(filePath: path)
     let isPDF = file.pathExtension.lowercased() == "pdf"
-    try Files.write(isPDF ? pdf() : Array(markdown.utf8), to: file, isSecret: isSecret)
+    let bytes = try file.namesWorkbook ? workbook() : isPDF ? pdf() : Array(markdown.utf8)
+    try Files.write(bytes, to: file, isSecret: isSecret)
   }
 
   private func pdf() throws -> [UInt8] {

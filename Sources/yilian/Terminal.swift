@@ -1,6 +1,7 @@
 internal import Foundation
 internal import Glibc
 internal import LedgerModel
+internal import Synchronization
 internal import Wording
 
 /// Output for people: aligned, and on standard error where standard output is for programs.
@@ -52,7 +53,25 @@ enum Terminal {
     try? FileHandle.standardError.write(contentsOf: Data("\r\u{1B}[K\("\(text)".plain)".utf8))
   }
 
+  /// Shows the standard output of some work only if the work fails.
+  static func quietly(_ work: () async throws -> Void) async throws {
+    let output = HeldOutput()
+    do {
+      try await $held.withValue(output, operation: work)
+    } catch {
+      output.lines.withLock { $0 }.forEach(write)
+      throw error
+    }
+  }
+
+  private final class HeldOutput: Sendable {
+    let lines: Mutex<[String]> = Mutex([])
+  }
+
+  @TaskLocal private static var held: HeldOutput?
+
   private static func write(_ text: String) {
+    if let held { return held.lines.withLock { $0.append(text) } }
     do {
       try FileHandle.standardOutput.write(contentsOf: Data((text + "\n").utf8))
     } catch {

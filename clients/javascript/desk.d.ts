@@ -1,3 +1,4 @@
+import type { Routes } from './desk/Generated/routes.js';
 import type { Event, Header, Receipt, Verifier } from './index.js';
 
 /**
@@ -6,6 +7,8 @@ import type { Event, Header, Receipt, Verifier } from './index.js';
  */
 export class Desk {
   constructor(url: string, token: string, verifier: Verifier, options?: Options);
+  /** A method for each route of the desk. Their answers are not proven. */
+  readonly routes: Routes;
   /** Records a file or a ZIP archive, or lines of JSON if the `name` ends in `.jsonl`. */
   record(kind: string, file: Uint8Array, parameters?: Query): Promise<Row[]>;
   /** Returns the record, or `null` if it is proven to be absent. */

@@ -1,7 +1,8 @@
 // A client of a desk (docs/guides/desk.md). desk.d.ts documents the interface.
 
-import { ask, Refused, Unanswered } from './desk/connection.js';
+import { ask, lines, Refused, send, Unanswered } from './desk/connection.js';
 import { agrees, readValue } from './desk/description.js';
+import { Routes } from './desk/Generated/routes.js';
 import { hex } from './src/bytes.js';
 import { check, NotProven } from './src/errors.js';
 
@@ -15,6 +16,8 @@ const namespace = (kind) => (kind === 'publication' ? 'public.publication' : kin
 const expect = (condition, reason) => check(condition, 'otherAnswer', reason);
 const path = (...parts) => parts.map(encodeURIComponent).join('/');
 const unbase64 = (text) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+// It is no secret, and Node.js 18 has no global `crypto`.
+const drawnKey = () => `${Date.now()}-${Math.random()}`;
 
 export class Desk {
   #ask;
@@ -26,6 +29,7 @@ export class Desk {
   constructor(url, token, verifier, { ageMaxSeconds = 300, description } = {}) {
     const [root, bearer] = [`${url.replace(/\/$/, '')}/v1/`, { Authorization: `Bearer ${token}` }];
     this.#ask = (route, body = null, headers) => ask(root + route, body, { ...bearer, ...headers });
+    this.routes = new Routes(caller(root, bearer));
     this.#verifier = verifier;
     this.#ageMaxSeconds = ageMaxSeconds;
     this.#description = description;
@@ -34,8 +38,7 @@ export class Desk {
   record(kind, content, parameters = {}) {
     const { query, headers } = split(parameters);
     headers['Content-Type'] = 'application/octet-stream';
-    // It is no secret, and Node.js 18 has no global `crypto`.
-    headers['Idempotency-Key'] = `${Date.now()}-${Math.random()}`;
+    headers['Idempotency-Key'] = drawnKey();
     return wellFormed(async () => {
       const answer = await this.#ask(path(kind) + query, content, headers);
       const ids = answer.receipts.map(({ transaction }) => transaction);
@@ -148,6 +151,30 @@ export class Desk {
     expect(agrees(value, claim.value), `'${current.key}' has another value in its proof`);
     return { key: current.key, value, events, complete, header, proof };
   }
+}
+
+/** Sends the requests of `Routes`. */
+function caller(root, bearer) {
+  function fetched(method, route, { key, fields, file, parameters = {}, idempotencyKey, once }) {
+    const { query, headers } = split(parameters);
+    // Without a key of the caller's, a drawn one makes the attempts of one call safe.
+    if (once) headers['Idempotency-Key'] = idempotencyKey ?? drawnKey();
+    const body = fields ? JSON.stringify(fields) : file ?? null;
+    if (body !== null) headers['Content-Type'] = `application/${fields ? 'json' : 'octet-stream'}`;
+    const url = root + route.replace('{key}', path(key)) + query;
+    return send(method, url, body, { ...bearer, ...headers });
+  }
+  return {
+    json: (...call) => wellFormed(async () => JSON.parse(await (await fetched(...call)).text())),
+    file: (...call) => wellFormed(
+      async () => new Uint8Array(await (await fetched(...call)).arrayBuffer())),
+    async* stream(_, route, { parameters = {} }) {
+      for await (const line of lines(root + route + split(parameters).query, bearer)) {
+        if (!line.startsWith('data: ')) continue;
+        yield await wellFormed(async () => JSON.parse(line.slice('data: '.length)));
+      }
+    },
+  };
 }
 
 function wellFormed(work) {

@@ -24,8 +24,11 @@ public enum AccountContract {
     name,
     methods: [
       accounts.put(
-        AccountOpen.self, named: "open", by: registrar, to: .open, again: [.closed], check: check),
-      addTag, endTag, checkIdentity, setStanding, confirmStanding, endStanding, moveEnrolment,
+        AccountOpen.self, named: "open", by: registrar, to: .open, again: [.closed], check: check
+      ).replacingWhatRecordsSaid, openForRecord,
+      addTag, endTag, checkAtCounter, setOrChangeStanding, confirmStandingOrChange,
+      endStandingAndChange, moveEnrolment,
+      accounts.attach(by: registrar, in: [.open], newestCounts: true),
       accounts.step(
         "close", by: .role(registrar), [.open], to: .closed,
         besides: { _, account, _ in account.tags.map { tagged($0.tag) } }, effect: close),
@@ -33,16 +36,18 @@ public enum AccountContract {
         besides: { _, account, _ in
           account.tags.map { tagged($0.tag) } + account.standings.flatMap(lists(of:))
         }, effect: empty),
-      shareStanding,
+      shareStanding, recordCheck,
+      adoptFiling,
     ],
     codes: [
       tagTaken, standingsFull, enrolled, changedThisMonth, otherList, unknownStanding, notProposed,
-      standingOpen,
-    ],
+      standingOpen, otherPlace,
+    ] + checkCodes,
     assets: accounts.assets + [
       .restricted(tags, value: AccountTagged.self, permits: { $0.asker.isKeeper }),
       .restricted(listed, value: RecordTotals.self, permits: { $0.asker.isKeeper }),
       .restricted(sharedNamespace, value: AccountShared.self, permits: { $0.asker.isKeeper }),
+      checks,
     ],
     registers: [(name, registrar), (standing, handler)],
     messages: [DocumentMessage<StandingShare>.self])
@@ -66,7 +71,7 @@ public enum AccountContract {
     "account.standing_open", "end the named status entry first")
 
   /// A1.
-  @Sendable private static func check(_ facts: AccountFacts) throws(Refusal) {
+  @Sendable static func check(_ facts: AccountFacts) throws(Refusal) {
     if case .UNRECOGNIZED(let number) = facts.type {
       throw Refusal(Records.malformed, field: "facts.type", value: "\(number)")
     }
@@ -83,6 +88,7 @@ public enum AccountContract {
       try scope.list(standing, of: call.record, by: -1)
     }
     account.standings = []
+    account.changes = []
     try close(RecordStep(), &account, &scope)
   }
 

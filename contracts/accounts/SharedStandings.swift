@@ -1,5 +1,5 @@
 package import Cryptography
-internal import LedgerModel
+package import LedgerModel
 internal import Wire
 
 // A packet's public part names no account. So a call beside it names the entry that it rests on.
@@ -7,7 +7,10 @@ internal import Wire
 extension AccountContract {
   static let sharedNamespace: String = "account.shared"
 
-  static func shared(_ key: String) -> AssetID { AssetID(namespace: sharedNamespace, key: key) }
+  /// The last packet that told of the entry with a key.
+  package static func shared(_ key: String) -> AssetID {
+    AssetID(namespace: sharedNamespace, key: key)
+  }
 
   /// The key under which an entry of an account travels.
   package static func key(
@@ -31,6 +34,8 @@ extension AccountContract {
       var value = AccountShared()
       value.member = scope.caller.id
       value.height = scope.height
+      value.account = call.account
+      value.entry = account.standings[index]
       try scope.append(to: shared(call.key), "shareStanding", value: value, details: value)
     }
   ).since(2)

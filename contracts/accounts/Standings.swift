@@ -136,7 +136,7 @@ extension AccountStanding {
   /// Who speaks for standings of this kind and place.
   fileprivate var register: String { "\(kind):\(place)" }
 
-  fileprivate func check() throws(Refusal) {
+  func check() throws(Refusal) {
     if case .UNRECOGNIZED(let number) = kind {
       throw Refusal(Records.malformed, field: "standing.kind", value: "\(number)")
     }
@@ -208,7 +208,7 @@ extension AccountState {
   }
 
   /// What ended over a year ago, or before many others, is in the trail only.
-  fileprivate mutating func forget(on day: UInt32) {
+  mutating func forget(on day: UInt32) {
     standings.removeAll { $0.status == .ended && $0.untilDate + 10_000 < day }
     let ended = standings.indices.filter { standings[$0].status == .ended }
     for place in ended.dropLast(AccountContract.Limit.ended).reversed() {

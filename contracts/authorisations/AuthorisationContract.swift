@@ -4,7 +4,7 @@ internal import Wire
 
 /// Who may read whose records, for which purpose and until when; and who did (统一授权).
 ///
-/// Rules U1 to U14 are in docs/spec/26-authorisations.md; README.md lists methods and codes.
+/// Rules U1 to U16 are in docs/spec/26-authorisations.md; README.md lists methods and codes.
 public enum AuthorisationContract {
   /// What calls name.
   public static let name = "authorisation"
@@ -57,7 +57,7 @@ public enum AuthorisationContract {
   static let cannotOpen = Refusal.Code(
     "authorisation.cannot_open",
     "check the record's name, or ask its owner for the right to read it")
-  static let unverified = Refusal.Code(
+  package static let unverified = Refusal.Code(
     "authorisation.unverified",
     "check the person's identity for this authorisation first: it is good for ten minutes")
   static let expired = Refusal.Code(

@@ -131,10 +131,13 @@ extension CallScope {
     _ name: String, _ asked: AuthorisationState, for account: String, _ operation: String
   ) throws(Refusal) {
     var person = RecordSubjects()
+    var state = asked
     if asked.facts.custodian.isEmpty {
       try checkGrantor(of: asked)
-      try checkRegistrar(of: asked.facts)
+      let signed = signedCheck(of: account, for: name)
+      if signed == nil { try checkRegistrar(of: asked.facts) }
       person = try verified(account, for: name)
+      if let signed { try rely(on: signed, for: &state) }
     } else {
       try checkNextReviewer(of: asked)
       let levels = levels(of: asked.facts)
@@ -149,7 +152,6 @@ extension CallScope {
       throw Refusal(
         AuthorisationContract.expired, field: "expires_ms", value: "\(asked.facts.expiresMs)")
     }
-    var state = asked
     state.status = .granted
     state.registrar = caller.organisation
     state.grantedMs = timeMs

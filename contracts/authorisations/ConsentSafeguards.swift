@@ -18,8 +18,8 @@ extension AuthorisationContract {
   /// A registrar would consent for its own organisation.
   package static let ownOrganisation: Refusal.Code = Refusal.Code(
     "authorisation.own_organisation",
-    "a registrar registers no consent for its own organisation: ask the record's owner for the "
-      + "right to read it")
+    "a registrar registers a consent for its own organisation only after a provider's check: have "
+      + "a provider check the person, or ask the record's owner for the right to read it")
   static let otherPurpose: Refusal.Code = Refusal.Code(
     "authorisation.other_purpose", "state the purpose of the consent, or ask for another consent")
 }
@@ -59,7 +59,7 @@ extension CallScope {
       || standing.registers.speaks(facts.grantee, for: caller.organisation)
   }
 
-  /// U13. The organisation that vouches for a person's consent does not gain by it.
+  /// U13. The organisation that alone vouches for a person's consent does not gain by it.
   func checkRegistrar(of facts: AuthorisationFacts) throws(Refusal) {
     guard has(.registrars), gains(by: facts) else { return }
     throw Refusal(

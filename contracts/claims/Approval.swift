@@ -16,11 +16,7 @@ extension ClaimContract {
   @Sendable static func approve(
     _ call: RecordStep, _ claim: inout ClaimState, _ scope: inout CallScope
   ) throws(Refusal) {
-    let held = Holding(name: call.record, claim: claim)
-    try scope.holdCorrected(for: held)
-    claim.shared = try scope.holdRecords(for: held)
-    try scope.holdBasis(for: held)
-    try scope.enterYear(held)
+    claim.shared = try scope.hold(Holding(name: call.record, claim: claim), needsPostings: true)
   }
 
   /// CL7. A claim ends without money, and frees what it held.
@@ -84,11 +80,27 @@ extension ClaimFacts {
   }
 }
 
+extension CallScope {
+  /// Takes all that an approved claim holds.
+  /// - Parameter needsPostings: `false` in a trial before anything is posted.
+  /// - Returns: The records in which other chains or places have a say.
+  @discardableResult
+  mutating func hold(_ held: Holding, needsPostings: Bool) throws(Refusal) -> [String] {
+    try holdCorrected(for: held)
+    let shared = try holdRecords(for: held, needsPostings: needsPostings)
+    try holdBasis(for: held)
+    try enterYear(held)
+    return shared
+  }
+}
+
 // Invoices and settlements.
 extension CallScope {
   /// CL4. The agency has posted what it grants, for this person, and nobody can take that back.
   /// - Returns: The records in which other chains or places have a say.
-  fileprivate mutating func holdRecords(for held: Holding) throws(Refusal) -> [String] {
+  fileprivate mutating func holdRecords(for held: Holding, needsPostings: Bool) throws(Refusal)
+    -> [String]
+  {
     guard !held.facts.invoices.isEmpty else { return [] }
     var (shared, posted, paired) = ([String](), Int64(0), [String]())
     for name in held.facts.invoices {
@@ -101,6 +113,7 @@ extension CallScope {
         throw Refusal(ClaimContract.inClaim, field: "\(asset)", value: other.claim)
       }
       paired += try settlement(of: invoice, held).map { [$0] } ?? []
+      guard needsPostings else { continue }
       let own = invoice.postings.indices.filter { isOwn(invoice.postings[$0], held) }
       guard !own.isEmpty, own.allSatisfy({ invoice.isSettled(invoice.postings[$0]) }) else {
         throw Refusal(
@@ -116,7 +129,7 @@ extension CallScope {
       try write(
         invoice, of: InvoiceContract.invoices, at: asset, "claim", details: RecordListed(held.name))
     }
-    guard posted == held.claim.grantedFen else {
+    guard posted == held.claim.grantedFen || !needsPostings else {
       throw Refusal(
         ClaimContract.notPosted, field: "postings",
         value: "\(posted), \(held.claim.grantedFen) are granted")
@@ -140,7 +153,7 @@ extension CallScope {
   }
 
   private func isOwn(_ posting: InvoicePosting, _ held: Holding) -> Bool {
-    posting.postingID == held.name && posting.chain.isEmpty
+    isPosting(posting, of: held.name) && posting.chain.isEmpty
       && standing.registers.speaks(caller.organisation, for: posting.unit)
   }
 
@@ -260,7 +273,8 @@ extension CallScope {
     // A copy may have ended since, and its name gone to another record.
     for asset in held.facts.invoices.map(InvoiceContract.invoices.asset) {
       guard var invoice = value(of: asset, as: InvoiceState.self) else { continue }
-      for index in invoice.postings.indices where invoice.postings[index].postingID == held.name {
+      for (index, posting) in invoice.postings.enumerated()
+      where isPosting(posting, of: held.name) {
         invoice.postings[index].claim = ""
       }
       try append(to: asset, "unclaim", value: invoice, details: details)

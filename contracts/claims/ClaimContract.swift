@@ -6,7 +6,7 @@ internal import Wire
 /// A claim reserves nothing until it is approved. From then on it holds its postings, settlements
 /// and basis, so that no other claim is paid for them. The contract `fund` pays it.
 ///
-/// Rules CL1 to CL12 are in docs/spec/35-claims.md; README.md lists methods, roles and codes.
+/// Rules CL1 to CL15 are in docs/spec/35-claims.md; README.md lists methods, roles and codes.
 public enum ClaimContract {
   /// What calls name.
   public static let name = "claim"
@@ -79,10 +79,10 @@ public enum ClaimContract {
         "annulReview", by: reviewer, open + [.approved], to: .withdrawn, needsAnother: true,
         besides: heldAssets, effect: end),
       claims.annul(besides: heldAssets, effect: annul), claims.adopt,
-    ] + common + [namePayee, confirmBasis],
+    ] + common + [namePayee, confirmBasis, decide, complete],
     codes: [
       listed, suspended, sumsDiffer, noBasis, notPosted, invoiceDiffers, otherPerson, inClaim,
-      overRecovered, ledgerDiffers, cleared, sameStaff,
+      overRecovered, ledgerDiffers, cleared, sameStaff, notDecided, nothingGranted,
     ],
     assets: claims.assets + [
       .restricted(
@@ -156,6 +156,10 @@ public enum ClaimContract {
     guard scope.standing.registers.speaks(scope.caller.organisation, for: claim.facts.agency) else {
       throw Refusal(.otherRegister, field: "facts.agency", value: claim.facts.agency)
     }
+    // CL15. The name is not the id of another claim's posting.
+    guard scope.rules == 1 || Self.claim(ofPosting: call.draft.name) == call.draft.name else {
+      throw Refusal(Records.malformed, field: "draft.name", value: call.draft.name)
+    }
     guard !claim.facts.institution.isEmpty else { return }
     _ = try scope.openYear(for: claim.facts)
   }
@@ -181,6 +185,8 @@ package enum ClaimMethods {
   package static let update = MethodHandle<ClaimSubmit>(contract, "update")
   package static let assess = MethodHandle<ClaimAssess>(contract, "assess")
   package static let approve = MethodHandle<RecordStep>(contract, "approve")
+  package static let decide = MethodHandle<RecordStep>(contract, "decide")
+  package static let complete = MethodHandle<RecordStep>(contract, "complete")
   package static let namePayee = MethodHandle<ClaimNamePayee>(contract, "namePayee")
   package static let confirmBasis = MethodHandle<ClaimConfirmBasis>(contract, "confirmBasis")
 }

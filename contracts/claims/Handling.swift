@@ -23,8 +23,9 @@ extension ClaimContract {
     }
     for subject in subjects.subjects {
       guard let bar = scope.bar(on: subject, in: call.record.place) else { continue }
-      throw Refusal(
-        bar.kind == .black ? listed : suspended, field: "\(subject.part)", value: bar.place)
+      let (code, entry) = bar.kind == .black ? (listed, "listed") : (suspended, "suspended")
+      let field = "\(subject.part)" + (scope.rules > 1 ? ".\(entry)_in_region" : "")
+      throw Refusal(code, field: field, value: bar.place)
     }
     if let arrival = claim.facts.arrival, scope.bytes(of: arrival) == nil {
       throw Refusal(noBasis, field: "facts.application", value: claim.facts.application)

@@ -12,7 +12,7 @@ extension ClaimContract {
   package static let treasurersMax: Int = 32
 
   /// The statuses before a payment.
-  fileprivate static let unpaid: [ClaimState.Status] = [
+  private static let unpaid: [ClaimState.Status] = [
     .submitted, .accepted, .assessed, .reviewed, .approved,
   ]
 
@@ -43,7 +43,7 @@ extension ClaimContract {
       guard call.commitment.count == Digest.byteCount else {
         throw Refusal(Records.malformed, field: "commitment", value: "\(call.commitment.count)")
       }
-      var (asset, claim) = try scope.unpaidClaim(call)
+      var (asset, claim) = try scope.claim(call, in: unpaid)
       claim.workers = claim.knownWorkers
       if claim.payee.commitment == call.commitment {
         try scope.confirmPayee(call, of: &claim)
@@ -63,7 +63,7 @@ extension ClaimContract {
     touches: { call in [asset(call.record)] },
     perform: { (call, scope) throws(Refusal) in
       try call.checkReason()
-      var (asset, claim) = try scope.unpaidClaim(call)
+      var (asset, claim) = try scope.claim(call, in: unpaid)
       guard claim.facts.restsOnName, claim.basisConfirmedBy.isEmpty else {
         throw Refusal(Records.duplicate, field: "facts.basis", value: claim.facts.basis)
       }
@@ -93,10 +93,13 @@ extension Method {
 }
 
 extension CallScope {
-  fileprivate func unpaidClaim(_ call: some Stepping) throws(Refusal) -> (AssetID, ClaimState) {
+  /// The agency's claim that a call names, if it has that version and one of the statuses.
+  func claim(_ call: some Stepping, in statuses: [ClaimState.Status]) throws(Refusal) -> (
+    AssetID, ClaimState
+  ) {
     let (asset, claim) = try record(
       call.record, of: ClaimContract.claims, for: .role(AccountContract.handler))
-    try claim.checkStatus(in: ClaimContract.unpaid)
+    try claim.checkStatus(in: statuses)
     guard call.version == claim.head.version else {
       throw Refusal(
         Records.newerVersion, field: "version",
@@ -182,7 +185,7 @@ extension ClaimState: Worked {
 
   /// Whether it has a field that version 1 of the rules does not know.
   public var hasLaterFields: Bool {
-    hasPayee || !basisConfirmedBy.isEmpty || !workers.isEmpty || !overpaid.isEmpty
+    hasPayee || !basisConfirmedBy.isEmpty || !workers.isEmpty || !overpaid.isEmpty || hasDecision
   }
 }
 

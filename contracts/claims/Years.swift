@@ -68,7 +68,7 @@ extension ClaimFacts {
       ? SettlementContract.lists(of: institution, insurance: insurance, in: period) : []
   }
 
-  fileprivate var heldBack: [AssetID] {
+  var heldBack: [AssetID] {
     business == .month
       ? [SettlementContract.held(of: institution, insurance: insurance, in: period)] : []
   }

@@ -78,7 +78,7 @@ extension CallScope {
       return settlement.map { $0.isInForce && $0.claims.contains(held.holder) } ?? false
     }
     guard let invoice = value(of: record, as: InvoiceState.self) else { return false }
-    let own = invoice.postings.filter { $0.isHeld(by: held.name) }
+    let own = invoice.postings.filter { isHeld($0, by: held.name) }
     return invoice.status == .recorded && !own.isEmpty && own.allSatisfy(invoice.isSettled)
   }
 
@@ -88,10 +88,10 @@ extension CallScope {
     where asset.namespace == InvoiceContract.name {
       guard var invoice = value(of: asset, as: InvoiceState.self) else { continue }
       for (index, posting) in invoice.postings.enumerated()
-      where posting.isHeld(by: name) && posting.hasPlace {
+      where isHeld(posting, by: name) && posting.hasPlace {
         var report = InvoiceReportPayment()
         (report.code, report.number) = (invoice.facts.code, invoice.facts.number)
-        (report.postingID, report.payment.amountFen) = (name, posting.amountFen)
+        (report.postingID, report.payment.amountFen) = (posting.postingID, posting.amountFen)
         report.payment.timeMs = result.timeMs == 0 ? timeMs : min(result.timeMs, timeMs)
         // Not every bank's file has its own number for a payment.
         report.payment.transaction =
@@ -103,8 +103,8 @@ extension CallScope {
       }
     }
   }
-}
 
-extension InvoicePosting {
-  fileprivate func isHeld(by name: String) -> Bool { postingID == name && !claim.isEmpty }
+  private func isHeld(_ posting: InvoicePosting, by name: String) -> Bool {
+    isPosting(posting, of: name) && !posting.claim.isEmpty
+  }
 }

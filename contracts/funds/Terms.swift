@@ -93,11 +93,17 @@ extension Method {
   var checkingPayees: Method {
     amended(in: 2, FundAdd.self) { (call, scope, add) throws(Refusal) in
       try add(&scope)
+      var businesses: [ClaimFacts.Business] = []
       for entry in call.payments where scope.eventCount(of: FundContract.payment(entry.name)) == 0 {
         for name in entry.claims {
-          try scope.record(name, of: ClaimContract.claims).1
-            .checkPayable(named: name, underPayees: scope.has(.payees), isPaid: entry.amountFen > 0)
+          let claim = try scope.record(name, of: ClaimContract.claims).1
+          try claim.checkPayable(
+            named: name, underPayees: scope.has(.payees), isPaid: entry.amountFen > 0)
+          businesses.append(claim.facts.business)
         }
+      }
+      try scope.revise(FundContract.batch(call.record)) { (batch: inout FundState) in
+        batch.note(businesses)
       }
     }
   }
@@ -200,4 +206,29 @@ extension String {
       throw Refusal(Records.malformed, field: "account", value: self)
     }
   }
+}
+
+extension FundState {
+  /// The lines of business of a batch that pays several; its facts name only the first. A batch of
+  /// version 1 shows them by its items, unless its claims have items of their own.
+  package var mixedBusinesses: [String] {
+    guard businesses.isEmpty else { return businesses }
+    let named = ClaimFacts.Business.allCases.filter { business in
+      items.contains { $0.item == "\(business)" }
+    }
+    return named.count > 1 ? named.map(\.schemaName) : []
+  }
+
+  /// FU2. Keeps the lines of business of its claims, once one differs from that of its facts.
+  fileprivate mutating func note(_ added: [ClaimFacts.Business]) {
+    let all = ClaimFacts.Business.allCases.filter {
+      $0 == facts.business || added.contains($0) || businesses.contains($0.schemaName)
+    }
+    if all.count > 1 { businesses = all.map(\.schemaName) }
+  }
+}
+
+extension ClaimFacts.Business {
+  /// As the schema writes it, such as `MAKE_UP`.
+  fileprivate var schemaName: String { Schema.name(ofStatus: "\(self)") }
 }

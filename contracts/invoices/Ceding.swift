@@ -58,7 +58,7 @@ extension InvoiceState {
     let isThere = outcome.result.octets == Array(InvoiceContract.alreadyPosted.name.utf8)
     if outcome.failure == .none || outcome.failure == .effect && isThere {
       postings[index].transfer = .none
-    } else if outcome.failure == .effect {
+    } else if outcome.failure == .effect, !RelayContract.isHubsRefusal(outcome.result.octets) {
       // Money may have moved, so the posting stays.
       postings[index].transfer = .overpaid
     }

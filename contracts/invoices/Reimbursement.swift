@@ -126,6 +126,14 @@ extension CallScope {
     try checkKeptHere(invoice)
     try checkSubject(invoice)
     try checkNotHeld(invoice, except: unit)
+    // I11. Claims of two chains are two reimbursements, also if both fit into the amount.
+    if rules > 1, id.namesClaim,
+      let other = invoice.postings.first(where: {
+        $0.postingID.namesClaim && $0.party.chain != unit.chain
+      })
+    {
+      throw Refusal(ClaimContract.inClaim, field: "postings", value: other.postingID)
+    }
     try invoice.checkRemaining(amount)
     try checkRoom(forPostingOf: unit, in: invoice)
     _ = try invoice.takeTurn(of: unit)

@@ -17,6 +17,17 @@ extension CallScope {
 }
 
 extension InvoiceState {
+  /// I33. The use that a hub passes on: the origin's last word, which counts the postings of all
+  /// chains. A red invoice may have come before the status that names it.
+  var useAtOrigin: InvoiceUse {
+    var use = use
+    if status == .reversed {
+      use.redCode = relatedCode
+      use.redNumber = relatedNumber
+    }
+    return use
+  }
+
   /// The copy says what its origin told last. It is reversed as that is, also before the red
   /// invoice itself arrives.
   mutating func follow(_ use: InvoiceUse) {

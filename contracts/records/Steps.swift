@@ -234,7 +234,7 @@ extension CallScope {
   }
 
   /// J9. The name is of its form, and the caller's organisation gives it, for its region.
-  fileprivate func checkDraft<State: Recorded>(
+  func checkDraft<State: Recorded>(
     _ draft: RecordDraft, _ record: State, of kind: RecordKind<State>
   ) throws(Refusal) {
     if !draft.operator.isEmpty { try draft.operator.checkText("draft.operator") }
@@ -327,7 +327,7 @@ extension Recorded {
 
 extension RecordContent {
   /// Equal for equal contents of one submitter. Open ones have no commitment.
-  fileprivate var fingerprint: [UInt8] { (commitment.isEmpty ? attachment : commitment).octets }
+  var fingerprint: [UInt8] { (commitment.isEmpty ? attachment : commitment).octets }
 }
 
 extension Recording {

@@ -52,7 +52,7 @@ extension RelayContract {
     })
 
   /// The assets beside its record that closing a packet changes.
-  private static func closing(
+  static func closing(
     _ id: String, _ sequence: UInt64, _ state: (AssetID) -> AssetValue?
   ) -> [AssetID] {
     guard let bytes = state(received(id, sequence))?.value,
@@ -75,17 +75,22 @@ extension CallScope {
     guard record.outcome.open else {
       throw Refusal(RelayContract.decided, field: "packet", value: asset.key)
     }
+    guard !RelayContract.isHeld(open: record.packet) else {
+      throw Refusal(RelayContract.held, field: "packet", value: asset.key)
+    }
     return record
   }
 
   /// The packet's outcome is final from here on. Without effect, its business key is free again.
-  fileprivate mutating func close(
-    _ record: RelayReceivedPacket, _ failure: RelayFailure, _ operation: String
+  mutating func close(
+    _ record: RelayReceivedPacket, _ failure: RelayFailure, _ operation: String,
+    result: [UInt8]? = nil
   ) throws(Refusal) {
     let packet = record.packet
     var record = record
     record.outcome.open = false
     record.outcome.failure = failure
+    if let result { record.outcome.result = result.data }
     record.outcome.height = height
     try append(
       to: RelayContract.received(packet.channel, packet.sequence), operation, value: record,

@@ -115,7 +115,8 @@ extension MessageType {
     _ packet: RelayPacket, _ sealed: RelaySealed, _ scope: inout CallScope
   ) -> (failure: RelayFailure, result: [UInt8]) {
     let body: Body
-    do { body = try checkedBody(of: packet) } catch { return (.body, []) }
+    let named = scope.rules > 1 ? packet.asFirstSent : packet
+    do { body = try checkedBody(of: named) } catch { return (.body, []) }
     // What a type that refuses in the end has appended is dropped with the copy.
     var trial = scope
     do {

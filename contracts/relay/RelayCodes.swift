@@ -10,9 +10,11 @@ extension RelayContract {
       sealedContent, alreadyReceived, outOfOrder, late, notLate, unknownPacket, settled,
       otherPacket, notPassed, reencryption, undecided, decided, notRecipient, unsignedRecord,
       alreadyBlamed, tooManyBlames, otherIdentity, notSigned, olderStatement, notRecognised,
-      oldHeader, farVersion, cannotOpen,
+      oldHeader, farVersion, cannotOpen, held,
     ] + gatewayCodes
 
+  static let held = Refusal.Code(
+    "relay.held", "wait: only the answer of the record's origin settles a packet that a hub holds")
   static let malformed = Refusal.Code(
     "relay.malformed", "correct the field as docs/spec/20-relay.md describes it")
   static let unknownChain = Refusal.Code(

@@ -60,9 +60,10 @@ public enum RelayContract {
   public static let contract = Contract(
     name,
     methods: [
-      update, send.withGrounds.askingDeciders.uploadingShares, receive.reservingArrivals, skip,
-      acknowledge.holdingRefusedShares,
-      timeOut, decide, lapse, blame, recognise, revoke, deposit, settle, giveUp, open,
+      update, send.withGrounds.askingDeciders.passingDocuments.uploadingShares,
+      receive.reservingArrivals.passingOn, skip,
+      acknowledge.holdingRefusedShares.answeringHeld,
+      timeOut.failingHeld, decide, lapse, blame, recognise, revoke, deposit, settle, giveUp, open,
     ], codes: codes + messageCodes,
     assets: assets,
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)

@@ -75,7 +75,7 @@ extension RelayContract {
   }
 
   /// The sequence of the next packet that is sent on the channel.
-  private static func next(_ id: String, _ state: (AssetID) -> AssetValue?) -> UInt64 {
+  static func next(_ id: String, _ state: (AssetID) -> AssetValue?) -> UInt64 {
     guard let bytes = state(channel(id))?.value,
       let known = try? RelayChannelState(strict: bytes, limit: Limits.valueBytes)
     else { return 1 }
@@ -117,7 +117,7 @@ extension CallScope {
   }
 
   /// R13. No packet with this business key was sent that had effect or may still have.
-  fileprivate func checkUnused(_ packet: RelayPacket) throws(Refusal) {
+  func checkUnused(_ packet: RelayPacket) throws(Refusal) {
     let use = value(of: RelayContract.sentKey(packet), as: RelayBusinessKeyUse.self)
     guard let use, !use.released else { return }
     throw Refusal(

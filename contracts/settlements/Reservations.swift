@@ -54,7 +54,7 @@ extension SettlementContract {
   }
 
   /// The same for an invoice; `nil` if no settlement can be the one that it states.
-  static func number(statedBy facts: InvoiceFacts) -> AssetID? {
+  package static func number(statedBy facts: InvoiceFacts) -> AssetID? {
     guard Records.isNumber(facts.settled.id),
       (try? facts.institution.checkElement("institution")) != nil
     else { return nil }

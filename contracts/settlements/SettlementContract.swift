@@ -36,11 +36,11 @@ public enum SettlementContract {
       end("void", [.settled], to: .void),
       end("revoke", valid, to: .revoked),
       end("refund", valid, to: .refunded),
-      reservingLink, reserve, decide, confirmDecision,
+      reservingLink, reserve, decide, confirmDecision, compareCopy,
       releasing(
         settlements.annul(besides: { _, state, _ in invoice(of: state) }, effect: freeInvoice),
         RecordAnnul.self),
-      settlements.adopt,
+      settlements.adopt, settlements.attach(by: settler, in: valid),
     ] + settlements.common,
     codes: [
       sharesDiffer, otherInvoice, posted, claimed, known, unknown, shareOutside, exceedsInvoice,

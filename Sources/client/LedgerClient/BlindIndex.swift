@@ -10,7 +10,7 @@ public struct BlindIndex: Sendable {
   /// Which of the chain's index keys this is: 0 for the first. Tags begin with it.
   public let generation: UInt8
   private let key: SecretBytes
-  private let suite: any CryptoSuite
+  let suite: any CryptoSuite
 
   /// - Parameter key: 32 bytes, the same for all members of a chain.
   public init(key: SecretBytes, generation: UInt8 = 0, suite: any CryptoSuite) {
@@ -39,6 +39,12 @@ public struct BlindIndex: Sendable {
   /// The tag of an insured person's code (参保人编码): HMAC(key, domain ‖ 5 ‖ code), in any spelling.
   public func insuredPerson(_ code: String) -> Digest {
     tag(.blindPerson, [5] + Array(Self.normalised(code).utf8))
+  }
+
+  /// The tag of the name in an account: HMAC(key, domain ‖ 7 ‖ account ‖ the name's letters). With
+  /// it a member who cannot open the account compares a name.
+  package func name(_ name: String, ofAccount account: String) -> Digest {
+    tag(.blindPerson, [7] + Array(account.utf8) + Array(name.lowercased().filter(\.isLetter).utf8))
   }
 
   /// The blinding of a claim's commitment to its payee. Two members who enter the same name and
@@ -79,7 +85,7 @@ public struct BlindIndex: Sendable {
 
   /// C7. The identifier without blanks and what cannot be seen, in upper case, and with ordinary
   /// letters and digits for the wide ones of East Asian keyboards.
-  static func normalised(_ identifier: String) -> String {
+  package static func normalised(_ identifier: String) -> String {
     var normalised = String.UnicodeScalarView()
     for scalar in identifier.unicodeScalars
     where !scalar.isControl && !scalar.properties.isWhitespace {

@@ -140,7 +140,7 @@ public struct Keeper: Sendable {
   }
 
   /// Whether a refusal is about a record, and not about the member or a transaction that came late.
-  private static func isOfRecord(_ code: String) -> Bool {
+  package static func isOfRecord(_ code: String) -> Bool {
     !code.hasPrefix("registry.") && !code.hasPrefix("transaction.")
   }
 

@@ -1,9 +1,8 @@
 public import AsyncHTTPClient
-internal import Foundation
 public import LedgerModel
 internal import NIOCore
 internal import NIOHTTP1
-internal import NIOSSL
+internal import OutboundHTTP
 internal import SwiftProtobuf
 internal import Wire
 
@@ -16,12 +15,13 @@ public struct NodeConnection: Sendable {
   private static let problemType = "application/x-protobuf;message=Problem"
   /// Longest silence before an answer or between its parts: above the node's heartbeat.
   private static let silence = Duration.seconds(45)
+  /// For connections to chains in memory, which need not be closed.
+  private static let unusedClient: WebClient = WebClient(timeout: silence)
 
   /// The node's address, e.g. `https://node1.example:8443`, without a slash at the end.
   public private(set) var url: String
   let timeout: Duration
-  private let client: HTTPClient
-  private let isOwner: Bool
+  private let client: WebClient
   /// Who asks, on which chain; without it a stranger.
   private var asker: (asker: Asker, genesis: Genesis)?
   private var responder: Responder?
@@ -34,8 +34,8 @@ public struct NodeConnection: Sendable {
   ///   - url: `http://` or `https://`, a host and a port, and nothing else.
   ///   - trustRoots: A PEM file of the authorities to trust instead of the system's. Without it,
   ///     the variable `SSL_CERT_FILE` may name one.
-  ///   - ownCertificates: PEM files with the certificates of nodes on this machine. They are
-  ///     trusted besides the authorities, and need not name the address.
+  ///   - ownCertificates: PEM files with certificates that are trusted besides the authorities.
+  ///     A node that presents one of them as its own need not be named by it; any other must be.
   ///   - timeout: Bounds each call from its start to the last byte of its answer.
   ///   - connections: How many may be open at once; further calls wait their turn.
   /// - Throws: `ClientFault.unreachable` if the address or the file cannot be used.
@@ -43,35 +43,17 @@ public struct NodeConnection: Sendable {
     url: String, trustRoots: String? = nil, ownCertificates: [String] = [],
     timeout: Duration = .seconds(30), connections: Int = 8
   ) throws(ClientFault) {
-    var settings = HTTPClient.Configuration(
-      redirectConfiguration: .disallow,
-      timeout: .init(
-        connect: .init(min(timeout, .seconds(10))), read: .init(max(timeout, Self.silence)),
-        write: .init(max(timeout, Self.silence))))
-    settings.connectionPool.concurrentHTTP1ConnectionsPerHostSoftLimit = max(1, connections)
-    // A node that is not there is told at once; whether to try again is the caller's decision.
-    settings.connectionPool.retryConnectionEstablishment = false
-    settings.httpVersion = .http1Only
-    var tls = TLSConfiguration.makeClientConfiguration()
-    if let trustRoots {
-      tls.trustRoots = .certificates(try Self.certificates(trustRoots, for: url))
-      settings.tlsConfiguration = tls
-    } else if let file = ProcessInfo.processInfo.environment["SSL_CERT_FILE"], !file.isEmpty {
-      // Read at the first HTTPS connection: it is often the system's whole bundle.
-      tls.trustRoots = .file(file)
-      settings.tlsConfiguration = tls
-    }
-    if !ownCertificates.isEmpty {
-      for file in ownCertificates {
-        tls.additionalTrustRoots.append(.certificates(try Self.certificates(file, for: url)))
-      }
-      tls.certificateVerification = .noHostnameVerification
-      settings.tlsConfiguration = tls
+    var trust: ServerTrust
+    do throws(ServerTrust.Unreadable) {
+      trust = try trustRoots.map(ServerTrust.only) ?? .nodes
+      for file in ownCertificates { try trust.pin(file) }
+    } catch {
+      throw .unreachable(url: url, reason: "\(error.path): \(error.reason)")
     }
     self.url = try Self.checked(url)
     self.timeout = timeout
-    client = HTTPClient(eventLoopGroupProvider: .singleton, configuration: settings)
-    isOwner = true
+    client = WebClient(
+      trust: trust, timeout: timeout, silence: max(timeout, Self.silence), connections: connections)
   }
 
   /// Prepares a connection on an HTTP client that the caller shuts down.
@@ -84,16 +66,14 @@ public struct NodeConnection: Sendable {
   ) throws(ClientFault) {
     self.url = try Self.checked(url)
     self.timeout = timeout
-    self.client = client
-    isOwner = false
+    self.client = WebClient(borrowing: client)
   }
 
   /// A connection to a chain in memory: questions reach no socket.
   package init(responder: @escaping Responder) {
     url = "memory"
     timeout = .zero
-    client = .shared
-    isOwner = false
+    client = Self.unusedClient
     self.responder = responder
   }
 
@@ -113,20 +93,7 @@ public struct NodeConnection: Sendable {
   }
 
   /// Ends all connections; calls in progress fail.
-  public func close() async {
-    // Fails only if it was shut down before, which is as good.
-    if isOwner { try? await client.shutdown() }
-  }
-
-  private static func certificates(
-    _ file: String, for url: String
-  ) throws(ClientFault) -> [NIOSSLCertificate] {
-    do {
-      return try NIOSSLCertificate.fromPEMFile(file)
-    } catch {
-      throw .unreachable(url: url, reason: "\(file): \(error)")
-    }
-  }
+  public func close() async { await client.close() }
 
   private static func checked(_ url: String) throws(ClientFault) -> String {
     let host = ["http://", "https://"].compactMap { scheme in
@@ -228,12 +195,16 @@ public struct NodeConnection: Sendable {
     return bytes
   }
 
-  /// The node's problem, or a violation if the body is none.
+  /// The node's problem. Without one, a proxy may be answering for a node that is away.
   func refusal(_ response: HTTPClientResponse, _ bytes: [UInt8]) -> ClientFault {
     let status = Int(response.status.code)
     guard response.headers.first(name: "content-type") == Self.problemType,
       let problem = try? WireProblem(serializedBytes: bytes), !problem.code.isEmpty
-    else { return .protocolViolation(reason: "HTTP status \(status) without a problem") }
+    else {
+      return [408, 429].contains(status) || 500..<600 ~= status
+        ? .unreachable(url: url, reason: "HTTP status \(status)")
+        : .protocolViolation(reason: "HTTP status \(status) without a problem")
+    }
     return .refused(
       ProblemReport(
         code: problem.code, status: status, field: problem.field, value: problem.value,
@@ -243,13 +214,7 @@ public struct NodeConnection: Sendable {
 
   func fault(_ error: any Error) -> ClientFault {
     if let fault = error as? ClientFault { return fault }
-    let timeouts: [HTTPClientError] = [
-      .deadlineExceeded, .readTimeout, .writeTimeout, .connectTimeout, .tlsHandshakeTimeout,
-      .getConnectionFromPoolTimeout,
-    ]
-    if let error = error as? HTTPClientError, timeouts.contains(error) {
-      return .timedOut(url: url)
-    }
+    if WebClient.isTimeout(error) { return .timedOut(url: url) }
     return .unreachable(url: url, reason: ClientFault.words(error))
   }
 }

@@ -1,5 +1,5 @@
 internal import BuiltinContracts
-internal import Cryptography
+package import Cryptography
 public import LedgerModel
 public import LightVerifier
 internal import SwiftProtobuf
@@ -29,13 +29,38 @@ extension RemoteLedger {
     timeMs: UInt64
   ) async throws(LedgerClientFault) -> (value: ProvenValue, content: [UInt8]) {
     let opened = try await open(attachment, of: record, under: use, by: identity, timeMs: timeMs)
-    return (opened.value, opened.files[0].bytes)
+    return (opened.value, mainFile(in: opened, for: identity).original)
+  }
+
+  /// The same for the main content, with its standard form if the member can open one.
+  /// - Parameter suites: Of other chains as far as they are known, by `suiteKey`.
+  package func mainFile(
+    of record: AssetID, under use: AssetID, by identity: Identity, timeMs: UInt64,
+    suites: [[UInt8]: any CryptoSuite] = [:]
+  ) async throws(LedgerClientFault) -> MainFile {
+    let opened = try await open(
+      nil, of: record, under: use, by: identity, timeMs: timeMs, suites: suites)
+    var file = mainFile(in: opened, for: identity)
+    let further = try recordHead(opened.value).contents(readableBy: identity.member).dropFirst()
+    if let form = further.last(where: { $0.content.schema == SealedContent.standardForm }) {
+      file.standard = try await content(
+        form.content.attachment.octets, of: record, under: use, by: identity, timeMs: timeMs
+      ).content
+    }
+    return file
+  }
+
+  private func mainFile(in opened: OpenedRecord, for identity: Identity) -> MainFile {
+    let head = Records.head(of: opened.value.value)
+    let main = head?.contents(readableBy: identity.member).first?.content ?? head?.contents.first
+    return MainFile(
+      PlainContent(schema: main?.schema ?? 0, opened.files[0].bytes), of: opened.value)
   }
 
   /// One content, as it was sealed.
   private func open(
     _ attachment: [UInt8]?, of record: AssetID, under use: AssetID, by identity: Identity,
-    timeMs: UInt64
+    timeMs: UInt64, suites: [[UInt8]: any CryptoSuite] = [:]
   ) async throws(LedgerClientFault) -> OpenedRecord {
     let (value, packet, response) = try await sealed(
       record, attachment, under: use, by: identity, timeMs: timeMs)
@@ -54,7 +79,8 @@ extension RemoteLedger {
     }
     if readable.packet != nil {
       let content = try await packetContent(
-        ciphertext, readable, in: packet, from: head.origin, key: key, by: identity)
+        ciphertext, readable, in: packet, from: head.origin, suites[head.origin.suiteKey],
+        key: key, by: identity)
       return OpenedRecord(value: value, bundle: response.bundle, files: [(content, nil)])
     }
     do {
@@ -144,7 +170,7 @@ extension RemoteLedger {
   /// The content of a record that another chain shared: it is sealed as its packet's content.
   private func packetContent(
     _ ciphertext: [UInt8], _ readable: ReadableContent, in packet: ProvenValue?,
-    from origin: RecordOrigin, key: SecretBytes, by identity: Identity
+    from origin: RecordOrigin, _ known: (any CryptoSuite)?, key: SecretBytes, by identity: Identity
   ) async throws(LedgerClientFault) -> [UInt8] {
     guard let (channel, sequence) = readable.packet else { return [] }
     let asset = RelayContract.received(channel, sequence)
@@ -164,7 +190,8 @@ extension RemoteLedger {
     } catch {
       throw .sealing(.wrongKey(member: identity.member, grantor: readable.wrapper))
     }
-    guard content.isContent(of: received.packet, suite: try await self.suite(of: origin)) else {
+    let source = if let known { known } else { try await self.suite(of: origin) }
+    guard content.isContent(of: received.packet, suite: source) else {
       throw .sealing(.otherCommitment)
     }
     return content.plaintext

@@ -192,6 +192,20 @@ public struct RemoteLedger: Sendable {
     return status.height > 0 ? try await provenHeader(at: status.height) : nil
   }
 
+  /// The newest finalised header, also of a chain that was restored to below what this client has
+  /// seen. Later answers are then judged by the restored chain.
+  /// - Returns: Also the oldest block that the node says it holds.
+  package func newestHistory() async throws(LedgerClientFault) -> (BlockHeader, heldFrom: UInt64) {
+    let status = try await status()
+    guard status.height > 0 else { throw .notProven(.tooOld(wanted: 1, proven: 0)) }
+    let header = try await provenHeader(at: status.height)
+    seen.follow(header)
+    return (header, status.heldFrom)
+  }
+
+  /// The length of the log in the newest state that this client has seen proven.
+  package var provenLogSize: UInt64 { seen.mark.logSize }
+
   /// The finalised header of a height above 0.
   public func provenHeader(at height: UInt64) async throws(LedgerClientFault) -> BlockHeader {
     try await headerProof(at: height).header
@@ -453,7 +467,7 @@ public struct RemoteLedger: Sendable {
       throw .notProven(.tooOld(wanted: seen.height, proven: state.height))
     }
     try freshness?.check(verified.header)
-    self.seen.raise(to: state)
+    self.seen.raise(to: verified.header)
     return verified
   }
 }

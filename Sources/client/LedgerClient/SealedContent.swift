@@ -44,6 +44,8 @@ public struct SealedContent: Sendable {
   public static let invoiceFile: UInt32 = 1
   /// Schema 2: a further file of an e-invoice, such as its print.
   public static let furtherFile: UInt32 = 2
+  /// Schema 4: what the main file says, in the standard form of its kind.
+  package static let standardForm: UInt32 = 4
   /// Most bytes of content that fit in an attachment.
   public static let bytesMax = Limits.attachmentBytes - 256
 

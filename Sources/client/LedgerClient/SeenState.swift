@@ -9,6 +9,8 @@ public final class SeenState: Sendable {
   struct Mark {
     var height: UInt64 = 0
     var logSize: UInt64 = 0
+    /// The time of the latest header that showed a state.
+    var timeMs: UInt64 = 0
   }
 
   private let newest = Mutex(Mark())
@@ -17,10 +19,21 @@ public final class SeenState: Sendable {
 
   var mark: Mark { newest.withLock { $0 } }
 
-  func raise(to state: ExecutedState) {
+  func raise(to header: BlockHeader) {
     newest.withLock { newest in
-      newest.height = max(newest.height, state.height)
-      newest.logSize = max(newest.logSize, state.logSize)
+      newest.height = max(newest.height, header.executed.height)
+      newest.logSize = max(newest.logSize, header.executed.logSize)
+      newest.timeMs = max(newest.timeMs, header.timeMs)
+    }
+  }
+
+  /// Takes the state of a proven header that is later than all before, even if it is lower. Within
+  /// one history it never is, so validators have then certified that the chain was restored.
+  func follow(_ header: BlockHeader) {
+    let state = header.executed
+    newest.withLock { newest in
+      guard header.timeMs > newest.timeMs else { return }
+      newest = Mark(height: state.height, logSize: state.logSize, timeMs: header.timeMs)
     }
   }
 }

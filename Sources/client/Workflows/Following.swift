@@ -1,4 +1,5 @@
 package import Foundation
+package import LedgerClient
 internal import NetworkLayout
 
 /// A file that says where to resume reading a chain's log. Its calls block.
@@ -7,21 +8,32 @@ package struct LogCursor: Sendable {
 
   package init(file: URL) { self.file = file }
 
-  /// The position; 0 without a readable file, since followers can repeat their work.
-  package func read() -> UInt64 {
-    UInt64(String(decoding: (try? Files.read(file)) ?? [], as: UTF8.self)) ?? 0
+  /// The log's beginning without a readable file, since followers can repeat their work.
+  package func read() -> LogPlace {
+    func text(_ file: URL) -> String {
+      String(decoding: (try? Files.read(file)) ?? [], as: UTF8.self)
+    }
+    return LogPlace(position: UInt64(text(file)) ?? 0, history: text(historyFile))
   }
 
-  package func write(_ position: UInt64) throws {
-    try Files.write(Array("\(position)".utf8), to: file)
+  package func write(_ place: LogPlace) throws {
+    // The position first: with an older history, it is read as no further than that history.
+    try Files.write(Array("\(place.position)".utf8), to: file)
+    try Files.write(Array(place.history.utf8), to: historyFile)
   }
+
+  /// Beside the position, which stays a plain number that every version reads.
+  private var historyFile: URL { file.appendingPathExtension("history") }
 }
 
 /// Runs one round after the other until the task is cancelled. After a failure it pauses, twice as
 /// long each time, from 1 to 30 seconds.
-/// - Parameter failed: Reports the failure, or throws to give up.
+/// - Parameters:
+///   - failed: Reports the failure, or throws to give up.
+///   - pausing: Waits for a pause, or less.
 package func keepRunning(
-  _ round: () async throws -> Void, failed: (any Error, _ pauseSeconds: Int) throws -> Void
+  _ round: () async throws -> Void, failed: (any Error, _ pauseSeconds: Int) throws -> Void,
+  pausing: (Duration) async throws -> Void = { try await Task.sleep(for: $0) }
 ) async throws {
   let pauses = 1...30
   var pause = pauses.lowerBound
@@ -32,7 +44,7 @@ package func keepRunning(
     } catch {
       guard !Task.isCancelled else { return }
       try failed(error, pause)
-      try? await Task.sleep(for: .seconds(pause))
+      try? await pausing(.seconds(pause))
       pause = min(2 * pause, pauses.upperBound)
     }
   }

@@ -24,7 +24,8 @@ public final class Desk: Service {
   let configuration: DeskConfiguration
   let rules: Rulebook
   let todos: TodoList
-  let feed: Feed
+  let watch: LogWatch
+  let followers: FollowerStates = FollowerStates()
   let identity: Identity
   let ledger: RemoteLedger
   let projection: Projection
@@ -36,7 +37,11 @@ public final class Desk: Service {
   var nowMs: @Sendable () -> UInt64 { clock.nowMs }
   /// Knows the dialects of the configuration.
   let invoices: InvoiceParser
+  /// The service that checks identities, if the configuration names one.
+  let provider: IdentityProvider?
   let started = ContinuousClock.now
+  /// Set while the desk listens.
+  let listener: Mutex<APIServer?> = Mutex(nil)
   let sessions = Mutex(Sessions())
   private let operatorFiles = Mutex(())
   let refusals = Mutex(RefusalCounts())
@@ -69,10 +74,14 @@ public final class Desk: Service {
       formers: (configuration.formerKeys ?? []).map(home.resolving),
       passphrase: home.resolving(configuration.passphrase))
     self.identity = identity
-    projection = try Projection(
+    let database: Projection.Database =
       configuration.postgresql.map { .postgreSQL(connection: $0) }
-        ?? .sqlite(path: home.resolving("projection.sqlite").path),
-      source: "\(genesis.chainID.hex):\(identity.member)",
+      ?? .sqlite(path: home.resolving("projection.sqlite").path)
+    if database.isUnverified {
+      logger.warning("PostgreSQL is not authenticated: add sslmode=verify-full to 'postgresql'")
+    }
+    projection = try Projection(
+      database, source: "\(genesis.chainID.hex):\(identity.member)",
       tables: Kind.all.map(\.table) + Packets.both.map(\.table) + [Changes.table])
     renderer = LayoutRenderer(
       styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
@@ -85,8 +94,10 @@ public final class Desk: Service {
       genesis: genesis, freshness: Freshness(maxAgeMs: 300_000, nowMs: nowMs)
     ).asked(by: Asker(nowMs: nowMs) { identity })
     self.ledger = ledger
-    let namespaces = Set(Self.projected + Self.domainNamespaces)
-    feed = Feed { try await ledger.events(from: $0, in: namespaces, most: Feed.pageEvents) }
+    watch = LogWatch(
+      ledger, file: home.resolving("positions/log-\(genesis.chainID.hex.prefix(8))"),
+      logger: logger)
+    provider = try configuration.provider.map { try IdentityProvider($0, home: home) }
     readOperators()
     // Left by a desk that was killed.
     try? FileManager.default.removeItem(at: incoming)
@@ -96,19 +107,24 @@ public final class Desk: Service {
   public func run() async throws {
     let outcome: Result<Void, any Error> = await withTaskGroup(of: Void.self) { tasks in
       defer { tasks.cancelAll() }
-      tasks.addTask { await self.every(.seconds(1)) { await onThread(self.readOperators) } }
+      tasks.addTask {
+        await self.every(.seconds(1)) { await ThreadLane.home.run(self.readOperators) }
+      }
       tasks.addTask { await self.every(.seconds(3_600)) { await onThread(self.attempts.expire) } }
       tasks.addTask { await self.every(Health.interval, self.watchNodes) }
-      tasks.addTask { await self.every(.seconds(1), self.reviewTodos) }
-      tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
-      tasks.addTask { await self.followRules() }
-      for follower in [projecting] + (configuration.webhooks ?? []).map(follower(for:)) {
-        tasks.addTask { await follower.run(on: self) }
+      for rule in Rule.all {
+        tasks.addTask { await self.every(.seconds(1)) { await self.reviewTodos(of: rule) } }
       }
-      do { return .success(try await server().run()) } catch { return .failure(error) }
+      tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
+      tasks.addTask { await self.watchLog() }
+      // A failover of the database is noticed also while nothing is written or searched.
+      tasks.addTask { await self.every(.seconds(2)) { _ = try? await self.checkedPosition() } }
+      tasks.addTask { await self.follow() }
+      do { return .success(try await listen()) } catch { return .failure(error) }
     }
     logOmittedRefusals()
     await ledger.connection.close()
+    await provider?.close()
     try outcome.get()
   }
 
@@ -119,16 +135,6 @@ public final class Desk: Service {
 
   /// Where files are while they are read.
   var incoming: URL { home.resolving("incoming") }
-
-  private func server() throws -> APIServer {
-    var api = APIConfiguration(
-      host: configuration.host, port: configuration.port, hostNames: configuration.hostNames ?? [])
-    if let certificate = configuration.tlsCertificate, let key = configuration.tlsKey {
-      api.tls = .init(
-        certificateChain: home.resolving(certificate).path, privateKey: home.resolving(key).path)
-    }
-    return try APIServer(configuration: api, logger: logger) { await self.answer($0) }
-  }
 
   func readOperators() {
     // One after the other, so that an older reading never replaces a newer one.

@@ -56,7 +56,8 @@ struct Kind: Sendable {
   }
 
   var routes: [Route] {
-    (readingRoutes + [importer?.route(of: self)].compactMap(\.self)
+    (readingRoutes
+      + [importer?.route(of: self), importer?.templateRoute(of: self)].compactMap(\.self)
       + steps.map { $0.route(of: self) }
       + contentRoutes + furtherRoutes).map { route in
         var route = route
@@ -114,6 +115,7 @@ struct Kind: Sendable {
     }
     return [
       "name": .text(name), "namespace": .text(assets.namespace), "value": .text(message),
+      "hasTemplate": .flag(importer?.table != nil),
       "imports": importer.map { may([$0.roles], onChain: $0.roles) } ?? false,
       "adoptable": .flag(Rules.adoptable.contains(name)),
       "indexable": .flag(Rules.indexable.contains(name)),

@@ -2,6 +2,9 @@
 protocol Connection: AnyObject {
   var dialect: Dialect { get }
 
+  /// Starts a transaction; one that only reads sees a single state throughout.
+  func begin(writes: Bool) throws(ProjectionFault)
+
   /// Runs one statement and returns its rows.
   /// - Throws: `searchTooCostly` if it still runs at the deadline.
   func run(_ statement: String, until deadline: ContinuousClock.Instant?)

@@ -4,6 +4,7 @@ import Synchronization
 final class ConnectionPool: Sendable {
   private final class Slot: Sendable {
     let connection = Mutex<(any Connection)?>(nil)
+    let isRetired: Atomic<Bool> = Atomic(false)
   }
 
   private let database: Projection.Database
@@ -31,21 +32,29 @@ final class ConnectionPool: Sendable {
     }
     defer { callers.withLock { $0[slot] -= 1 } }
     return try slots[slot].connection.withLock { kept throws(ProjectionFault) in
+      if slots[slot].isRetired.exchange(false, ordering: .relaxed) { kept = nil }
       while true {
         let isNew = kept == nil
         do throws(ProjectionFault) {
           let connection = if let kept { kept } else { try connect() }
           kept = connection
-          try connection.run(connection.dialect.begin(writes: writes))
+          try connection.begin(writes: writes)
           let answer = try body(connection)
           try connection.run("COMMIT")
           return answer
         } catch {
-          if (try? kept?.run("ROLLBACK")) == nil || error == .unreachable { kept = nil }
-          if isNew || error != .unreachable { throw error }
+          // A new connection may lead to another server: the primary after a failover.
+          let isLost = error == .unreachable || error == .readOnly
+          if isLost || error == .silent || (try? kept?.run("ROLLBACK")) == nil { kept = nil }
+          if isNew || !isLost { throw error }
         }
       }
     }
+  }
+
+  /// Replaces each connection before its next transaction. Does not block.
+  func reconnect() {
+    for slot in slots { slot.isRetired.store(true, ordering: .relaxed) }
   }
 
   private func connect() throws(ProjectionFault) -> sending any Connection {

@@ -8,12 +8,9 @@ enum Dialect {
   /// Texts are kept as bytes, which may contain NUL and sort alike in every locale.
   var bytesType: String { self == .sqlite ? "BLOB" : "BYTEA" }
 
-  /// Starts a transaction; one that only reads sees a single state throughout.
-  func begin(writes: Bool) -> String {
-    switch self {
-    case .sqlite: writes ? "BEGIN IMMEDIATE" : "BEGIN"
-    case .postgreSQL: writes ? "BEGIN" : "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
-    }
+  /// The statement that deletes all rows of a table, in a time that does not grow with them.
+  func emptying(_ table: String) -> String {
+    self == .sqlite ? "DELETE FROM \(table)" : "TRUNCATE \(table)"
   }
 
   func literal(_ bytes: some Collection<UInt8>) -> String {

@@ -16,6 +16,10 @@ struct Limits {
   static let hits = 100_000
   /// Each connection is a process of PostgreSQL, which allows 100 by default.
   static let readers = 8
+  /// How long a statement may take on PostgreSQL. A writer may wait for another desk's batch.
+  static let statementTime: (reading: Duration, writing: Duration) = (.seconds(5), .seconds(30))
+  /// A server that has not cancelled a statement this long after its time counts as silent.
+  static let grace: Duration = .seconds(1)
 
   /// The index pages of the newest segment should stay few.
   var rowsPerSegment: Int64 = 32_768

@@ -24,15 +24,7 @@ extension Projection {
     let table = try schema.table(table)
     guard !keys.isEmpty else { return [:] }
     return try readers.transaction { connection throws(ProjectionFault) in
-      let dialect = connection.dialect
-      let wanted = keys.map { dialect.indexed(dialect.literal($0.utf8)) }.joined(separator: ",")
-      var versions: [String: String] = [:]
-      for row in try connection.run(
-        "SELECT key, version FROM \(table.texts) WHERE \(dialect.indexed("key")) IN (\(wanted))")
-      {
-        versions[try row.text(0)] = try row.text(1)
-      }
-      return versions
+      try table.versions(of: keys, in: connection)
     }
   }
 
@@ -46,11 +38,19 @@ extension Projection {
   }
 
   /// Stores where to resume reading the log for the texts of a table.
-  public func setTextPosition(_ table: String, to next: UInt64) throws(ProjectionFault) {
+  /// - Parameter versions: Those of the texts that were stored since `start`, by key.
+  /// - Throws: `wentBack` if the stored position is before `start`, or one of the texts is missing.
+  public func setTextPosition(
+    _ table: String, from start: UInt64 = 0, to next: UInt64, history: String = "",
+    after versions: [String: String] = [:]
+  ) throws(ProjectionFault) {
     guard next <= Int64.max else { throw .positionTooLarge }
     let table = try schema.table(table)
     try writer.transaction { connection throws(ProjectionFault) in
-      _ = try connection.run("UPDATE \(table.indexed) SET next = \(next)")
+      try connection.advance(table.indexed, from: start, to: next, history: history)
+      guard !versions.isEmpty else { return }
+      let stored = try table.versions(of: Array(versions.keys), in: connection)
+      guard stored == versions else { throw .wentBack }
     }
   }
 
@@ -58,9 +58,27 @@ extension Projection {
   public func deleteTexts(_ table: String) throws(ProjectionFault) {
     let table = try schema.table(table)
     try writer.transaction { connection throws(ProjectionFault) in
-      try connection.run("DELETE FROM \(table.texts)")
+      try connection.rewind(table.indexed)
+      // Emptying locks a table against every reader, also against a backup.
+      guard try !connection.run("SELECT key FROM \(table.texts) LIMIT 1").isEmpty else { return }
+      try connection.run(connection.dialect.emptying(table.texts))
       if connection.dialect == .sqlite { try connection.run("DELETE FROM \(table.grams)") }
-      try connection.run("UPDATE \(table.indexed) SET next = 0")
     }
+  }
+}
+
+extension Projection.Table {
+  fileprivate func versions(of keys: [String], in connection: any Connection)
+    throws(ProjectionFault) -> [String: String]
+  {
+    let dialect = connection.dialect
+    let wanted = keys.map { dialect.indexed(dialect.literal($0.utf8)) }.joined(separator: ",")
+    var versions: [String: String] = [:]
+    for row in try connection.run(
+      "SELECT key, version FROM \(texts) WHERE \(dialect.indexed("key")) IN (\(wanted))")
+    {
+      versions[try row.text(0)] = try row.text(1)
+    }
+    return versions
   }
 }

@@ -3,6 +3,9 @@
 /// Calls block and may come from any thread. Searches do not wait for the writer.
 /// - Source: docs/spec/32-projections.md.
 public final class Projection: Sendable {
+  /// How many calls can read at once. One can write beside them.
+  package static let readersMax: Int = Limits.readers
+
   let schema: Schema
   private let limits: Limits
   let writer: ConnectionPool
@@ -39,15 +42,20 @@ public final class Projection: Sendable {
   /// Stores rows and the position to go on from, all or nothing.
   ///
   /// A row replaces the whole of an older one with its key. Repeating a call changes nothing.
-  public func apply(_ rows: [Row], next: UInt64) throws(ProjectionFault) {
+  /// - Parameters:
+  ///   - start: The position from which the rows were made.
+  ///   - history: Kept with the position, for `progress(ofTexts:)`.
+  /// - Throws: `wentBack` if the stored position is before `start`; nothing is changed then.
+  public func apply(_ rows: [Row], from start: UInt64 = 0, next: UInt64, history: String = "")
+    throws(ProjectionFault)
+  {
     guard next <= Int64.max, rows.allSatisfy({ $0.position < Int64.max }) else {
       throw .positionTooLarge
     }
     let batches = Dictionary(grouping: rows, by: \.table).sorted { $0.key < $1.key }
     try writer.transaction { connection throws(ProjectionFault) in
       // First and always, because the lock on this row keeps other writers out.
-      try connection.run(
-        "UPDATE projection SET next = CASE WHEN next < \(next) THEN \(next) ELSE next END")
+      try connection.advance("projection", from: start, to: next, history: history)
       for (name, batch) in batches {
         try schema.table(name).write(batch, limits: limits, in: connection)
       }

@@ -1,9 +1,19 @@
-/// Why a projection cannot do what was asked. No case carries any part of a connection string.
+/// Why a projection cannot do what was asked. No case carries a password.
 public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible {
   /// The file of SQLite cannot be created or opened.
   case cannotOpen(path: String)
-  /// PostgreSQL does not answer, or refuses the login.
+  /// The file of SQLite is not a sound database.
+  case damaged(path: String)
+  /// There is no connection to PostgreSQL, or the connection string is malformed.
   case unreachable
+  /// PostgreSQL was reached, but the login failed for this reason.
+  case refused(String)
+  /// The database has not answered in time.
+  case silent
+  /// PostgreSQL takes no writes, as a standby does.
+  case readOnly
+  /// The database lacks what was written to it, as after a failover.
+  case wentBack
   /// The database holds the projection of another chain or member.
   case otherSource
   /// A table or column is undeclared or badly named, or a filter has the wrong type for it.
@@ -20,6 +30,14 @@ public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible 
     switch self {
     case .cannotOpen(let path): "the projection \(path) cannot be opened: check folder and rights"
     case .unreachable: "no connection to PostgreSQL: check server, database, user and password"
+    case .damaged(let path):
+      "the projection \(path) is damaged: stop the desk, delete this file and its -wal and -shm "
+        + "files, and start the desk, which rebuilds it from the ledger"
+    case .refused(let reason): "the login at PostgreSQL failed: \(reason)"
+    case .silent: "the database of the projection does not answer in time: check its server"
+    case .readOnly:
+      "PostgreSQL is read-only: name the primary, with target_session_attrs=read-write"
+    case .wentBack: "the database has lost its newest rows: wait until the desk has written them"
     case .otherSource: "the projection belongs to another chain or member: use another database"
     case .unfit(let name): "'\(name)' does not fit the tables of the projection"
     case .positionTooLarge: "the log position is too large for the projection"

@@ -10,10 +10,12 @@ final class SQLiteConnection: Connection {
   private static let lockWaitMilliseconds: Int32 = 10_000
 
   let dialect = Dialect.sqlite
+  private let path: String
   private let handle: OpaquePointer
   private var deadline: ContinuousClock.Instant?
 
   init(path: String) throws(ProjectionFault) {
+    self.path = path
     handle = try Self.openPrivately(path)
     sqlite3_busy_timeout(handle, Self.lockWaitMilliseconds)
     sqlite3_progress_handler(
@@ -39,6 +41,8 @@ final class SQLiteConnection: Connection {
 
   deinit { sqlite3_close_v2(handle) }
 
+  func begin(writes: Bool) throws(ProjectionFault) { try run(writes ? "BEGIN IMMEDIATE" : "BEGIN") }
+
   func run(_ statement: String, until deadline: ContinuousClock.Instant?)
     throws(ProjectionFault) -> [[Projection.Value]]
   {
@@ -59,8 +63,11 @@ final class SQLiteConnection: Connection {
   }
 
   private var lastFault: ProjectionFault {
-    sqlite3_errcode(handle) == SQLITE_INTERRUPT
-      ? .searchTooCostly : .failed(String(cString: sqlite3_errmsg(handle)))
+    switch sqlite3_errcode(handle) {
+    case SQLITE_INTERRUPT: .searchTooCostly
+    case SQLITE_CORRUPT, SQLITE_NOTADB: .damaged(path: path)
+    default: .failed(String(cString: sqlite3_errmsg(handle)))
+    }
   }
 
   private static func row(of prepared: OpaquePointer?) -> [Projection.Value] {

@@ -4,7 +4,7 @@ struct Schema {
   /// Raising it empties every projection, as a change to what is stored requires.
   private static let version = 2
 
-  private let tables: [Projection.Table]
+  let tables: [Projection.Table]
 
   init(_ tables: [Projection.Table]) throws(ProjectionFault) {
     try Self.check(tables.map(\.name))
@@ -26,6 +26,8 @@ struct Schema {
       CREATE TABLE IF NOT EXISTS projection
       (source \(bytes) PRIMARY KEY, layout \(bytes), tables \(bytes), next \(integer))
       """)
+    try connection.run(
+      "CREATE TABLE IF NOT EXISTS histories (name \(bytes) PRIMARY KEY, history \(bytes))")
     if let stored = try connection.run("SELECT source, layout, tables FROM projection").first {
       guard try stored.text(0) == source else { throw .otherSource }
       if try stored.text(1) == layout { return }
@@ -57,6 +59,7 @@ struct Schema {
       }
     }
     try connection.run("DELETE FROM projection")
+    try connection.run("DELETE FROM histories")
   }
 
   private static func check(_ identifiers: [String]) throws(ProjectionFault) {

@@ -17,7 +17,8 @@ struct YilianDesk: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "yilian-desk",
     abstract: "Gives a member's systems plain JSON, and its people a workbench in the browser.",
-    version: ProgramVersion.text, subcommands: [Create.self, Run.self, Operator.self])
+    version: ProgramVersion.text,
+    subcommands: [Create.self, Run.self, Operator.self, StandIn.self, PrintOpenAPI.self])
 
   static func main() async { await runProgram() }
 }
@@ -78,7 +79,7 @@ struct Run: AsyncParsableCommand {
 
   func run() async throws {
     let logger = log.start("yilian-desk", nowMs: ProgramClock.system.nowMs)
-    let rotation = await LogRotation(logger)
+    var rotation = await LogRotation(logger)
     do {
       try HomeOwner(ofForeign: home.url)?.refuseRoot()
       // Two desks in one home would each take a step under the same idempotency key.
@@ -87,6 +88,7 @@ struct Run: AsyncParsableCommand {
         throw LayoutFault.unwritable(path: home.url.path, reason: "another desk runs there")
       }
       let desk = try Desk(home: home.url, logger: logger, clock: .system)
+      rotation.reload = { await desk.reload() }
       let pidFile = home.url.appending(path: "desk.pid")
       try Data("\(getpid())\n".utf8).write(to: pidFile)
       defer { try? FileManager.default.removeItem(at: pidFile) }

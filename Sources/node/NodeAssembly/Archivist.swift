@@ -1,4 +1,4 @@
-internal import Dispatch
+internal import Foundation
 internal import LedgerStore
 internal import Logging
 internal import RocksStorage
@@ -36,7 +36,7 @@ struct Archivist: Sendable {
         await withTaskCancellationHandler {
           await blocking { store.compact() }
         } onCancel: {
-          DispatchQueue.global(qos: .utility).async { store.endCompactions() }
+          Thread.detachNewThread { store.endCompactions() }
         }
       }
       try? await Task.sleep(for: Self.interval)
@@ -55,10 +55,10 @@ struct Archivist: Sendable {
     }
   }
 
-  /// Away from the cooperative pool, and from the workers that clients need.
+  /// On a thread of its own: Dispatch's global queues share theirs with the cooperative pool.
   private func blocking<Value: Sendable>(_ body: @escaping @Sendable () -> Value) async -> Value {
     await withCheckedContinuation { done in
-      DispatchQueue.global(qos: .utility).async { done.resume(returning: body()) }
+      Thread.detachNewThread { done.resume(returning: body()) }
     }
   }
 }

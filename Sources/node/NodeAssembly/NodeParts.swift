@@ -43,11 +43,12 @@ struct NodeParts {
     } catch {
       throw .ledger(.storage(error))
     }
+    Self.logTornTails(of: store, to: logger)
     let neverVoted = NeverVoted(home: home)
     do throws(LedgerFault) {
       ledger = try Ledger(
-        store: try Self.archiving(store, configuration, home: home), genesis: genesis,
-        genesisState: BlockExecutor.genesisState(genesis), opensDamaged: true)
+        store: try Self.archiving(store, configuration, home: home, logger: logger),
+        genesis: genesis, genesisState: BlockExecutor.genesisState(genesis), opensDamaged: true)
       // Put there by hand, the file is an operator's word.
       try ledger.keepVotes(
         of: key.publicKey.encoded, isNew: neverVoted.isPresent,
@@ -92,9 +93,15 @@ struct NodeParts {
     }
   }
 
+  private static func logTornTails(of store: RocksStore, to logger: Logger) {
+    for tail in store.tornTails {
+      logger.warning("\(TornTail.notice)", metadata: ["kept in": "\(tail.copy)"])
+    }
+  }
+
   /// The store with its archive, if the node has one.
   private static func archiving(
-    _ store: RocksStore, _ configuration: NodeConfiguration, home: URL
+    _ store: RocksStore, _ configuration: NodeConfiguration, home: URL, logger: Logger
   ) throws(LedgerFault) -> any KeyValueStore {
     guard let archive = configuration.archive else { return store }
     let folder = file(archive.folder, in: home).path
@@ -102,9 +109,9 @@ struct NodeParts {
     do { part = try ArchivedPart.noted(in: store) } catch { throw .storage(error) }
     do throws(StorageFault) {
       if part == nil || RocksStore.isPresent(at: folder) {
-        return try ArchivingStore(
-          recent: store,
-          archive: RocksStore(path: folder, tables: Tables.archived, options: .archive))
+        let old = try RocksStore(path: folder, tables: Tables.archived, options: .archive)
+        logTornTails(of: old, to: logger)
+        return try ArchivingStore(recent: store, archive: old)
       }
     } catch {
       guard case .corrupt(let reason) = error else { throw .storage(error) }

@@ -1,3 +1,4 @@
+internal import HTTPServer
 internal import Logging
 internal import NodeCore
 
@@ -7,12 +8,14 @@ struct Warnings {
   private static let interval = Duration.seconds(5)
 
   private let logger: Logger
-  /// The days left of the newest warning, which is repeated when they change.
-  private var warnedDays: Int?
+  private var expiry: ExpiryWarning
   private var warnedVersions: [String] = []
   private var warnedOfClock = false
 
-  init(logger: Logger) { self.logger = logger }
+  init(logger: Logger) {
+    self.logger = logger
+    expiry = ExpiryWarning(logger: logger)
+  }
 
   /// Looks at a node until the task is cancelled.
   static func run(_ service: LedgerService, logger: Logger) async {
@@ -25,16 +28,7 @@ struct Warnings {
   }
 
   /// - Parameter days: `nil` while expiry is far away.
-  mutating func update(certificateDaysLeft days: Int?) {
-    defer { warnedDays = days }
-    guard let days, days != warnedDays else { return }
-    if days < 0 {
-      logger.error("certificate expired: replace it and send SIGHUP")
-    } else {
-      logger.warning(
-        "certificate expires soon: replace it and send SIGHUP", metadata: ["days": "\(days)"])
-    }
-  }
+  mutating func update(certificateDaysLeft days: Int?) { expiry.update(daysLeft: days) }
 
   /// A warning ends only well below its limit, so a clock near the limit does not fill the log.
   mutating func update(clockBehindMs: Int64) {
@@ -61,15 +55,9 @@ struct Warnings {
 }
 
 extension LedgerService {
-  /// Authorities of the public sector take two weeks to renew a certificate.
-  private static let certificateWarningDays = 21
-
   /// Whole days until the certificate expires, below 0 once it has; `nil` while that is far away.
   var certificateDaysLeft: Int? {
-    guard let expiry = watch.configuration.certificateExpiry else { return nil }
-    let seconds = expiry - Int(clock() / 1_000)
-    let days = seconds < 0 ? seconds / 86_400 - 1 : seconds / 86_400
-    return days < Self.certificateWarningDays ? days : nil
+    ExpiryWarning.daysLeft(until: watch.configuration.certificateExpiry, nowMs: clock())
   }
 
   /// Each linked peer whose program differs from this one: name, version and known rules.

@@ -21,7 +21,8 @@ public struct RESTGateway: Gateway {
   /// Prepares a gateway; nothing is sent before the first call.
   /// - Parameters:
   ///   - url: `http://` or `https://`, a host and a port, and nothing else.
-  ///   - trustRoots: A PEM file of the authorities to trust instead of the system's.
+  ///   - trustRoots: A PEM file of the authorities to trust instead of the system's and those of
+  ///     `SSL_CERT_FILE`.
   ///   - timeout: Bounds each call from its start to the last byte of its answer.
   /// - Throws: `AddressFault` if the address or the file cannot be used.
   public init(

@@ -2,7 +2,7 @@ internal import AsyncHTTPClient
 internal import GatewayKit
 internal import NIOCore
 internal import NIOHTTP1
-internal import NIOSSL
+internal import OutboundHTTP
 
 /// Posts envelopes to one system over HTTP, each once.
 struct SystemConnection: Sendable {
@@ -10,7 +10,7 @@ struct SystemConnection: Sendable {
 
   let url: String
   private let timeout: Duration
-  private let client: HTTPClient
+  private let client: WebClient
 
   init(url: String, trustRoots: String?, timeout: Duration) throws(AddressFault) {
     let host = ["http://", "https://"].compactMap { scheme in
@@ -19,30 +19,18 @@ struct SystemConnection: Sendable {
     guard let host, !host.isEmpty, !host.contains("/"), !host.contains("?") else {
       throw .url(url)
     }
-    var settings = HTTPClient.Configuration(
-      redirectConfiguration: .disallow,
-      timeout: .init(
-        connect: .init(min(timeout, .seconds(10))), read: .init(timeout), write: .init(timeout)))
-    settings.connectionPool.retryConnectionEstablishment = false
-    settings.httpVersion = .http1Only
-    if let trustRoots {
-      do {
-        var tls = TLSConfiguration.makeClientConfiguration()
-        tls.trustRoots = .certificates(try NIOSSLCertificate.fromPEMFile(trustRoots))
-        settings.tlsConfiguration = tls
-      } catch {
-        throw .trustRoots(path: trustRoots, reason: "\(error)")
-      }
+    let trust: ServerTrust
+    do throws(ServerTrust.Unreadable) {
+      trust = try trustRoots.map(ServerTrust.only) ?? .external
+    } catch {
+      throw .trustRoots(path: error.path, reason: error.reason)
     }
     self.url = url
     self.timeout = timeout
-    client = HTTPClient(eventLoopGroupProvider: .singleton, configuration: settings)
+    client = WebClient(trust: trust, timeout: timeout)
   }
 
-  func close() async {
-    // Fails only if it was shut down before, which is as good.
-    try? await client.shutdown()
-  }
+  func close() async { await client.close() }
 
   /// Posts `body` and reads the answer, at most `limit` bytes of it.
   /// - Throws: `GatewayFault` for every status but 200: only an envelope is an answer.
@@ -86,11 +74,7 @@ struct SystemConnection: Sendable {
 
   private func fault(_ error: any Error) -> GatewayFault {
     if let fault = error as? GatewayFault { return fault }
-    let timeouts: [HTTPClientError] = [
-      .deadlineExceeded, .readTimeout, .writeTimeout, .connectTimeout, .tlsHandshakeTimeout,
-      .getConnectionFromPoolTimeout,
-    ]
-    if let error = error as? HTTPClientError, timeouts.contains(error) { return .timedOut }
+    if WebClient.isTimeout(error) { return .timedOut }
     return .unreachable(reason: GatewayFault.words(error))
   }
 }

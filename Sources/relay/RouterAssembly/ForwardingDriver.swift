@@ -15,8 +15,6 @@ internal import Wire
 /// search from the beginning.
 /// - Source: docs/spec/21-routers.md, "Forwarding".
 actor ForwardingDriver {
-  /// Changes that are handled together.
-  private static let roundCount = 64
   private static let (pause, pauseAfterFailure) = (Duration.milliseconds(500), Duration.seconds(2))
 
   private let channel: String
@@ -27,6 +25,8 @@ actor ForwardingDriver {
   private let logger: Logger
   /// By the name of their lane.
   private var queues: [String: ForwardingQueue<LogChange>] = [:]
+  /// By the name of their lane: what its files hold.
+  private var places: [String: LogPlace] = [:]
   /// The channel as it was when the log had this size.
   private var seen: (logSize: UInt64, forwarder: Forwarder)?
 
@@ -67,17 +67,24 @@ actor ForwardingDriver {
   private func round() async throws -> Bool {
     let ledger = sharer.chain.ledger
     let logSize = try await ledger.status().logSize
-    if seen?.logSize != logSize {
+    let hasChanged = seen?.logSize != logSize
+    // After a failure the chain may have been restored to below what the router has seen.
+    if seen == nil, !places.isEmpty { _ = try await ledger.newestHistory() }
+    if hasChanged {
       let forwarder = try await Forwarder(
         over: channel, on: ledger, as: sharer.chain.identity, policy: sharer.policy,
         nowMs: { RouterClock.now().wallMs })
       seen = (logSize, forwarder)
     }
-    guard let lanes = seen?.forwarder.lanes else { return false }
+    guard let lanes = (seen?.forwarder).map(sharer.lanes) else { return false }
     queues = queues.filter { name, _ in lanes.contains { $0.name == name } }
+    places = places.filter { name, _ in lanes.contains { $0.name == name } }
     var (isBusy, failure): (Bool, (any Error)?) = (false, nil)
     for lane in lanes {
       do {
+        if hasChanged || places[lane.name]?.marks.last?.logSize != logSize {
+          try await confirm(lane, on: ledger)
+        }
         if try await advance(lane, upTo: logSize, on: ledger) { isBusy = true }
       } catch {
         failure = error
@@ -93,20 +100,15 @@ actor ForwardingDriver {
   private func advance(
     _ lane: Forwarder.Lane, upTo logSize: UInt64, on ledger: RemoteLedger
   ) async throws -> Bool {
-    let name = ledger.genesis.chainID.bytes + Array(lane.name.utf8)
-    let file = folder.appending(path: String(ledger.suite.hash(name.span).hex.prefix(32)))
-    var queue =
-      if let queue = queues[lane.name] { queue } else {
-        ForwardingQueue<LogChange>(from: try await position(in: file, atMost: logSize))
-      }
+    var queue = queues[lane.name] ?? ForwardingQueue(from: places[lane.name]?.position ?? 0)
     defer { queues[lane.name] = queue }
     let (before, room) = (queue.resumption, ForwardingQueue<LogChange>.capacity - queue.count)
     if room > 0, queue.unread < logSize {
       let (changes, next) = try await ledger.changes(
-        in: queue.unread..<logSize, most: room, where: lane.concerns)
+        in: queue.unread..<logSize, most: room, for: lane)
       queue.add(changes.map { ($0.position, $0) }, next: next)
     }
-    let due = queue.takeDue(atMs: RouterClock.now().steadyMs, most: Self.roundCount)
+    let due = queue.takeDue(atMs: RouterClock.now().steadyMs, most: lane.roundCount)
     for (change, outcome) in zip(due, due.isEmpty ? [] : try await lane.handle(due)) {
       switch outcome {
       case .done:
@@ -124,16 +126,50 @@ actor ForwardingDriver {
           metadata: ["record": "\(change.assets[0])", "reason": "\(reason)"])
       }
     }
-    if queue.resumption != before {
-      let text = Array("\(queue.resumption)".utf8)
-      // A disk that fails costs a longer search after the next start, and nothing else.
-      try? await workers.runIfActive { try Files.write(text, to: file) }
+    if queue.resumption != before, let place = places[lane.name], let mark = place.marks.last {
+      await store(place.advanced(to: queue.resumption, under: mark), of: lane, on: ledger)
     }
-    return due.count == Self.roundCount
+    return due.count == lane.roundCount
   }
 
-  private func position(in file: URL, atMost logSize: UInt64) async throws -> UInt64 {
-    let text = try await workers.runIfActive { (try? Files.read(file)) ?? [] }
-    return UInt64(String(decoding: text, as: UTF8.self)).flatMap { $0 <= logSize ? $0 : nil } ?? 0
+  /// Compares a lane's place with the chain. After a restore it begins with the log again: a record
+  /// may be there whose packet is lost.
+  private func confirm(_ lane: Forwarder.Lane, on ledger: RemoteLedger) async throws {
+    let (position, history) = files(of: lane, on: ledger)
+    let former =
+      if let place = places[lane.name] { place } else {
+        try await workers.runIfActive {
+          let texts = [position, history].map {
+            String(decoding: (try? Files.read($0)) ?? [], as: UTF8.self)
+          }
+          return LogPlace(position: UInt64(texts[0]) ?? 0, history: texts[1])
+        }
+      }
+    var (place, newest, wentBack) = try await former.confirmed(by: ledger)
+    if wentBack {
+      logger.warning("the ledger has lost records: forwarding from the log's beginning")
+      place = LogPlace().advanced(to: 0, under: newest)
+      queues[lane.name] = nil
+    }
+    places[lane.name] = place
+    if place != former { await store(place, of: lane, on: ledger) }
+  }
+
+  private func store(_ place: LogPlace, of lane: Forwarder.Lane, on ledger: RemoteLedger) async {
+    places[lane.name] = place
+    let (position, history) = files(of: lane, on: ledger)
+    // A disk that fails costs a longer search after the next start, and nothing else.
+    try? await workers.runIfActive {
+      try Files.write(Array("\(place.position)".utf8), to: position)
+      try Files.write(Array(place.history.utf8), to: history)
+    }
+  }
+
+  private func files(
+    of lane: Forwarder.Lane, on ledger: RemoteLedger
+  ) -> (position: URL, history: URL) {
+    let name = ledger.genesis.chainID.bytes + Array(lane.name.utf8)
+    let file = folder.appending(path: String(ledger.suite.hash(name.span).hex.prefix(32)))
+    return (file, file.appendingPathExtension("history"))
   }
 }

@@ -84,7 +84,8 @@ public final class Router: Service {
       guard let identity = parts.sharers[shares.channel] else { continue }
       sharers[shares.channel] = SharingDriver.Sharer(
         chain: LocalChain(ledgers: parts.ledgers, identity: identity),
-        policy: shares.policy ?? RouterConfiguration.Shares.standardPolicy)
+        policy: shares.policy ?? RouterConfiguration.Shares.standardPolicy,
+        hasSubscription: shares.subscription ?? false)
     }
     sharing = SharingDriver(
       sharers: sharers, watch: watch, logger: logger, clock: RouterClock.now)

@@ -67,6 +67,9 @@ final class SystemBridge: Sendable {
     while !Task.isCancelled {
       do {
         let store = try await blocking { [folder] in try Self.open(folder) }
+        for tail in store.tornTails {
+          logger.warning("\(TornTail.notice)", metadata: ["kept in": "\(tail.copy)"])
+        }
         let bridge = Bridge(chain, system, store: store)
         state.withLock { state in
           state.bridge = bridge

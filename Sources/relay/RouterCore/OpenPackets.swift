@@ -44,7 +44,11 @@ struct OpenPackets: Sendable {
     _ packets: [RelayPacket], upTo newest: UInt64, now: RouterMoment,
     _ settings: RouterCore.Settings
   ) {
-    for packet in packets { waiting[packet.sequence] = Waiting(timeoutMs: packet.timeoutMs) }
+    for packet in packets {
+      // A packet that a hub holds never lapses (R34).
+      let timeoutMs = RelayContract.isHeld(open: packet) ? .max : packet.timeoutMs
+      waiting[packet.sequence] = Waiting(timeoutMs: timeoutMs)
+    }
     known = max(known, newest)
     endSearch(untilMs: now.steadyMs + settings.unsettledMs)
   }

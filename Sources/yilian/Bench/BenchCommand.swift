@@ -62,7 +62,7 @@ struct BenchCommand: LedgerCommand {
   @Option(help: "The response time in milliseconds that 99 % of a ladder's requests must keep.")
   var limitMs = 1_000
 
-  @Option(help: "Write the report here, as Markdown; a ladder's as PDF if the name ends with .pdf.")
+  @Option(help: "Write the report here, as Markdown; a ladder's also as FILE.pdf or FILE.xlsx.")
   var report: String?
 
   func validate() throws {

@@ -86,7 +86,7 @@ struct BenchLadder {
     return Report.Section(
       heading: "Time behaviour, in milliseconds",
       heads: ["USERS", "REFUSED", "REQUESTS/S", "MEAN", "50 %", "90 %", "99 %", "LONGEST"],
-      rows: rows)
+      rows: rows, figures: 0..<8)
   }
 
   private var resources: Report.Section {
@@ -100,7 +100,8 @@ struct BenchLadder {
     }
     return Report.Section(
       heading: "Resource use of the node",
-      heads: ["USERS", "CPU, % OF A CORE", "CPU MS/REQUEST", "MEMORY MB", "DISK MB"], rows: rows)
+      heads: ["USERS", "CPU, % OF A CORE", "CPU MS/REQUEST", "MEMORY MB", "DISK MB"], rows: rows,
+      figures: 0..<5)
   }
 
   private var capacity: [Words] {

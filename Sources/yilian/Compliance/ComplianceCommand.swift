@@ -24,7 +24,7 @@ struct ReportCompliance: LedgerCommand {
   var home: String?
   @Option(help: "An active key that is older than this many days is a deviation.")
   var maxAgeDays: UInt64 = 365
-  @Option(help: "Also write the report here: as PDF if the name ends with .pdf, else as Markdown.")
+  @Option(help: "Also write the report here: FILE.pdf, FILE.xlsx, or else as Markdown.")
   var report: String?
   @Flag(help: .json) var json = false
 

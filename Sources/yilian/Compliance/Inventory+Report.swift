@@ -10,11 +10,12 @@ extension Inventory {
         Report.Section(heading: "Node", rows: facts),
         Report.Section(
           heading: "Algorithms", heads: ["USED FOR", "ALGORITHM", "BITS", "MODULE"],
-          rows: mechanisms.map { [$0.usedFor, "\($0.algorithm)", "\($0.bits)", "\($0.module)"] }),
+          rows: mechanisms.map { [$0.usedFor, "\($0.algorithm)", "\($0.bits)", "\($0.module)"] },
+          figures: 2..<3),
         Report.Section(heading: "Modules on the machine that made this report", rows: modules),
         Report.Section(
           heading: "Keys, proven", heads: ["HOLDER", "KEY", "SINCE", "DAYS", "STATUS"],
-          rows: keys.map(\.row)),
+          rows: keys.map(\.row), figures: 3..<4),
         Report.Section(
           heading: "Deviations", heads: ["DEVIATION", "CLAUSE", "FINDING"],
           rows: deviations.map { ["\($0.code)", "\($0.clause)", $0.finding] }),

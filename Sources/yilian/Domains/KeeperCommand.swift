@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Clocks
 internal import LedgerClient
 internal import LedgerModel
 internal import Synchronization
@@ -21,6 +22,8 @@ struct ServeKeeper: LedgerCommand {
       Opens each record that is sealed to this member and is not yet linked to a person. It \
       reports an unreadable record once and leaves it for manual work. Several may run side by \
       side; Ctrl-C ends it, and it continues from there when it is started again.
+      A record without an identity number is found by an insured person's code or a phone number \
+      of an account with the same name. As a registrar it opens missing accounts.
       Also confirms an invoice's check code for members without the index key.
       """)
 
@@ -36,23 +39,26 @@ struct ServeKeeper: LedgerCommand {
     var own = ledger
     own.submitting = { (_, submit) async throws(LedgerClientFault) in try await submit() }
     let (openable, reason) = (own, opening.reason("keeper serve", by: identity))
-    let keeper = Keeper(
-      own, as: identity, readings: Keeper.readings(try dialects.parser()),
-      opening: { (records) async throws(LedgerClientFault) in
-        try await openable.open(records, because: reason, by: identity)
-      }, nowMs: nowMs)
+    let attribution = Attribution(
+      Session(own, as: identity, clock: .system), parser: try dialects.parser(), because: reason)
     let log = LogFollower("keeper", identity.member, connection, of: ledger)
     let left = Mutex<Set<[UInt8]>>([])
     try await untilSignalled {
       try await log.run { position in
-        let (news, next) = try await keeper.news(from: position, and: [Keeper.questions])
-        let records = news.filter { $0.namespace != Keeper.questions }
+        let (news, next) = try await openable.news(
+          from: position, in: Attribution.kinds.union([Keeper.questions]), most: 1_024)
+        // A member who has lost the index key ends here.
+        _ = try await openable.blindIndex(for: identity)
         let known = left.withLock { $0 }
+        let records = try await openable.allValues(
+          of: news.filter { $0.namespace != Keeper.questions }
+        ).compactMap(\.self).filter { !known.contains(attribution.unlinkedContent(of: $0) ?? []) }
         // What was begun is finished, whoever ends the program.
-        let done = try await Task { try await keeper.attribute(records, except: known) }.value
+        let done = try await Task { try await attribution.link(records) }.value
         if done.count > 0 { Terminal.print("linked \(done.count) records to persons or units") }
         for record in done.left {
-          Terminal.error("\(record.record) is left: \(Words(finished: record.reason))")
+          let cause = record.obstacle.words(for: record.record.namespace)
+          Terminal.error("\(record.record) is left: \(cause)")
         }
         left.withLock { left in
           if left.count > Self.leftMax { left = [] }

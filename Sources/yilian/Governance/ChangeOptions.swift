@@ -52,6 +52,15 @@ struct ChangeOptions: ParsableArguments {
       organisations whose registered consents it accepts.
       """)
   var setCustodian: [String] = []
+  @Option(
+    parsing: .upToNextOption,
+    help: """
+      NAME KEY: a service whose signed identity checks count, or its new key. KEY is a key file, \
+      or SUITE:HEX such as sm:04AB….
+      """)
+  var registerProvider: [String] = []
+  @Option(help: "NAME of a provider whose identity checks stop counting.")
+  var withdrawProvider: [String] = []
   @Option(help: "VERSION of the chain's rules: the next after the one in force.")
   var rulesVersion: UInt64?
   @Option(
@@ -116,6 +125,10 @@ struct ChangeOptions: ParsableArguments {
       kinds.append(
         .setSettings(try .changing(set, rulesVersion: rulesVersion, custodian: setCustodian)))
     }
+    let providers =
+      try withdrawProvider.map { name in WireProvider.with { $0.name = name } }
+      + Self.pairs(registerProvider, "--register-provider").map(WireProvider.init(_:key:))
+    if !providers.isEmpty { kinds.append(.setSettings(.with { $0.providers = providers })) }
     kinds += distrustCertificate.map { .distrustCertificate($0) }
     kinds += try certificates()
     kinds += try Self.pairs(giveInvoices, "--give-invoices").map {
@@ -185,7 +198,8 @@ struct ChangeOptions: ParsableArguments {
     do {
       return try WirePropose(jsonUTF8Bytes: bytes).changes
     } catch {
-      throw Failure.usage("\(changes) is not {\"changes\": [...]} in protobuf JSON: \(error)")
+      let fault = WirePropose.fault(ofJSON: bytes)
+      throw Failure.usage("\(changes) is not {\"changes\": [...]} in protobuf JSON: \(fault)")
     }
   }
 }

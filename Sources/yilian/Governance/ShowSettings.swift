@@ -8,7 +8,8 @@ internal import Workflows
 /// Shows the chain's settings, as proven now.
 struct ShowSettings: LedgerCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "settings", abstract: "Shows the settings, safeguards and custodians, proven.")
+    commandName: "settings",
+    abstract: "Shows the settings, safeguards, custodians and providers, proven.")
 
   @OptionGroup var connection: ConnectionOptions
 
@@ -25,6 +26,9 @@ struct ShowSettings: LedgerCommand {
     let settings: [String: UInt64]
     let safeguards: [String: Bool]
     let custodians: [Custodian]
+    /// The key of each, by its name.
+    let providers: [String: String]
+    let trial: Bool
   }
 
   func run(on ledger: RemoteLedger) async throws {
@@ -32,6 +36,7 @@ struct ShowSettings: LedgerCommand {
     let numbers = settings.wire.numbers
     let states = Safeguard.allCases.map { ($0.rawValue, settings.safeguards.contains($0)) }
     let custodians = settings.safeguards.custodians
+    let providers = settings.providers.records.map { ($0.name, $0.keyText) }
     if json {
       return try Terminal.json(
         View(
@@ -40,7 +45,8 @@ struct ShowSettings: LedgerCommand {
           custodians: custodians.map {
             View.Custodian(
               organisation: $0.organisation, levels: max(1, $0.levels), registrars: $0.registrars)
-          }))
+          }, providers: Dictionary(uniqueKeysWithValues: providers),
+          trial: settings.providers.isTrial))
     }
     var rows: [[Words]] = [["SETTING", "VALUE"]]
     rows += numbers.map { ["\($0)", "\($1)"] }
@@ -49,6 +55,8 @@ struct ShowSettings: LedgerCommand {
       return ["\(name)", "\(state)"]
     }
     rows += custodians.map { ["custodian \($0.organisation)", $0.words] }
+    rows += providers.map { ["provider \($0)", "\($1)"] }
+    if settings.providers.isTrial { rows.append(["trial", "a stand-in provider counts"]) }
     Terminal.print(table: rows)
   }
 }

@@ -9,7 +9,7 @@ struct ChainsCreation {
   let folder: ChainsFolder
   let manifest: ChainsManifest
   let basePort: Int
-  /// Of the chains for which the manifest names none.
+  /// The version of the chains for which the manifest names none.
   let rulesVersion: UInt64?
 
   func create() throws {
@@ -28,9 +28,13 @@ struct ChainsCreation {
     }
     try NetworkCreation.whole(folder.url) {
       for network in networks { try network.create() }
+      if let name = manifest.standInProvider {
+        try manifest.standIn(in: folder)?.create(name: name, port: standInPort)
+      }
       for (router, mechanism) in zip(manifest.routers, mechanisms) {
         try create(router, mechanism)
       }
+      try ManifestLinks(manifest, in: folder).check()
       // Last: with it the folder is whole.
       try folder.write(manifestInFolder)
     }
@@ -49,6 +53,9 @@ struct ChainsCreation {
         rules: try StartingRules(
           version: chain.rulesVersion ?? rulesVersion, participants: [participants]),
         desks: chain.desks ?? [], deskPort: deskPort,
+        provider: manifest.standInProvider.map { _ in
+          ProviderAccess(url: StandInHome.address(port: standInPort))
+        },
         called: { $0 == "base-port" ? "--\($0)" : "\($0) of chain \(chain.name)" })
     }
   }
@@ -69,9 +76,11 @@ struct ChainsCreation {
         RouterConfiguration.Peer(name: $0.name, host: "127.0.0.1", port: linkPort(of: $0))
       },
       shares: router.shares?.map {
-        RouterConfiguration.Shares(
+        var shares = RouterConfiguration.Shares(
           channel: $0.channel, member: $0.member,
           memberKey: "\(inHome)/keys/\(chain.key(of: $0.member).lastPathComponent)")
+        shares.subscription = $0.subscription
+        return shares
       })
     for gateway in router.gateways ?? [] {
       try Files.write(
@@ -123,6 +132,11 @@ struct ChainsCreation {
       return router
     }
     return inFolder
+  }
+
+  /// The stand-in provider comes after all routers.
+  private var standInPort: Int {
+    basePort + manifest.chains.reduce(0) { $0 + $1.nodeCount } + manifest.routers.count
   }
 
   /// Routers come after all nodes, as they stand in the manifest.

@@ -24,7 +24,9 @@ struct ChainsNetwork {
       try NetworkNodes(folder.chain($0.name), prefix: "\($0.name): ")
     }
     for network in networks { try network.launch() }
+    try standIn?.launchUnlessRunning()
     for network in networks { try await network.waitUntilUp() }
+    try await standIn?.waitUntilUp()
     try await join()
     for router in routers { try router.launchUnlessRunning() }
     for router in routers {
@@ -36,6 +38,7 @@ struct ChainsNetwork {
   /// Stops the desks and routers, then the chains.
   func stop() async throws {
     for desk in try desks() { try await desk.stop() }
+    try await standIn?.stop()
     for router in routers {
       let wasRunning = try await router.stop()
       Terminal.print(wasRunning ? "\(router.name) stopped" : "\(router.name) was not running")
@@ -45,9 +48,13 @@ struct ChainsNetwork {
     }
   }
 
-  private func desks() throws -> [DeskProcess] {
-    try manifest.chains.flatMap { try DeskProcess.all(in: folder.chain($0.name)) }
+  func desks() throws -> [DeskProcess] {
+    try manifest.chains.flatMap {
+      try DeskProcess.all(in: folder.chain($0.name), prefix: "\($0.name)/")
+    }
   }
+
+  private var standIn: StandInProcess? { manifest.standIn(in: folder).map(StandInProcess.init) }
 
   private var routers: [RouterProcess] {
     manifest.routers.map { RouterProcess($0.name, in: folder) }
@@ -64,6 +71,7 @@ struct ChainsNetwork {
     for router in routers {
       status.routers.append(try await RouterStatus(of: router.configuration()))
     }
+    status.provider = try await standIn?.status()
     return status
   }
 }
@@ -78,6 +86,7 @@ struct ChainsStatus: Encodable {
 
   var chains: [Chain]
   var routers: [RouterStatus]
+  var provider: StandInProcess.Status?
 
   func show(why: Bool) {
     for chain in chains {
@@ -86,6 +95,7 @@ struct ChainsStatus: Encodable {
       Terminal.print("")
     }
     if !routers.isEmpty { RouterStatus.show(routers, why: why) }
+    if let provider { Terminal.print(provider.words) }
   }
 }
 
@@ -119,6 +129,8 @@ extension WireChange {
     case .trustChain(let chain): "trusts \(chain.name)"
     case .setChannel(let terms): "opened channel \(terms.id)"
     case .setRegister(let register): register.words
+    case .setSettings(let settings) where !settings.providers.isEmpty:
+      "registered provider \(settings.providers.map(\.name).joined(separator: ", "))"
     default: "\(operation)"
     }
   }

@@ -12,26 +12,33 @@ struct DeskProcess {
   private let process: HomeProcess
 
   /// Those whose homes are in the folder.
-  static func all(in folder: NetworkFolder) throws -> [DeskProcess] {
-    try folder.readManifest().members.map { DeskProcess(of: $0, in: folder) }.filter {
+  /// - Parameter prefix: Tells them from the desks of other chains.
+  static func all(in folder: NetworkFolder, prefix: String = "") throws -> [DeskProcess] {
+    try folder.readManifest().members.map { DeskProcess(of: $0, in: folder, prefix: prefix) }.filter
+    {
       FileManager.default.fileExists(atPath: $0.file(DeskConfiguration.fileName).path)
     }
   }
 
-  init(of member: String, in folder: NetworkFolder) {
-    name = "desk-\(member)"
-    process = HomeProcess(home: folder.home(of: name), program: .desk)
+  init(of member: String, in folder: NetworkFolder, prefix: String = "") {
+    let home = "desk-\(member)"
+    name = prefix + home
+    process = HomeProcess(home: folder.home(of: home), program: .desk)
   }
 
   /// Makes its home, with a person and a program who may do all that the member may. Only the
   /// person changes rules, and votes with the key of `governor`.
   func create(
-    for member: Participants.Member, governor: String?, nodes: [String], port: Int
+    for member: Participants.Member, governor: String?, nodes: [String], port: Int,
+    provider: ProviderAccess?
   ) throws {
     var configuration = DeskConfiguration(
       genesis: "../genesis.json", key: "../keys/\(member.id).key", passphrase: "../passphrase",
       nodes: nodes, port: port)
     configuration.governorKey = governor.map { "../keys/\($0).key" }
+    configuration.provider = provider
+    configuration.rules.flows = member.flows
+    configuration.rules.partners = member.partners
     try configuration.write(home: process.home)
     let daily = member.roles + [DeskOperator.Role.clerk, .opener, .keeper].map(\.rawValue)
     let all = daily + [DeskOperator.Role.manager.rawValue] + (governor == nil ? [] : ["governor"])
@@ -58,6 +65,11 @@ struct DeskProcess {
     }
     await connection.close()
     guard isUp else { throw process.notStarted(name) }
+    try printAddress()
+  }
+
+  func printAddress() throws {
+    let configuration = try DeskConfiguration(home: process.home)
     let hasFirst = FileManager.default.fileExists(atPath: file("first-password").path)
     Terminal.print(
       hasFirst

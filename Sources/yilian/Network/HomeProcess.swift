@@ -6,9 +6,10 @@ internal import Workflows
 
 /// A program that runs from a home folder.
 enum HomeProgram: String {
-  case node, router, desk
+  case node, router, desk, provider
 
-  var executable: String { "yilian-\(rawValue)" }
+  var executable: String { self == .provider ? Self.desk.executable : "yilian-\(rawValue)" }
+  fileprivate var subcommand: String { self == .provider ? "stand-in" : "run" }
 }
 
 /// The process that runs the program of a home on this machine, if there is one.
@@ -141,7 +142,7 @@ extension HomeProcess {
     let output = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
     let process = Process()
     process.executableURL = URL(filePath: "/usr/bin/setsid")
-    process.arguments = ["--fork", executable.path, "run", "--home", home.path]
+    process.arguments = ["--fork", executable.path, program.subcommand, "--home", home.path]
     // What it says goes into its log.
     process.environment = ProcessInfo.processInfo.environment
       .merging([Language.variable: Language.english.rawValue]) { $1 }

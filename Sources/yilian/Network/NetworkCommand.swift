@@ -8,7 +8,7 @@ struct NetworkCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "network",
     abstract: "Creates, starts, monitors and stops a network, or several with their routers.",
-    subcommands: [Create.self, Start.self, Status.self, Stop.self])
+    subcommands: [Create.self, Start.self, Status.self, Stop.self, TrialCommand.self])
 }
 
 extension NetworkCommand {

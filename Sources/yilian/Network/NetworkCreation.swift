@@ -21,6 +21,8 @@ struct NetworkCreation {
   var desks: [String] = []
   /// The port of the first desk, if it does not follow from `basePort`.
   var deskPort: Int?
+  /// The service that checks identities for its desks.
+  var provider: ProviderAccess?
   /// What messages call a choice of the caller.
   var called: (String) -> Words = { "--\($0)" }
 
@@ -116,7 +118,7 @@ struct NetworkCreation {
       try DeskProcess(of: member.id, in: folder).create(
         for: member, governor: governor?.id,
         nodes: (0..<nodes).map { configuration(of: $0).apiURL },
-        port: (deskPort ?? basePort + DeskProcess.portOffset) + index)
+        port: (deskPort ?? basePort + DeskProcess.portOffset) + index, provider: provider)
     }
     let document = Genesis.document(genesis)
     _ = try Genesis(document: document)

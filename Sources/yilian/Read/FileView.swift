@@ -1,4 +1,5 @@
 internal import Documents
+internal import Workflows
 
 /// A file as `yilian read --json` shows it. Tables add their rows to it.
 struct FileView: Encodable {
@@ -34,6 +35,7 @@ struct FileView: Encodable {
   var checked: [String]?
   var content: Outline?
   var notes: [Unusual]?
+  var headings: [Unusual]?
   var unread: [String: String]?
   var fault: Fault?
 
@@ -47,8 +49,19 @@ struct FileView: Encodable {
     checked = reading.checked.isEmpty ? nil : reading.checked
     content = reading.content.outline
     if reading.content.outline != nil { notes = reading.notes.map(Unusual.init) }
+    // A table's own notes follow its rows.
+    let above = reading.headings + (reading.content.outline == nil ? reading.notes : [])
+    headings = above.isEmpty ? nil : above.map(Unusual.init)
     let texts = reading.unread.map { ($0.place, $0.value) }
     unread = texts.isEmpty ? nil : Dictionary(texts) { first, _ in first }
+  }
+
+  init(_ file: String, _ table: ImportTable) {
+    self.file = file
+    kind = table.kind.key
+    name = table.kind.label
+    content = table.outline
+    notes = table.notes.map(Unusual.init)
   }
 
   init(_ file: String, _ fault: DocumentFault) {

@@ -55,6 +55,10 @@ struct JSONOutput: ReadOutput {
     element(text(FileView(file, fault)))
   }
 
+  mutating func show(_ file: String, _ table: ImportTable) {
+    element(text(FileView(file, table)))
+  }
+
   mutating func finish(_ comparison: FileComparison) {
     Terminal.json(part: "],")
     let findings = comparison.findings.map(ComparisonView.init)

@@ -11,8 +11,9 @@ struct ReadCommand: ParsableCommand {
     abstract: "Shows the content of files from hospitals, platforms, banks and archives, offline.",
     discussion: """
       Reads e-invoices, settlements and their lists, reconciliations, vouchers, catalogues, \
-      accounting forms, archive packages and payments. Files about the same settlement or invoice \
-      are compared. Exit code 1: a file was refused, or files differ.
+      accounting forms, archive packages, payments, and tables of payees, claims and enrolments. \
+      Files about the same settlement or invoice are compared. \
+      Exit code 1: a file was refused, or files differ.
       """)
 
   @Argument(help: "Files, ZIP archives, or folders with everything in them.")
@@ -33,9 +34,8 @@ struct ReadCommand: ParsableCommand {
     var refused = 0
     for file in list.files {
       do throws(DocumentFault) {
-        let reading = try reader.read(list.source(of: file), in: list.folder(of: file))
-        try output.show(file.name, reading)
-        comparison.add(URL(filePath: file.name).lastPathComponent, reading.content)
+        guard let content = try show(file, of: list, by: reader, on: &output) else { continue }
+        comparison.add(URL(filePath: file.name).lastPathComponent, content)
       } catch {
         refused += 1
         output.show(file.name, error)
@@ -52,6 +52,23 @@ struct ReadCommand: ParsableCommand {
     if refused > 0 { throw Failure.refused("\(refused) of \(list.files.count) files were refused") }
     if differing > 0 { throw Failure.refused("the files differ in \(differing) places") }
   }
+
+  /// - Returns: `nil` for a table that people fill in, which is compared with nothing.
+  private func show(
+    _ file: OriginalFile, of list: FileList, by reader: FileReader, on output: inout any ReadOutput
+  ) throws(DocumentFault) -> FileContent? {
+    let source = try list.source(of: file)
+    let reading: FileReading
+    do {
+      reading = try reader.read(source, in: list.folder(of: file))
+    } catch {
+      guard error.isUnknownFile, let table = try ImportTable(source) else { throw error }
+      output.show(file.name, table)
+      return nil
+    }
+    try output.show(file.name, reading)
+    return reading.content
+  }
 }
 
 /// Where `yilian read` shows what it reads, file by file.
@@ -59,5 +76,6 @@ protocol ReadOutput {
   /// - Throws: A fault that was met in the rows of a table.
   mutating func show(_ file: String, _ reading: FileReading) throws(DocumentFault)
   mutating func show(_ file: String, _ fault: DocumentFault)
+  mutating func show(_ file: String, _ table: ImportTable)
   mutating func finish(_ comparison: FileComparison)
 }

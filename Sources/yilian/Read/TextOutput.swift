@@ -8,13 +8,11 @@ struct TextOutput: ReadOutput {
   private static let rowsMax = 10
 
   mutating func show(_ file: String, _ reading: FileReading) throws(DocumentFault) {
-    let kind = reading.content.kind
-    // The official name says it all to those who read Chinese.
-    let name = Language.current == .chinese ? kind.label : "\(kind.words) (\(kind.label))"
     let found = reading.inside.map { "\("in \($0)" as Words)" }
+    let name = Self.name(of: reading.content.kind)
     let facts = [name, reading.encodingName, found].compactMap(\.self)
     Terminal.print("\(file): \(facts.joined(separator: ", "))")
-    var notes = reading.notes
+    var notes = reading.headings + reading.notes
     switch reading.content {
     case .catalogue(let file): notes += try show(file)
     case .settlements(let file): notes += try show(file)
@@ -26,7 +24,7 @@ struct TextOutput: ReadOutput {
     if !reading.checked.isEmpty {
       Self.say("same size and digest: \(reading.checked.joined(separator: ", "))")
     }
-    for note in notes { Self.say("note: \(Words(finished: "\(note)"))") }
+    for note in notes { Self.say("note: \(Words(note: note))") }
     if reading.notesLeftOut > 0 {
       Self.say("note: \(reading.notesLeftOut) more like these")
     }
@@ -39,9 +37,20 @@ struct TextOutput: ReadOutput {
     Terminal.print("\(file): refused: \(Failure(fault).reason)")
   }
 
+  mutating func show(_ file: String, _ table: ImportTable) {
+    Terminal.print("\(file): \(Self.name(of: table.kind))")
+    for line in OutlineText.lines(table.outline) { Terminal.print("\(line)") }
+    for note in table.notes { Self.say("note: \(Words(note: note))") }
+  }
+
   mutating func finish(_ comparison: FileComparison) {
     for finding in comparison.findings { Self.show(finding) }
     for check in comparison.reconciliations { Self.show(check) }
+  }
+
+  /// The official name says it all to those who read Chinese.
+  private static func name(of kind: (key: String, words: String, label: String)) -> String {
+    Language.current == .chinese ? kind.label : "\(kind.words) (\(kind.label))"
   }
 
   private static func say(_ fact: Words) { Terminal.print("  \(fact)") }
@@ -49,10 +58,13 @@ struct TextOutput: ReadOutput {
   // Tables.
 
   private func show(_ file: CatalogueFile) throws(DocumentFault) -> [Note] {
-    let index = try CatalogueIndex(file)
+    var index = CatalogueIndex()
     var entries = try file.entries()
     var shown: [Outline] = []
-    while shown.count < Self.rowsMax, let entry = try entries.next() { shown.append(entry.outline) }
+    while let entry = try entries.next() {
+      index.add(entry)
+      if shown.count < Self.rowsMax { shown.append(entry.outline) }
+    }
     Self.say(
       "\(index.entries) entries, \(index.codes) codes, \(index.ended) entries not in force")
     for line in OutlineText.list(shown, indent: 2) { Terminal.print("\(line)") }

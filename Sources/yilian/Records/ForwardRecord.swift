@@ -12,7 +12,8 @@ struct ForwardRecord<Kind: RecordDomain>: RecordCommand {
       commandName: "forward", abstract: "Sends a record to another chain, as it is now.",
       discussion: """
         Routers automatically forward the records that a channel's sharing rules cover. An owner \
-        uses this command to answer a query, or to replace contents that did not open there.
+        uses this command to send another one, or to replace contents that did not open there. A \
+        hub sends its copies, on a sharing rule only and never back to their origin.
         """)
   }
 

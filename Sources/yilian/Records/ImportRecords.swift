@@ -8,12 +8,12 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "import",
-      abstract: "Imports records from files: standard business formats, or lines of JSON.",
+      abstract: "Imports records from files: standard business formats, tables, or lines of JSON.",
       discussion: """
         A line of JSON is one record: {"name": "PLACE:NUMBER", "facts": {…}, "person": "…", \
         "unit": "…", "files": ["…"]}. 'show --json' prints facts in the same form. Bad records are \
         listed with the reason, the others recorded. Repeating is safe. "applicant" and "payee" \
-        name further persons.
+        name further persons. "content": {…} carries JSON in the place of a first file.
         """)
   }
 
@@ -55,6 +55,7 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
         updates: update, rehearsalMs: options.rehearse ? nowMs() : nil)
       var records = RecordImport(submitter)
       if !json { records.show = { Terminal.print($0, $1) } }
+      records.tableNoted = { Terminal.error("note: \($0): \($1)") }
       records.progress = { Terminal.progress("\($0)") }
       records.readsNamedFiles = true
       outcome = try await records.run(list, reading: flags.reading)

@@ -31,6 +31,7 @@ extension ImportedDomain {
       ImportRecords<Self>.self, ShowRecord<Self>.self, ShowRecordTrail<Self>.self,
       StepRecord<Self>.self,
     ]
+    if table != nil { commands.append(WriteTemplate<Self>.self) }
     if isListed != nil { commands.append(ListRecords<Self>.self) }
     return commands + byMethod.filter { contract.method($0.method) != nil }.map { $0.command }
   }

@@ -89,6 +89,8 @@ struct RecordView: Encodable {
   var further: Outline
   /// The chain that recorded it, if that is another.
   var origin: String?
+  /// The hub that passed it on.
+  var through: String?
   /// The packet whose contents are not adopted yet.
   var packet: String?
   /// The digests, at its origin, of the contents that a copy lacks.
@@ -104,10 +106,22 @@ struct RecordView: Encodable {
   init(
     _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
   ) throws {
-    facts = try Outline(record.facts, style)
+    var (record, hidden) = (record, [String]())
+    if var batch = record as? FundState, !batch.mixedBusinesses.isEmpty {
+      batch.businesses = batch.mixedBusinesses
+      if style == .people {
+        hidden = ["business"]
+        batch.businesses = batch.businesses.map {
+          "\($0) \(Schema.label(of: $0, in: "\(ClaimFacts.protoMessageName).Business"))"
+        }
+      }
+      record = batch
+    }
+    facts = try Outline(record.facts, style, without: .init(hidden))
     further = try Outline(
       record, style, without: ["head", "facts", "status", "custody", "workers"])
     origin = record.head.hasOrigin ? record.head.origin.chain.octets.hex : nil
+    through = record.head.origin.through.isEmpty ? nil : record.head.origin.through.octets.hex
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }
     lacks = record.lackedContents.isEmpty ? nil : record.lackedContents.map(\.hex)
     self.record = name
@@ -121,7 +135,7 @@ struct RecordView: Encodable {
 
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
-    case contents, table
+    case contents, table, through
   }
 
   func show(_ kind: String) {
@@ -131,6 +145,7 @@ struct RecordView: Encodable {
       ["readers", readers.isEmpty ? "owner only" : "\(readers.joined(separator: ", "))"],
     ])
     if let origin { Terminal.print("forwarded from chain \(origin)") }
+    if let through { Terminal.print("passed on by the hub, chain \(through)") }
     if let packet {
       Terminal.print("its contents came in packet \(packet) and are not adopted yet")
     }

@@ -60,6 +60,8 @@ struct TrailView: Encodable {
     var `operator`: String?
     /// What was said with a step, such as its reason.
     var details: Outline?
+    /// The bank's results, such as 拨付失败.
+    var outcome: String?
   }
 
   var asset: String
@@ -87,7 +89,8 @@ struct TrailView: Encodable {
         sequence: event.sequence, time: isoTime(event.timeMs), height: event.height,
         operation: event.operation, message: Self.message(of: event), actor: event.actor,
         transaction: event.transactionID.hex, digest: digest.hex, purpose: reason?.purpose,
-        operator: reason?.operator, details: Self.details(of: event))
+        operator: reason?.operator, details: Self.details(of: event),
+        outcome: event.bankOutcome ?? event.checkOutcome)
     }
   }
 
@@ -105,7 +108,8 @@ struct TrailView: Encodable {
   }
 
   private static func message(of event: AssetEvent) -> String? {
-    guard ["send", "share", "receive", "acknowledge", "compensate"].contains(event.operation),
+    let operations = ["send", "share", "receive", "pass", "acknowledge", "compensate"]
+    guard operations.contains(event.operation),
       let step = try? RelayStep(strict: event.details, limit: Limits.valueBytes)
     else { return nil }
     return step.messageType.isEmpty ? nil : step.messageType
@@ -119,7 +123,7 @@ struct TrailView: Encodable {
     for event in events {
       var row: [Words] = [
         "\(event.sequence)", "\(event.time)", "\(event.height)",
-        event.message.map { "\(event.operation) \($0)" } ?? "\(event.operation)",
+        (event.message ?? event.outcome).map { "\(event.operation) \($0)" } ?? "\(event.operation)",
         "\(event.actor)", "\(event.transaction.prefix(16))",
       ]
       if let purpose = event.purpose, let person = event.operator {

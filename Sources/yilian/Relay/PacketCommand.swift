@@ -11,7 +11,7 @@ struct PacketCommand: ParsableCommand {
     abstract: "Sends packets to other chains, and shows how they were delivered, proven.",
     subcommands: [
       SendPacket.self, CallMethod.self, ListPackets.self, ShowPacket.self, TracePacket.self,
-      VerifyPacket.self, SendDocument.self, OpenPacket.self, BenchPackets.self,
+      VerifyPacket.self, SendDocument.self, AskForRecord.self, OpenPacket.self, BenchPackets.self,
     ])
 }
 

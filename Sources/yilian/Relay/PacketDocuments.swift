@@ -24,7 +24,15 @@ struct SendDocument: AsyncParsableCommand {
   @Flag(help: .json) var json = false
 
   func run() async throws {
-    let type = try choice(type, "TYPE", of: RelayContract.documentTypeNames)
+    let uploads = ["settlement.upload", "settlement.revoke"]
+    let type = try choice(type, "TYPE", of: RelayContract.documentTypeNames + uploads)
+    guard !uploads.contains(type) else {
+      return try await connection.act { session in
+        let plan = try await session.upload(
+          settlement: name, revokes: type == uploads[1], over: crossing.needed())
+        try await perform(plan, in: session, done: "forwarded \(name)", json: json)
+      }
+    }
     let content = try file.map { try Files.read(URL(filePath: $0)) } ?? Array(name.utf8)
     try await connection.act { session in
       let plan = try await session.document(content, type, key: name, over: crossing.needed())

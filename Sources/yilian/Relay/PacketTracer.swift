@@ -64,6 +64,7 @@ struct PacketTracer {
     switch operation {
     case "decide": "decided"
     case "lapse": "lapsed"
+    case "answer": "answered by the origin"
     case "acknowledge": "acknowledged"
     case "fail": "failed"
     case "timeOut": "timed out"

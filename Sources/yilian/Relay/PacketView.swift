@@ -36,7 +36,8 @@ struct PacketView: Encodable {
 
   init(_ received: RelayReceivedPacket) {
     self.init(received.packet, received.sealed, state: received.outcome.state)
-    outcome = received.outcome.words
+    let isHeld = received.outcome.open && RelayContract.isHeld(open: received.packet)
+    outcome = isHeld ? "held until the invoice's origin answers" : received.outcome.words
   }
 
   /// A packet that was passed over after its timeout: nothing of it is kept.

@@ -39,6 +39,29 @@ struct GenuinenessTests {
     #expect(try judge(String(decoding: unsigned, as: UTF8.self), all) == .notSigned)
   }
 
+  @Test("An SM2 signature is verified as r and s side by side, and with any leading zeros")
+  func forms() throws {
+    let text = String(decoding: try file("signed/sm2.xml"), as: UTF8.self)
+    let signers = try InvoiceSigners(
+      trusted: [trusted("../signature-forms/seal", issuer: Self.hospital)])
+    let written = try #require(text.firstMatch(of: /<SignatureValue>([^<]*)/)).1
+    // In strict DER, r needs a leading zero and s has 31 bytes.
+    let der = try file("signature-forms/r-high-s-short.der")
+    let (r, s) = (Array(der[5..<37]), [0] + der[39...])
+    func judged(_ parts: [UInt8]...) throws -> InvoiceFacts.Signed {
+      try judge(text.replacing(written, with: Data(parts.joined()).base64EncodedString()), signers)
+    }
+    #expect(try judged(der) == .verified)
+    #expect(try judged(r, s) == .verified)
+    #expect(try judged([0x30, 68, 2, 32], r, [2, 32], s) == .verified)
+    #expect(try judged([0x30, 70, 2, 33, 0], r, [2, 33, 0], s) == .verified)
+    #expect(try judged(s, r) == .notCheckable)
+    #expect(try judged(r, s, [0]) == .notCheckable)
+    #expect(try judged([0x30, 70, 2, 33, 1], r, [2, 33, 0], s) == .notCheckable)
+    #expect(try judged(Array(repeating: 0, count: 64)) == .notCheckable)
+    for length in 1..<der.count { #expect(try judged(Array(der[..<length])) == .notCheckable) }
+  }
+
   @Test("A signed element in a comment does not speak for another that is read")
   func comment() throws {
     let text = String(decoding: try file("signed/sm2.xml"), as: UTF8.self)

@@ -260,7 +260,7 @@ struct NodeConnectionTests {
     "What answers without being a node is a protocol violation",
     arguments: [
       "HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\nhello",
-      "HTTP/1.1 502 Bad Gateway\r\ncontent-length: 5\r\ncontent-type: text/html\r\n\r\nhello",
+      "HTTP/1.1 403 Forbidden\r\ncontent-length: 5\r\ncontent-type: text/html\r\n\r\nhello",
       "HTTP/1.1 302 Found\r\ncontent-length: 0\r\nlocation: /v1/other\r\n\r\n",
       "HTTP/1.1 404 Not Found\r\ncontent-length: 2\r\n"
         + "content-type: application/x-protobuf;message=Problem\r\n\r\n{}",
@@ -281,6 +281,19 @@ struct NodeConnectionTests {
           return
         }
       }
+    }
+  }
+
+  @Test(
+    "A proxy's own page is a node that is away, for questions, events and streams",
+    arguments: [408, 429, 500, 502, 503, 504])
+  func proxyPage(_ status: Int) async throws {
+    let answer = "HTTP/1.1 \(status) Away\r\ncontent-length: 5\r\nconnection: close\r\n\r\nhello"
+    try await withImpostor(answer) { node in
+      let fault = ClientFault.unreachable(url: node.url, reason: "HTTP status \(status)")
+      await #expect(throws: fault) { try await node.status() }
+      await #expect(throws: fault) { _ = try await node.events() }
+      await #expect(throws: fault) { _ = try await NodeStream(to: node) }
     }
   }
 

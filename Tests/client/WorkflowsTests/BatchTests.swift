@@ -116,7 +116,7 @@ import Workflows
       \(prefix)2,C2,B,9900000000000102,\(secondYuan)
       """
     try await chain["treasurer"].generate(
-      batch: name, from: Array(table.utf8), bank: "bank", date: nil, summary: "")
+      batch: name, from: Array(table.utf8), BatchTerms(bank: "bank"))
   }
 
   private func approve() async throws {

@@ -27,8 +27,8 @@ extension MemoryChain {
 
   func generate(_ batch: String, _ rows: [String], payer: String? = payer) async throws {
     try await self["treasurer"].generate(
-      batch: "460000:\(batch)", from: Self.table(rows), bank: "bank", date: nil, summary: "",
-      payer: payer)
+      batch: "460000:\(batch)", from: Self.table(rows),
+      BatchTerms(bank: "bank", payer: payer))
   }
 
   func review(_ batch: String, _ step: String, as member: String, by person: String? = nil)

@@ -34,7 +34,7 @@ final class MemoryChain: Sendable {
   /// - Parameter bounds: With small ones, less of the index is computed again for each copy.
   convenience init(
     _ name: String, of participants: Participants, rules: UInt64, safeguards: [Safeguard],
-    bounds: IndexBounds = IndexBounds()
+    bounds: IndexBounds = IndexBounds(), providers: [WireProvider] = []
   ) throws {
     let suite = SuiteID.intl.suite
     let indexKey = SecretBytes(randomByteCount: 32)
@@ -46,6 +46,7 @@ final class MemoryChain: Sendable {
       genesis.settings = ChainSettings.standard.wire
       genesis.settings.rulesVersion = rules
       genesis.settings.safeguards = safeguards.map(\.rawValue)
+      genesis.settings.providers = providers
       genesis.organisations = participants.organisations.map(\.wire)
       genesis.registers = participants.startingRegisters.map(\.wire)
       genesis.members = try participants.members.map { member in
@@ -134,11 +135,12 @@ final class MemoryChain: Sendable {
       $0.opinion = "yes"
     }
     let name = GovernanceContract.name
+    let pending = try stored.asset(Governance.pending)?.value
     let call = ledger.prepare(name, "propose", proposal).call
     if let refused = try execute([call], by: governors[0].id).refusal {
       throw LedgerClientFault(refused)
     }
-    for governor in governors where try stored.asset(Governance.pending) == nil {
+    for governor in governors where try stored.asset(Governance.pending)?.value == pending {
       let call = ledger.prepare(name, "vote", vote).call
       if let refused = try execute([call], by: governor.id).refusal {
         throw LedgerClientFault(refused)

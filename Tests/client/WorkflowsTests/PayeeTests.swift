@@ -76,8 +76,8 @@ import Wording
   func fromClaims() async throws {
     try await vouch()
     try await chain["treasurer"].generate(
-      batch: "460000:B1", from: Array("payment,claims,amount\nP1,C1,101.00".utf8), bank: "bank",
-      date: nil, summary: "", payer: MemoryChain.payer)
+      batch: "460000:B1", from: Array("payment,claims,amount\nP1,C1,101.00".utf8),
+      BatchTerms(bank: "bank", payer: MemoryChain.payer))
     try await chain.approve(batch: "B1")
     let file = String(decoding: try await chain.order("B1"), as: UTF8.self)
     #expect(file.contains("|\(MemoryChain.account(1))|N1|101.00|"))

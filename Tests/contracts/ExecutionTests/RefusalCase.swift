@@ -29,6 +29,6 @@ struct RefusalCase: CustomTestStringConvertible, Sendable {
 
   static let all =
     recording + wellFormedness + reimbursement + authorisation + uses + status + governance
-    + changes + evidence + settlements + pairs + privacy
+    + changes + evidence + settlements + pairs + privacy + providers
     + publications + accounts + consents + archives + statements + claims + funds + fourEyes
 }

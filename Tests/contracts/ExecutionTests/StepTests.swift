@@ -66,7 +66,7 @@ struct StepTests {
     ) { try $0.file("1") },
     Kind(
       ClaimContract.contract, ClaimState.self, at: TestChain.asset("claim", "1"),
-      by: ("everything", "everything-2")
+      by: ("everything", "everything-2"), guarded: ["decide", "complete"]
     ) { $0.claim("1", .special, 100) },
     Kind(
       FundContract.contract, FundState.self, at: TestChain.asset("fund", "1"),
@@ -79,7 +79,7 @@ struct StepTests {
     for method in kind.contract.methods where method.arguments == RecordStep.self {
       let transition = try #require(method.transition)
       for (status, name) in kind.statuses {
-        var chain = try TestChain.money()
+        var chain = try TestChain.money(rules: method.earlier.first?.rules ?? method.rules)
         try kind.given(&chain, status)
         let request = chain.step(kind.contract.name, method.name, kind.record.key) {
           $0.reason = "because"
@@ -113,7 +113,7 @@ struct StepTests {
       guard let transition = method.transition, transition.needsAnother,
         let status = kind.statuses.first(where: { transition.from.contains($0.value) })?.key
       else { continue }
-      var chain = try TestChain.money()
+      var chain = try TestChain.money(rules: method.earlier.first?.rules ?? method.rules)
       try kind.given(&chain, status)
       let request = chain.step(kind.contract.name, method.name, kind.record.key)
       let refused = try chain.submit(kind.members.0, request).first?.refused
@@ -125,7 +125,7 @@ struct StepTests {
   func lastVersion(kind: Kind) throws {
     for method in kind.contract.methods where method.arguments == RecordStep.self {
       for status in kind.statuses.keys {
-        var chain = try TestChain.money()
+        var chain = try TestChain.money(rules: method.earlier.first?.rules ?? method.rules)
         try kind.given(&chain, status)
         let request = chain.step(kind.contract.name, method.name, kind.record.key, version: .max)
         #expect(try chain.submit(kind.members.0, request).first?.refused != nil)

@@ -52,6 +52,10 @@ def note(desk, method, path, body, answer):
 @atexit.register
 def write():
     if kept:
-        lines = (f"{json.dumps(name)}: {json.dumps(kept[name], ensure_ascii=False, sort_keys=True)}"
-                 for name in sorted(kept) if kept[name])
+        # The stories of desks and of flows run apart, and each leaves the other's examples.
+        whole = json.loads(FILE.read_text("utf-8"))
+        for name, example in kept.items():
+            whole[name] = whole.get(name, {}) | example
+        lines = (f"{json.dumps(name)}: {json.dumps(whole[name], ensure_ascii=False, sort_keys=True)}"
+                 for name in sorted(whole) if whole[name])
         FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")

@@ -3,10 +3,12 @@
 import base64
 import json
 import unittest
+import urllib.parse
 
 from world import ROOT, World
 
 PAYEE = {"holder": "A", "account": "9900000000000101"}
+TERMS = {"bank": "bank", "account": "9900000000000009", "date": 20251010}
 
 
 class Batches(unittest.TestCase):
@@ -15,6 +17,8 @@ class Batches(unittest.TestCase):
         desks = "treasurer,insurance,review-1,bank"
         cls.world = World("--participants", ROOT / "genesis/fund.json", "--desks", desks)
         cls.addClassCleanup(cls.world.end)
+        # These stories accept their batches by hand.
+        cls.world.desk("treasurer").configure(lambda settings: settings["rules"].update(flows=[]))
         cls.world.start()
         cls.desk = cls.world.desk("treasurer").program("cashier", "clerk,treasurer")
         facts = {"business": "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310"}
@@ -25,7 +29,7 @@ class Batches(unittest.TestCase):
                 "person": f"X{n}",
                 "facts": facts | {"basis": f"filing/460000:F{n}"},
             }
-            for n in (1, 2, 3, 4)
+            for n in range(1, 9)
         ]
         lines = "\n".join(map(json.dumps, claims))
         cls.world.yilian("claim", "import", cls.file("claims.jsonl", lines))
@@ -95,3 +99,70 @@ class Batches(unittest.TestCase):
         forged = receive(file.read_bytes().replace(b"0101|", b"0666|"))
         self.assertEqual(forged.status, 422, forged.body)
         self.assertEqual(receive(file.read_bytes()).status, 200)
+
+    def review(self, batch):
+        self.desk.done(f"/v1/fund/460000:{batch}/accept", {})
+        for number, step in enumerate(["review", "recheck", "approve"], 1):
+            self.world.yilian("fund", step, f"460000:{batch}", "--as", f"review-{number}")
+
+    def test_picked_claims_are_ordered_and_answered_over_http_and_a_failed_one_is_paid_again(self):
+        picked = TERMS | {"claims": ["C5", "460000:C6"]}
+        for _ in range(2):
+            batch = self.desk.done("/v1/fund/460000:B7/pick", picked)
+            self.assertEqual((batch["count"], batch["totalFen"]), (2, 20000))
+        order = {"account": TERMS["account"]}
+        early = self.desk.refusal("/v1/fund/460000:B7/orderFile", order)
+        self.assertEqual(early[1], "record.wrong_status")
+        self.review("B7")
+        other = self.desk.refusal("/v1/fund/460000:B7/orderFile", {"account": "9900000000000666"})
+        self.assertEqual(other[1], "fund.other_account")
+        first, again = (self.desk.done("/v1/fund/460000:B7/orderFile", order) for _ in range(2))
+        self.assertEqual((first["status"], first["file"]), ("ORDERED", again["file"]))
+        self.assertIn("no bank profile", first["notes"][0])
+        bank = self.world.desk("bank").program("payer", "clerk,bank")
+        bank.done("/v1/fund/460000:B7/receive", {"file": first["file"]})
+        rows = [
+            f"B7,B7-{n},{PAYEE['account']},100,{word}" for n, word in [(2, "失败"), (1, "成功")]
+        ]
+        answer = "\n".join(["批次号,业务编号,账号,金额,状态", *rows]).encode()
+        self.assertEqual(self.reviewer.ask("/v1/fund/460000:B7/answer", answer).status, 403)
+        for _ in range(2):
+            self.assertEqual(bank.done("/v1/fund/460000:B7/answer", answer)["status"], "ANSWERED")
+        late = self.desk.refusal("/v1/fund/460000:B7/orderFile", order)
+        self.assertEqual(late[1], "record.wrong_status")
+        paid = self.desk.refusal("/v1/fund/460000:B8/pick", TERMS | {"claims": ["C5"]})
+        self.assertEqual(paid[1], "fund.not_approved")
+        options = ["--bank", "bank", "--account", TERMS["account"], "--date", 20251010]
+        for _ in range(2):
+            self.world.yilian("fund", "pick", "460000:B8", "C6", *options)
+        self.assertIn("460000:B7-2", self.world.yilian("payment", "show", "460000:B8-1"))
+
+    def test_a_bad_pick_names_its_cause_and_makes_no_batch(self):
+        for change, status, cause in [
+            ({"claims": ["C7", "460000:C7"]}, 422, "twice"),
+            ({"claims": []}, 422, "pick 1 to"),
+            ({"claims": ["C7", "C99"]}, 409, "C99"),
+            ({"claims": "C7"}, 400, "list"),
+            ({"claims": ["C7"], "account": 99}, 400, "digits"),
+        ]:
+            answer = self.desk.ask("/v1/fund/460000:B9/pick", TERMS | change)
+            self.assertEqual(answer.status, status, answer.body)
+            self.assertIn(cause, json.dumps(answer.body))
+        self.assertEqual(self.desk.ask("/v1/fund/460000:B9").status, 404)
+        self.assertEqual(self.reviewer.ask("/v1/fund/460000:B9/pick", TERMS).status, 403)
+
+    def test_a_payee_table_makes_a_batch_whose_order_has_a_bank_profile(self):
+        path = f"/v1/fund/460000:B10/table?{urllib.parse.urlencode(TERMS)}"
+        table = "拨付单号,受理单号,金额,开户行\nT1,C8,{},招商银行\n"
+        self.assertEqual(self.desk.refusal(path, table.format(99).encode())[1], "fund.other_amount")
+        self.assertIn(
+            "拨付单号 → 进账单号", self.desk.done(path, table.format(100).encode())["notes"][0]
+        )
+        self.review("B10")
+        profile = {"format": "cmb", "BUSCOD": "N03020", "BUSMOD": "00001", "TRSTYP": "BYBK"}
+        order = {"account": TERMS["account"], "profile": profile}
+        lacking = self.desk.refusal("/v1/fund/460000:B10/orderFile", order)
+        self.assertEqual(lacking[1], "payment.profile_incomplete")
+        profile["BBKNBR"] = "89"
+        file = self.desk.done("/v1/fund/460000:B10/orderFile", order)["file"]
+        self.assertIn(b"<BUSCOD>N03020</BUSCOD>", base64.b64decode(file))

@@ -100,4 +100,13 @@ class Chains(unittest.TestCase):
         eventually(lambda: list(self.province.home.glob("positions/feedback-*")))
         self.province.done(f"/v1/invoice/{key}/unpost", {"postingId": "V-1"})
         self.assertEqual(amounts(2), [])
+        path = f"/v1/packets/{CHANNEL}:{min(told())}/open"
+        opened = self.government.done(path, {"purpose": "入账核对"})
+        [file] = opened["files"]
+        self.assertEqual((opened["messageType"], file["type"]), ("posting.feedback", "json"))
+        self.assertEqual(json.loads(base64.b64decode(file["content"]))["postings"][0]["amountFen"], 500)
+        clerk = self.government.program("clerk", "clerk")
+        self.assertEqual(clerk.refusal(path, {"purpose": "入账核对"}), (403, "desk.not_permitted"))
+        for key, status in (f"{CHANNEL}:999", 404), (CHANNEL, 400):
+            self.assertEqual(self.government.ask(f"/v1/packets/{key}/open", {"purpose": "核对"}).status, status)
         self.assertEqual(sorted(self.province.done("/v1/packets")["chains"].values()), ["government", "hainan"])

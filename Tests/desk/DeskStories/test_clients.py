@@ -1,6 +1,7 @@
 """The ways to a desk: the libraries in clients/, a generated client, and the commands of the guide."""
 import base64
 import http.server
+import io
 import itertools
 import json
 import os
@@ -12,6 +13,7 @@ import sys
 import tempfile
 import threading
 import unittest
+import zipfile
 
 from world import FIXTURES, PROGRAMS, ROOT, World, base_port, eventually
 
@@ -62,6 +64,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         self.send_response(status or 200)
         self.send_header("Content-Length", len(content))
         self.send_header("Connection", "close")
+        self.send_header("Location", self.path)
         self.end_headers()
         self.wfile.write(content if status else content[:1])
 
@@ -181,6 +184,30 @@ class Library:
             self.deceive((200, {"records": [row], "receipts": [elsewhere]}))
             self.assertEqual(self.call("record", "invoice", "00", {}), "OTHER_ANSWER", outcome)
 
+    def test_each_route_of_the_desk_has_a_method(self):
+        paths = finance.done("/v1/openapi.json")["paths"].values()
+        names = {operation["operationId"] for operations in paths for operation in operations.values()}
+        self.connect(finance)
+        self.assertEqual(names - set(self.call("routes")), set(), "run scripts/generate-clients")
+
+    def test_routes_carry_files_both_ways_and_fields_parameters_and_events(self):
+        key, file = new_invoice()
+        self.connect(finance)
+        [row] = self.call("route", "invoiceImport", list(file))["records"]
+        self.assertEqual((row["key"], row["outcome"]), (key, "recorded"))
+        layout = self.call("route", "invoiceLayout", key, {"purpose": "归档", "format": "ofd"})
+        with zipfile.ZipFile(io.BytesIO(bytes.fromhex(layout))) as package:
+            self.assertIn(file, map(package.read, package.namelist()))
+        for _ in range(2):
+            self.call("route", "invoicePrint", key, {}, {"rehearse": False}, f"{key}-print")
+        self.assertEqual(self.call("route", "invoiceShow", key)["value"]["prints"], 1)
+        self.assertEqual(self.call("route", "events", {"from": 0, "kind": "invoice"})["kind"], "invoice")
+        self.assertEqual(self.call("route", "events", {"kind": "none"}), "400 request.invalid kind")
+        self.assertEqual(self.call("route", "invoiceLayout", key, {}), "400 request.invalid purpose")
+        self.connect(finance.admin())
+        self.assertEqual(self.call("route", "logOut"), {})
+        self.assertEqual(self.call("route", "describe")[:3], "401")
+
     def test_an_old_state_is_refused(self):
         before = finance.done(self.path)
         finance.done(self.path + "/print", {})
@@ -198,6 +225,13 @@ class Library:
             self.assertEqual(step["record"]["value"]["prints"], prints)
         self.deceive((503, {}))
         self.assertEqual(self.call("open", "invoice", key, {"purpose": "核对"}), "UNANSWERED")
+
+    def test_the_page_of_a_proxy_is_no_verdict_and_a_redirect_is_not_followed(self):
+        for status in 408, 502:
+            self.deceive((status, "away"))
+            self.assertEqual(self.call("show", "invoice", self.key)["key"], self.key)
+        self.deceive((307, "moved"))
+        self.assertEqual(self.call("show", "invoice", self.key), "MALFORMED")
 
 
 class Python(Library, unittest.TestCase):
@@ -229,6 +263,9 @@ class Java(Library, unittest.TestCase):
 class Newcomer(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def test_the_methods_of_the_three_clients_have_the_arguments_of_their_routes(self):
+        self.assertEqual(output(sys.executable, ROOT / "scripts/generate-clients", "--check", PROGRAMS), "")
 
     def test_a_client_generated_from_the_openapi_document_records_and_proves_an_invoice(self):
         (self.folder / "api.json").write_text(json.dumps(finance.done("/v1/openapi.json")))

@@ -308,6 +308,18 @@ class Rules(unittest.TestCase):
         insurer.admin().done("/v1/rules", {"feedback": None})
         eventually(lambda: not list(insurer.home.glob("todos/*")))
 
+    def test_a_person_proposes_changes_and_a_wrong_one_is_named(self):
+        path, admin = "/v1/proposals/pause", finance.admin()
+        body = {"changes": [{"suspendMember": "insurer"}], "reason": "密钥待核查"}
+        self.assertEqual(finance.refusal(path, body), (403, "desk.not_permitted"))
+        wrong = admin.ask(path, body | {"changes": [{"suspend": "insurer"}]})
+        self.assertEqual((wrong.status, wrong.body["field"]), (400, "changes"))
+        self.assertIn("no field 'suspend'", wrong.body["remedy"])
+        world.proven(admin.done(path, body)["proof"])
+        self.addCleanup(world.yilian, "governance", "withdraw", "pause", "--as", "finance-governor")
+        shown, = (proposal for proposal in insurance.done("/v1/votes")["proposals"] if proposal["id"] == "pause")
+        self.assertEqual((shown["reason"], len(shown["changes"])), ("密钥待核查", 1))
+
     def test_no_program_votes_and_no_person_for_what_would_stop_the_chain(self):
         vote = {"approve": True, "opinion": "同意"}
         world.yilian("governance", "propose", "alone", "--replace-validator-key", "node-0", "04" + SM2_BASE, "--force",

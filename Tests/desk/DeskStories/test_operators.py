@@ -53,6 +53,7 @@ class Operators(unittest.TestCase):
         reader = self.desk.program("curious", "reader")
         for _ in range(30):
             self.assertEqual(reader.ask("/v1/account/secret-pseudonym").status, 403)
+            self.assertEqual(Desk(self.desk.home, "secret-stale").ask("/v1/network").status, 401)
         for name in ("admin", "secret-typed-here"):
             login = {"operator": name, "password": "secret-guess"}
             self.assertEqual(self.desk.ask("/v1/sessions", login).status, 401)

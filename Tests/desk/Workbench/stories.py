@@ -7,6 +7,7 @@ import shutil
 import signal
 import time
 import unittest
+import zipfile
 from base64 import b64decode, b64encode
 
 from playwright.sync_api import expect, sync_playwright
@@ -562,7 +563,16 @@ class Stories(unittest.TestCase):
 
     def test_export_keeps_the_filters_and_says_when_it_is_cut_off(self):
         clerk = self.clerk("finance", "zh", PHONE).logs_in("/invoice?number=7766385917&limit=1")
-        self.assertIn(INVOICE, clerk.saves("导出").read_text())
+        with zipfile.ZipFile(clerk.saves("导出")) as workbook:
+            sheet = workbook.read("xl/worksheets/sheet1.xml").decode()
+        for part in [INVOICE, "金额（元）", "<v>292.90</v>"]:
+            self.assertIn(part, sheet)
+        clerk.sees("invoice-1.xlsx 已达行数上限")
+        clerk.inspect("export-workbook")
+        with zipfile.ZipFile(clerk.saves("导出下一部分")) as workbook:
+            self.assertEqual(workbook.read("xl/worksheets/sheet1.xml").count(b"<row "), 1)
+        clerk.sees("invoice-2.xlsx 已到列表末尾")
+        self.assertIn(INVOICE, clerk.saves("另存为 CSV").read_text())
         clerk.sees("invoice-1.csv 已达行数上限")
         clerk.inspect("export")
         self.assertEqual(len(clerk.saves("导出下一部分").read_text().splitlines()), 1)

@@ -46,6 +46,14 @@ final class Exchange {
     }
   }
 
+  /// A channel that both chains have opened already.
+  init(_ one: RelayChain, _ other: RelayChain, over channel: String, like crossing: Crossing) {
+    self.crossing = crossing
+    self.channel = channel
+    finance = one
+    province = other
+  }
+
   func other(than chain: RelayChain) -> RelayChain { chain === finance ? province : finance }
 }
 
@@ -153,7 +161,7 @@ extension Exchange {
     let evidence = try Crossing.sync(destination, to: source)
     for sequence in 1..<(try source.channel(channel).sent + 1)
     where try source.sent(sequence, over: channel)?.state == .sent
-      && destination.received(sequence, over: channel) != nil
+      && destination.received(sequence, over: channel)?.outcome.open == false
     {
       var call = RelayAcknowledge()
       call.channel = channel
@@ -174,10 +182,10 @@ extension Exchange {
   }
 
   /// Shows to this chain that the newest packet it sent was not received in time.
-  func timeOut(from source: RelayChain) throws {
+  func timeOut(from source: RelayChain, sequence: UInt64? = nil) throws {
     let destination = other(than: source)
     struct NotSent: Error {}
-    let sequence = try source.channel(channel).sent
+    let sequence = try sequence ?? source.channel(channel).sent
     guard let sent = try source.sent(sequence, over: channel) else { throw NotSent() }
     try destination.run(at: max(sent.packet.timeoutMs, destination.timeMs + 1))
     let passed = try Crossing.sync(destination, to: source).name.height

@@ -40,7 +40,7 @@ enum Forge {
     put(state.encoded, in: "relay.channel", Crossing.channel)
   }
 
-  private static func put(
+  static func put(
     _ value: [UInt8], in namespace: String, _ key: String
   ) -> RelayChain.Request {
     var call = WireValueProof()

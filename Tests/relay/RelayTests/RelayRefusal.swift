@@ -35,5 +35,5 @@ struct RelayRefusal: CustomTestStringConvertible, Sendable {
 
   static let all =
     sending + arriving + records + deciding + settling + following + blaming + recognising + places
-    + opening
+    + opening + holding
 }

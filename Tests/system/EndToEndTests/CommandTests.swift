@@ -42,7 +42,7 @@ extension EndToEnd {
       #expect(try Files.read(copy) == file)
     }
 
-    @Test("A dialect from a file is imported with it, refused without it, and shown with it")
+    @Test("A dialect from a file is imported with it, refused without it, and shown either way")
     func dialect() async throws {
       let file = Samples.dialects.appending(path: "made-up.xml").path
       let dialect = Samples.dialects.appending(path: "made-up.json").path
@@ -57,10 +57,10 @@ extension EndToEnd {
       #expect(shown.status == 0, "\(shown)")
       #expect(try shown.json()["sealed"]["payer"].text == "某某公司")
       let copy = network.folder.url.appending(path: "made-up.xml")
-      let unread = try await network.yilian(
+      let plain = try await network.yilian(
         "invoice", "show", name[0], name[1], "--as", "finance", "--original", copy.path)
-      #expect(unread.status == 1)
-      #expect(unread.error.contains("--dialect"), "\(unread)")
+      #expect(plain.status == 0, "\(plain)")
+      #expect(plain.output.contains("某某公司"), "\(plain)")
       #expect(try Files.read(copy) == Files.read(URL(filePath: file)))
       let broken = try await network.yilian("invoice", "import", file, "--dialect", file)
       #expect(broken.status == 2, "\(broken)")

@@ -113,6 +113,14 @@ class LayersTests(unittest.TestCase):
         for code in ["Mirror(reflecting: options)", "Options._dumpHelp()"]:
             self.refused("no reflection", files={DESK: code})
 
+    def test_only_one_module_makes_http_clients(self):
+        makers = ["HTTPClient(configuration: own)", "HTTPClient.shared", "URLSession.shared"]
+        for code in [*makers, "let client: HTTPClient = .init()"]:
+            self.accepted(files={"Sources/runtime/OutboundHTTP/A.swift": code})
+            for file in [WORKFLOW, DESK, COMMAND]:
+                self.refused("use WebClient", files={file: code})
+        self.accepted(files={DESK: "HTTPClientRequest(url: url)"})
+
     def test_only_domain_folders_name_a_domain(self):
         names = "Domains Invoices Consent Money Publications Accounts Archives Settlements"
         for name in names.split():

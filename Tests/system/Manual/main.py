@@ -13,19 +13,26 @@ import examples
 import references
 
 ROOT = Path(__file__).resolve().parents[3]
-# The longest first. DeskStories runs the commands of docs/guides/desk.md.
+# Pages with a nation alternate with light ones. DeskStories runs the commands of desk.md.
 PAGES = [
+    "README.md",
+    "docs/guides/systems.md",
     "docs/guides/money.md",
+    "docs/guides/passing.md",
     "docs/guides/cross-chain.md",
     "docs/guides/records.md",
+    "docs/guides/applications.md",
     "docs/start.md",
     "docs/guides/governance.md",
+    "docs/guides/identity.md",
+    "docs/guides/hub.md",
     "docs/guides/audit.md",
     "docs/guides/formats.md",
-    "README.md",
+    "docs/guides/tables.md",
+    "docs/guides/collecting.md",
 ]
-# A page mostly waits for blocks, so a few can share the cores.
-PAGES_AT_ONCE = 3
+# A page often waits for blocks, so two can share the cores.
+PAGES_AT_ONCE = 2
 
 
 def passes(title, check):

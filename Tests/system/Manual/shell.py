@@ -6,6 +6,8 @@ import subprocess
 import time
 
 COMMAND_SECONDS = 120
+# One command creates, links and starts four chains, and loads them.
+TRIAL_SECONDS = 400
 END = b"\n\0"
 
 
@@ -39,7 +41,8 @@ class Shell:
     def run(self, command):
         """Returns exit code and output. The code is None if the command or the shell is lost."""
         self.process.stdin.write(f"{{ {command}\n}} </dev/null; printf '\\0%d\\n\\0' $?\n".encode())
-        deadline = time.monotonic() + COMMAND_SECONDS
+        seconds = TRIAL_SECONDS if "network trial" in command else COMMAND_SECONDS
+        deadline = time.monotonic() + seconds
         printed = b""
         while not printed.endswith(END):
             left = max(0, deadline - time.monotonic())

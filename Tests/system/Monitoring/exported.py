@@ -13,15 +13,15 @@ def metric_names(text):
     return set(re.findall(r"(?<![\w:])(?:yilian|process)_\w+(?![\w:])", text))
 
 
-def of_routers(name):
-    return "yilian_router_" in name
+def kind_of(name):
+    return next((kind for kind in ("router", "desk") if f"yilian_{kind}_" in name), "node")
 
 
 class Watched(Case):
     def assert_exported(self, prometheus, program):
         """Rules, dashboard and documentation name what this kind of program really exports."""
         def own(names):
-            return {name for name in names if of_routers(name) == (program.kind == "router")}
+            return {name for name in names if kind_of(name) == program.kind}
         rules = (ROOT / "packaging/monitoring/alerts.yml").read_text("utf-8")
         wanted = own(metric_names(rules + " ".join(QUERIES)))
 

@@ -14,12 +14,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Requests to a desk. Nothing here is proven. */
 final class Connection {
@@ -55,11 +57,39 @@ final class Connection {
 
   HttpRequest.Builder post(Map<String, ?> fields, String... parts) {
     return request(Map.of(), parts).header("Content-Type", "application/json")
-        .POST(BodyPublishers.ofString(new Gson().toJson(sorted(fields))));
+        .POST(json(fields));
   }
 
-  /** Returns the JSON of a success. Repeats only a GET, or what has an idempotency key. */
+  static HttpRequest.BodyPublisher json(Object fields) {
+    return BodyPublishers.ofString(new Gson().toJson(sorted(fields)));
+  }
+
+  /** Returns the JSON of a success. */
   JsonObject ask(HttpRequest.Builder builder) throws NotProven, Refused, Unanswered {
+    return parsed(new String(fetch(builder), UTF_8));
+  }
+
+  /** Returns the lines of an answer that does not end. It is not repeated. */
+  Stream<String> lines(HttpRequest.Builder builder) throws NotProven, Refused, Unanswered {
+    try {
+      var request = builder.timeout(Duration.ofSeconds(TIMEOUT_SECONDS)).build();
+      var response = http.send(request, BodyHandlers.ofLines());
+      int status = response.statusCode();
+      if (status == 200) return response.body();
+      try (var lines = response.body()) {
+        if (isAway(status)) throw new IOException("status " + status);
+        throw new Refused(status, parsed(lines.findFirst().orElse("")));
+      }
+    } catch (IOException error) {
+      throw new Unanswered(error);
+    } catch (InterruptedException error) {
+      Thread.currentThread().interrupt();
+      throw new Unanswered(error);
+    }
+  }
+
+  /** Returns the body of a success. Repeats only a GET, or what has an idempotency key. */
+  byte[] fetch(HttpRequest.Builder builder) throws NotProven, Refused, Unanswered {
     HttpRequest request = builder.build();
     boolean isSafe = request.method().equals("GET") || request.headers().map().containsKey(ONCE);
     for (int attempt = 0; ; attempt++) {
@@ -75,7 +105,7 @@ final class Connection {
     }
   }
 
-  private JsonObject exchange(HttpRequest request)
+  private byte[] exchange(HttpRequest request)
       throws IOException, InterruptedException, NotProven, Refused {
     var content = new ByteArrayOutputStream();
     // A request's own timeout would end with the answer's headers.
@@ -85,15 +115,22 @@ final class Connection {
     try {
       int status = response.get(TIMEOUT_SECONDS, SECONDS).statusCode();
       Fault.TOO_LARGE.unless(content.size() <= ANSWER_BYTES_MAX, "the answer is too large");
-      if (status == 429 || status >= 500) throw new IOException("status " + status);
-      JsonObject answer = JsonParser.parseString(content.toString(UTF_8)).getAsJsonObject();
-      if (status != 200) throw new Refused(status, answer);
-      return answer;
+      if (isAway(status)) throw new IOException("status " + status);
+      if (status != 200) throw new Refused(status, parsed(content.toString(UTF_8)));
+      return content.toByteArray();
     } catch (ExecutionException | TimeoutException error) {
       throw new IOException(error);
     } finally {
       response.cancel(true);
     }
+  }
+
+  private static boolean isAway(int status) {
+    return status == 408 || status == 429 || status >= 500;
+  }
+
+  private static JsonObject parsed(String text) {
+    return JsonParser.parseString(text).getAsJsonObject();
   }
 
   /** A repeated step must have the same bytes, and {@code Map.of} has a new order in each run. */

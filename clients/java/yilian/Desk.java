@@ -47,7 +47,7 @@ public final class Desk {
   /** An opened file; its type is the ending of its name. */
   public record File(String type, byte[] content) {}
 
-  private interface Work<T> {
+  interface Work<T> {
     T run() throws NotProven, Refused, Unanswered;
   }
 
@@ -73,6 +73,11 @@ public final class Desk {
     this.verifier = verifier;
     ageMax = options.ageMax;
     description = options.description == null ? null : new Description(options.description);
+  }
+
+  /** Returns a method for each route of the desk. Their answers are not proven. */
+  public Routes routes() {
+    return new Routes(new Caller(connection));
   }
 
   /** Records a file or a ZIP archive, or lines of JSON if the {@code name} ends in ".jsonl". */
@@ -248,7 +253,7 @@ public final class Desk {
     return Base64.getDecoder().decode(text);
   }
 
-  private static <T> T wellFormed(Work<T> work) throws NotProven, Refused, Unanswered {
+  static <T> T wellFormed(Work<T> work) throws NotProven, Refused, Unanswered {
     try {
       return work.run();
     } catch (RuntimeException error) {

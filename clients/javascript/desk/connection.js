@@ -20,15 +20,44 @@ export class Unanswered extends Error {
   name = 'Unanswered';
 }
 
-/** Returns the JSON of a success. Repeats only a GET, or what has an idempotency key. */
+const isAway = (status) => status === 408 || status === 429 || status >= 500;
+
+/** Returns the JSON of a success. */
 export async function ask(url, body, headers) {
-  const attempts = body === null || 'Idempotency-Key' in headers ? ATTEMPTS : 1;
-  const request = { method: body === null ? 'GET' : 'POST', body, headers, redirect: 'manual' };
+  return JSON.parse(await (await send(body === null ? 'GET' : 'POST', url, body, headers)).text());
+}
+
+/** Yields the lines of an answer that does not end. It is not repeated. */
+export async function* lines(url, headers) {
+  const [stop, decoder] = [new AbortController(), new TextDecoder()];
+  try {
+    const response = await fetch(url, { headers, redirect: 'manual', signal: stop.signal });
+    if (isAway(response.status)) throw new Unanswered(`status ${response.status}`);
+    if (response.status !== 200) throw new Refused(response.status, await response.json());
+    let rest = '';
+    for await (const chunk of response.body) {
+      const whole = (rest + decoder.decode(chunk, { stream: true })).split('\n');
+      rest = whole.pop();
+      check(rest.length <= ANSWER_BYTES_MAX, 'tooLarge', 'a line is too long');
+      yield* whole;
+    }
+  } catch (cause) {
+    const isKnown = [NotProven, Refused, Unanswered].some((type) => cause instanceof type);
+    throw isKnown ? cause : new Unanswered(cause.message, { cause });
+  } finally {
+    stop.abort();
+  }
+}
+
+/** Returns the body of a success. Repeats only a GET, or what has an idempotency key. */
+export async function send(method, url, body, headers) {
+  const attempts = method === 'GET' || 'Idempotency-Key' in headers ? ATTEMPTS : 1;
+  const request = { method, body, headers, redirect: 'manual' };
   for (let attempt = 1; ; attempt += 1) {
-    const { status, text, cause } = await exchange(url, request).catch((cause) => ({ cause }));
+    const { status, blob, cause } = await exchange(url, request).catch((cause) => ({ cause }));
     if (cause instanceof NotProven) throw cause;
-    if (status === 200) return JSON.parse(text);
-    if (!cause && status !== 429 && status < 500) throw new Refused(status, JSON.parse(text));
+    if (status === 200) return blob;
+    if (!cause && !isAway(status)) throw new Refused(status, JSON.parse(await blob.text()));
     if (attempt === attempts) throw new Unanswered(cause?.message ?? `status ${status}`, { cause });
     await new Promise((resume) => setTimeout(resume, FIRST_PAUSE_MS << (attempt - 1)));
   }
@@ -43,5 +72,5 @@ async function exchange(url, request) {
     check(size <= ANSWER_BYTES_MAX, 'tooLarge', 'the answer is too large');
     chunks.push(chunk);
   }
-  return { status: response.status, text: await new Blob(chunks).text() };
+  return { status: response.status, blob: new Blob(chunks) };
 }

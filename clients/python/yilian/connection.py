@@ -2,7 +2,7 @@
 
 import json
 import time
-from contextlib import closing
+from contextlib import closing, contextmanager
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from urllib.parse import urlsplit
 
@@ -38,34 +38,60 @@ class Connection:
         self._url, self._token, self._tls = urlsplit(url.rstrip("/")), token, tls
 
     def ask(self, path, body=None, headers=None):
-        """Returns the JSON of a success. Repeats only a GET, or what has an idempotency key."""
+        """Returns the JSON of a success."""
+        return json.loads(self.fetch("GET" if body is None else "POST", path, body, headers))
+
+    def lines(self, path, headers):
+        """Yields the lines of an answer that does not end. It is not repeated."""
+        headers = {"Authorization": f"Bearer {self._token}", **headers}
+        try:
+            with self._response("GET", path, None, headers) as response:
+                if _is_away(response.status):
+                    raise Unanswered(f"status {response.status}")
+                if response.status != 200:
+                    raise Refused(response.status, json.loads(response.read(ANSWER_BYTES_MAX)))
+                yield from iter(lambda: response.readline(ANSWER_BYTES_MAX), b"")
+        except (OSError, HTTPException) as error:
+            raise Unanswered(repr(error)) from error
+
+    def fetch(self, method, path, body, headers):
+        """Returns the body of a success. Repeats only a GET, or what has an idempotency key."""
         headers = {"Authorization": f"Bearer {self._token}", **(headers or {})}
-        for attempt in range(ATTEMPTS if body is None or "Idempotency-Key" in headers else 1):
+        for attempt in range(ATTEMPTS if method == "GET" or "Idempotency-Key" in headers else 1):
             if attempt:
                 time.sleep(FIRST_PAUSE_SECONDS * 2 ** (attempt - 1))
             try:
-                status, content = self._exchange(path, body, headers)
+                status, content = self._exchange(method, path, body, headers)
             except (OSError, HTTPException) as error:
                 reason = repr(error)
                 continue
             if status == 200:
-                return json.loads(content)
-            if status != 429 and status < 500:
+                return content
+            if not _is_away(status):
                 raise Refused(status, json.loads(content))
             reason = f"status {status}"
         raise Unanswered(reason)
 
-    def _exchange(self, path, body, headers):
+    def _exchange(self, method, path, body, headers):
+        with self._response(method, path, body, headers) as response:
+            content = response.read(ANSWER_BYTES_MAX + 1)
+            Fault.TOO_LARGE.unless(len(content) <= ANSWER_BYTES_MAX, "the answer is too large")
+            if response.length:
+                raise ConnectionError("the answer is cut off")
+            return response.status, content
+
+    @contextmanager
+    def _response(self, method, path, body, headers):
         url = self._url
         if url.scheme == "http":
             http = HTTPConnection(url.netloc, timeout=TIMEOUT_SECONDS)
         else:
             http = HTTPSConnection(url.netloc, timeout=TIMEOUT_SECONDS, context=self._tls)
         with closing(http):
-            http.request("GET" if body is None else "POST", f"{url.path}/v1/{path}", body, headers)
+            http.request(method, f"{url.path}/v1/{path}", body, headers)
             with http.getresponse() as response:
-                content = response.read(ANSWER_BYTES_MAX + 1)
-                Fault.TOO_LARGE.unless(len(content) <= ANSWER_BYTES_MAX, "the answer is too large")
-                if response.length:
-                    raise ConnectionError("the answer is cut off")
-                return response.status, content
+                yield response
+
+
+def _is_away(status):
+    return status in (408, 429) or status >= 500

@@ -13,6 +13,7 @@ from .connection import Connection, Refused
 from .description import Description, agrees
 from .errors import Fault, NotProven
 from .facts import Absence, LoggedReceipt, Trail, Value
+from .Generated.routes import Routes
 from .messages import Event, Header, Receipt
 from .verifier import Verifier
 
@@ -77,7 +78,9 @@ class Desk:
             self, url: str, token: str, verifier: Verifier, *, age_max_seconds: float = 300,
             description: dict | None = None, tls: SSLContext | None = None):
         """`description` is a trusted answer to `GET /v1/desk`; without it this desk is asked."""
-        self._ask = Connection(url, token, tls).ask
+        connection = Connection(url, token, tls)
+        self.routes = Routes(_Caller(connection))
+        self._ask = connection.ask
         self._verifier = verifier
         self._age_max_seconds = age_max_seconds
         self._description = None if description is None else Description(description)
@@ -190,6 +193,39 @@ class Desk:
         key, value = trail.current.key, self._description.value(kind, trail.current.value)
         expect(agrees(value, claim["value"]), f"'{key}' has another value in its proof")
         return Record(key, value, trail.events, trail.complete, header, proof)
+
+
+class _Caller:
+    """Sends the requests of `Routes`."""
+
+    def __init__(self, connection):
+        self._connection = connection
+
+    def json(self, method, path, **given):
+        content = self.file(method, path, **given)
+        with _well_formed():
+            return json.loads(content)
+
+    def file(
+            self, method, path, *, key="", fields=None, file=None, parameters=None,
+            idempotency_key=None, once=False):
+        query, headers = _parameters(parameters or {})
+        if once:
+            # Without a key of the caller's, a drawn one makes the attempts of one call safe.
+            headers["Idempotency-Key"] = idempotency_key or str(uuid4())
+        body = file if fields is None else json.dumps(fields).encode()
+        if body is not None:
+            headers["Content-Type"] = f"application/{'octet-stream' if fields is None else 'json'}"
+        with _well_formed():
+            address = path.replace("{key}", _path(key)) + query
+            return self._connection.fetch(method, address, body, headers)
+
+    def stream(self, _, path, parameters):
+        query, headers = _parameters(parameters or {})
+        with _well_formed():
+            for line in self._connection.lines(path + query, headers):
+                if line.startswith(b"data: "):
+                    yield json.loads(line.removeprefix(b"data: "))
 
 
 @contextmanager

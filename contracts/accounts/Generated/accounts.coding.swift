@@ -38,6 +38,9 @@ extension AccountState: WireMessage {
     while let value = reader.message(4, AccountTag.self) { self.tags.append(value) }
     while let value = reader.message(5, AccountStanding.self) { self.standings.append(value) }
     if let value = reader.message(6, AccountIdentityCheck.self) { self.check = value }
+    while let value = reader.message(7, AccountStanding.self) { self.changes.append(value) }
+    if let value = reader.message(20, AccountSignedCheck.self) { self.signed = value }
+    if let value = reader.bool(21) { self.fromRecord = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -47,6 +50,9 @@ extension AccountState: WireMessage {
     for value in self.tags { writer.message(4, value) }
     for value in self.standings { writer.message(5, value) }
     if self.hasCheck { writer.message(6, self.check) }
+    for value in self.changes { writer.message(7, value) }
+    if self.hasSigned { writer.message(20, self.signed) }
+    writer.bool(21, self.fromRecord)
   }
 }
 
@@ -113,6 +119,54 @@ extension AccountCheckIdentity: WireMessage {
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.record)
     if self.hasCheck { writer.message(2, self.check) }
+  }
+}
+
+extension AccountSignedCheck: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.provider = value }
+    if let value = reader.bool(2) { self.standIn = value }
+    if let value = reader.string(3) { self.id = value }
+    if let value = reader.string(4) { self.chain = value }
+    if let value = reader.enumeration(5, Swift.type(of: self.means)) { self.means = value }
+    if let value = reader.enumeration(6, Swift.type(of: self.outcome)) { self.outcome = value }
+    if let value = reader.uint64(7) { self.timeMs = value }
+    if let value = reader.string(8) { self.person = value }
+    if let value = reader.string(9) { self.account = value }
+    if let value = reader.string(10) { self.grantee = value }
+    if let value = reader.string(11) { self.purpose = value }
+    if let value = reader.string(12) { self.authorisation = value }
+    if let value = reader.string(13) { self.application = value }
+    if let value = reader.data(14) { self.signature = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.provider)
+    writer.bool(2, self.standIn)
+    writer.string(3, self.id)
+    writer.string(4, self.chain)
+    writer.enumeration(5, self.means)
+    writer.enumeration(6, self.outcome)
+    writer.uint64(7, self.timeMs)
+    writer.string(8, self.person)
+    writer.string(9, self.account)
+    writer.string(10, self.grantee)
+    writer.string(11, self.purpose)
+    writer.string(12, self.authorisation)
+    writer.string(13, self.application)
+    writer.data(14, self.signature)
+  }
+}
+
+extension AccountRecordCheck: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, AccountSignedCheck.self) { self.check = value }
+    if let value = reader.data(2) { self.sealed = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasCheck { writer.message(1, self.check) }
+    writer.data(2, self.sealed)
   }
 }
 
@@ -192,10 +246,36 @@ extension AccountShared: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.member = value }
     if let value = reader.uint64(2) { self.height = value }
+    if let value = reader.string(3) { self.account = value }
+    if let value = reader.message(4, AccountStanding.self) { self.entry = value }
+    if let value = reader.string(5) { self.channel = value }
+    if let value = reader.string(6) { self.packetKey = value }
+    if let value = reader.uint64(7) { self.version = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.member)
     writer.uint64(2, self.height)
+    writer.string(3, self.account)
+    if self.hasEntry { writer.message(4, self.entry) }
+    writer.string(5, self.channel)
+    writer.string(6, self.packetKey)
+    writer.uint64(7, self.version)
+  }
+}
+
+extension AccountAdoptFiling: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.message(2, AccountStanding.self) { self.standing = value }
+    if let value = reader.string(3) { self.key = value }
+    if let value = reader.uint64(4) { self.version = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    if self.hasStanding { writer.message(2, self.standing) }
+    writer.string(3, self.key)
+    writer.uint64(4, self.version)
   }
 }

@@ -179,6 +179,28 @@ public nonisolated struct AccountState: @unchecked Sendable {
   /// Clears the value of `check`. Subsequent reads from it will return its default value.
   public mutating func clearCheck() {_uniqueStorage()._check = nil}
 
+  /// 核验机构签名: of that check; absent if made at the counter
+  public var signed: AccountSignedCheck {
+    get {_storage._signed ?? AccountSignedCheck()}
+    set {_uniqueStorage()._signed = newValue}
+  }
+  /// Returns true if `signed` has been explicitly set.
+  public var hasSigned: Bool {_storage._signed != nil}
+  /// Clears the value of `signed`. Subsequent reads from it will return its default value.
+  public mutating func clearSigned() {_uniqueStorage()._signed = nil}
+
+  /// 待复核的修改 of standings that are in force
+  public var changes: [AccountStanding] {
+    get {_storage._changes}
+    set {_uniqueStorage()._changes = newValue}
+  }
+
+  /// 自动开户: a record opened it, and no registrar has since
+  public var fromRecord: Bool {
+    get {_storage._fromRecord}
+    set {_uniqueStorage()._fromRecord = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -478,6 +500,84 @@ public nonisolated struct AccountCheckIdentity: Sendable {
   fileprivate var _check: AccountIdentityCheck? = nil
 }
 
+/// A provider's signed outcome of an identity check. From version 2 of the rules on.
+public nonisolated struct AccountSignedCheck: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 核验机构, as it is registered
+  public var provider: String = String()
+
+  /// 模拟核验: the provider checks nobody
+  public var standIn: Bool = false
+
+  /// 核验流水号: 32 random hexadecimal digits of the caller
+  public var id: String = String()
+
+  /// 链标识, in hexadecimal
+  public var chain: String = String()
+
+  /// 核验方式
+  public var means: AccountIdentityCheck.Means = .face
+
+  /// 核验结果
+  public var outcome: AccountIdentityCheck.Outcome = .failed
+
+  /// 核验时间, by the provider's clock
+  public var timeMs: UInt64 = 0
+
+  /// 身份摘要: SHA-256 of SALT:NUMBER, in hexadecimal
+  public var person: String = String()
+
+  /// 账户; empty for an application
+  public var account: String = String()
+
+  /// 授权单位
+  public var grantee: String = String()
+
+  /// 用途
+  public var purpose: String = String()
+
+  /// 授权编号
+  public var authorisation: String = String()
+
+  /// 申请摘要, in hexadecimal
+  public var application: String = String()
+
+  /// 签名
+  public var signature: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Arguments of `recordCheck`, and the value of an asset in namespace `account.check`.
+public nonisolated struct AccountRecordCheck: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var check: AccountSignedCheck {
+    get {_check ?? AccountSignedCheck()}
+    set {_check = newValue}
+  }
+  /// Returns true if `check` has been explicitly set.
+  public var hasCheck: Bool {self._check != nil}
+  /// Clears the value of `check`. Subsequent reads from it will return its default value.
+  public mutating func clearCheck() {self._check = nil}
+
+  /// SALT:NUMBER, sealed with the chain's index key
+  public var sealed: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _check: AccountSignedCheck? = nil
+}
+
 /// What an authority says of a person or unit.
 public nonisolated struct AccountStanding: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -746,9 +846,62 @@ public nonisolated struct AccountShared: Sendable {
 
   public var height: UInt64 = 0
 
+  public var account: String = String()
+
+  /// as it was sent, or as it came
+  public var entry: AccountStanding {
+    get {_entry ?? AccountStanding()}
+    set {_entry = newValue}
+  }
+  /// Returns true if `entry` has been explicitly set.
+  public var hasEntry: Bool {self._entry != nil}
+  /// Clears the value of `entry`. Subsequent reads from it will return its default value.
+  public mutating func clearEntry() {self._entry = nil}
+
+  /// of the newest packet that was sent
+  public var channel: String = String()
+
+  /// its business key
+  public var packetKey: String = String()
+
+  /// of the document that came
+  public var version: UInt64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
+
+  fileprivate var _entry: AccountStanding? = nil
+}
+
+/// The recipient of a `standing.share` enters its filing in the person's account.
+public nonisolated struct AccountAdoptFiling: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// in force or ended
+  public var standing: AccountStanding {
+    get {_standing ?? AccountStanding()}
+    set {_standing = newValue}
+  }
+  /// Returns true if `standing` has been explicitly set.
+  public var hasStanding: Bool {self._standing != nil}
+  /// Clears the value of `standing`. Subsequent reads from it will return its default value.
+  public mutating func clearStanding() {self._standing = nil}
+
+  /// of the document
+  public var key: String = String()
+
+  public var version: UInt64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _standing: AccountStanding? = nil
 }
 
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
@@ -840,7 +993,7 @@ nonisolated extension AccountOpen: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension AccountState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}tags\0\u{1}standings\0\u{1}check\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}tags\0\u{1}standings\0\u{1}check\0\u{1}changes\0\u{2}\u{d}signed\0\u{3}from_record\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -849,6 +1002,9 @@ nonisolated extension AccountState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _tags: [AccountTag] = []
     var _standings: [AccountStanding] = []
     var _check: AccountIdentityCheck? = nil
+    var _signed: AccountSignedCheck? = nil
+    var _changes: [AccountStanding] = []
+    var _fromRecord: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -865,6 +1021,9 @@ nonisolated extension AccountState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _tags = source._tags
       _standings = source._standings
       _check = source._check
+      _signed = source._signed
+      _changes = source._changes
+      _fromRecord = source._fromRecord
     }
   }
 
@@ -889,6 +1048,9 @@ nonisolated extension AccountState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 4: try { try decoder.decodeRepeatedMessageField(value: &_storage._tags) }()
         case 5: try { try decoder.decodeRepeatedMessageField(value: &_storage._standings) }()
         case 6: try { try decoder.decodeSingularMessageField(value: &_storage._check) }()
+        case 7: try { try decoder.decodeRepeatedMessageField(value: &_storage._changes) }()
+        case 20: try { try decoder.decodeSingularMessageField(value: &_storage._signed) }()
+        case 21: try { try decoder.decodeSingularBoolField(value: &_storage._fromRecord) }()
         default: break
         }
       }
@@ -919,6 +1081,15 @@ nonisolated extension AccountState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       try { if let v = _storage._check {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
       } }()
+      if !_storage._changes.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._changes, fieldNumber: 7)
+      }
+      try { if let v = _storage._signed {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 20)
+      } }()
+      if _storage._fromRecord != false {
+        try visitor.visitSingularBoolField(value: _storage._fromRecord, fieldNumber: 21)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -934,6 +1105,9 @@ nonisolated extension AccountState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._tags != rhs_storage._tags {return false}
         if _storage._standings != rhs_storage._standings {return false}
         if _storage._check != rhs_storage._check {return false}
+        if _storage._signed != rhs_storage._signed {return false}
+        if _storage._changes != rhs_storage._changes {return false}
+        if _storage._fromRecord != rhs_storage._fromRecord {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1157,6 +1331,140 @@ nonisolated extension AccountCheckIdentity: SwiftProtobuf.Message, SwiftProtobuf
   }
 }
 
+nonisolated extension AccountSignedCheck: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".SignedCheck"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provider\0\u{3}stand_in\0\u{1}id\0\u{1}chain\0\u{1}means\0\u{1}outcome\0\u{3}time_ms\0\u{1}person\0\u{1}account\0\u{1}grantee\0\u{1}purpose\0\u{1}authorisation\0\u{1}application\0\u{1}signature\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.provider) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self.standIn) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.id) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.chain) }()
+      case 5: try { try decoder.decodeSingularEnumField(value: &self.means) }()
+      case 6: try { try decoder.decodeSingularEnumField(value: &self.outcome) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.timeMs) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self.person) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      case 10: try { try decoder.decodeSingularStringField(value: &self.grantee) }()
+      case 11: try { try decoder.decodeSingularStringField(value: &self.purpose) }()
+      case 12: try { try decoder.decodeSingularStringField(value: &self.authorisation) }()
+      case 13: try { try decoder.decodeSingularStringField(value: &self.application) }()
+      case 14: try { try decoder.decodeSingularBytesField(value: &self.signature) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.provider.isEmpty {
+      try visitor.visitSingularStringField(value: self.provider, fieldNumber: 1)
+    }
+    if self.standIn != false {
+      try visitor.visitSingularBoolField(value: self.standIn, fieldNumber: 2)
+    }
+    if !self.id.isEmpty {
+      try visitor.visitSingularStringField(value: self.id, fieldNumber: 3)
+    }
+    if !self.chain.isEmpty {
+      try visitor.visitSingularStringField(value: self.chain, fieldNumber: 4)
+    }
+    if self.means != .face {
+      try visitor.visitSingularEnumField(value: self.means, fieldNumber: 5)
+    }
+    if self.outcome != .failed {
+      try visitor.visitSingularEnumField(value: self.outcome, fieldNumber: 6)
+    }
+    if self.timeMs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.timeMs, fieldNumber: 7)
+    }
+    if !self.person.isEmpty {
+      try visitor.visitSingularStringField(value: self.person, fieldNumber: 8)
+    }
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 9)
+    }
+    if !self.grantee.isEmpty {
+      try visitor.visitSingularStringField(value: self.grantee, fieldNumber: 10)
+    }
+    if !self.purpose.isEmpty {
+      try visitor.visitSingularStringField(value: self.purpose, fieldNumber: 11)
+    }
+    if !self.authorisation.isEmpty {
+      try visitor.visitSingularStringField(value: self.authorisation, fieldNumber: 12)
+    }
+    if !self.application.isEmpty {
+      try visitor.visitSingularStringField(value: self.application, fieldNumber: 13)
+    }
+    if !self.signature.isEmpty {
+      try visitor.visitSingularBytesField(value: self.signature, fieldNumber: 14)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AccountSignedCheck, rhs: AccountSignedCheck) -> Bool {
+    if lhs.provider != rhs.provider {return false}
+    if lhs.standIn != rhs.standIn {return false}
+    if lhs.id != rhs.id {return false}
+    if lhs.chain != rhs.chain {return false}
+    if lhs.means != rhs.means {return false}
+    if lhs.outcome != rhs.outcome {return false}
+    if lhs.timeMs != rhs.timeMs {return false}
+    if lhs.person != rhs.person {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.grantee != rhs.grantee {return false}
+    if lhs.purpose != rhs.purpose {return false}
+    if lhs.authorisation != rhs.authorisation {return false}
+    if lhs.application != rhs.application {return false}
+    if lhs.signature != rhs.signature {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AccountRecordCheck: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".RecordCheck"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}check\0\u{1}sealed\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._check) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.sealed) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._check {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if !self.sealed.isEmpty {
+      try visitor.visitSingularBytesField(value: self.sealed, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AccountRecordCheck, rhs: AccountRecordCheck) -> Bool {
+    if lhs._check != rhs._check {return false}
+    if lhs.sealed != rhs.sealed {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension AccountStanding: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Standing"
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}number\0\u{1}place\0\u{1}institution\0\u{1}scope\0\u{3}from_date\0\u{3}until_date\0\u{1}chosen\0\u{1}status\0\u{1}by\0")
@@ -1371,7 +1679,7 @@ nonisolated extension AccountShareStanding: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension AccountShared: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Shared"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}height\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}height\0\u{1}account\0\u{1}entry\0\u{1}channel\0\u{3}packet_key\0\u{1}version\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1381,17 +1689,41 @@ nonisolated extension AccountShared: SwiftProtobuf.Message, SwiftProtobuf._Messa
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.member) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.height) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      case 4: try { try decoder.decodeSingularMessageField(value: &self._entry) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.channel) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.packetKey) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
       default: break
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.member.isEmpty {
       try visitor.visitSingularStringField(value: self.member, fieldNumber: 1)
     }
     if self.height != 0 {
       try visitor.visitSingularUInt64Field(value: self.height, fieldNumber: 2)
+    }
+    if !self.account.isEmpty {
+      try visitor.visitSingularStringField(value: self.account, fieldNumber: 3)
+    }
+    try { if let v = self._entry {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+    } }()
+    if !self.channel.isEmpty {
+      try visitor.visitSingularStringField(value: self.channel, fieldNumber: 5)
+    }
+    if !self.packetKey.isEmpty {
+      try visitor.visitSingularStringField(value: self.packetKey, fieldNumber: 6)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 7)
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1399,6 +1731,60 @@ nonisolated extension AccountShared: SwiftProtobuf.Message, SwiftProtobuf._Messa
   public static func ==(lhs: AccountShared, rhs: AccountShared) -> Bool {
     if lhs.member != rhs.member {return false}
     if lhs.height != rhs.height {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs._entry != rhs._entry {return false}
+    if lhs.channel != rhs.channel {return false}
+    if lhs.packetKey != rhs.packetKey {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AccountAdoptFiling: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".AdoptFiling"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}standing\0\u{1}key\0\u{1}version\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._standing) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.key) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    try { if let v = self._standing {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if !self.key.isEmpty {
+      try visitor.visitSingularStringField(value: self.key, fieldNumber: 3)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AccountAdoptFiling, rhs: AccountAdoptFiling) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs._standing != rhs._standing {return false}
+    if lhs.key != rhs.key {return false}
+    if lhs.version != rhs.version {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -14,10 +14,13 @@ enum StandingShare: DecidedKind {
   static func release(
     _ document: RelayDocument, in packet: RelayPacket, _ scope: inout CallScope
   ) throws(Refusal) -> [UInt8] {
-    let shared = scope.value(of: AccountContract.shared(document.key), as: AccountShared.self)
-    guard shared?.member == scope.caller.id, shared?.height == scope.height else {
-      throw Refusal(RelayContract.noDecision, field: "packet.body.key", value: document.key)
-    }
+    let asset = AccountContract.shared(document.key)
+    guard var shared = scope.value(of: asset, as: AccountShared.self),
+      shared.member == scope.caller.id, shared.height == scope.height
+    else { throw Refusal(RelayContract.noDecision, field: "packet.body.key", value: document.key) }
+    shared.channel = packet.channel
+    shared.packetKey = packet.businessKey
+    try scope.append(to: asset, "send", value: shared, details: packet.step)
     return []
   }
 }

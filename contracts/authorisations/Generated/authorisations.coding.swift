@@ -123,6 +123,9 @@ extension AuthorisationState: WireMessage {
     if let value = reader.uint32(5) { self.used = value }
     if let value = reader.uint64(6) { self.grantedMs = value }
     while let value = reader.string(7, evenEmpty: true) { self.approvers.append(value) }
+    if let value = reader.string(8) { self.provider = value }
+    if let value = reader.string(9) { self.check = value }
+    if let value = reader.bool(10) { self.standIn = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -133,6 +136,9 @@ extension AuthorisationState: WireMessage {
     writer.uint32(5, self.used)
     writer.uint64(6, self.grantedMs)
     for value in self.approvers { writer.string(7, value, evenEmpty: true) }
+    writer.string(8, self.provider)
+    writer.string(9, self.check)
+    writer.bool(10, self.standIn)
   }
 }
 

@@ -300,6 +300,24 @@ public nonisolated struct AuthorisationState: @unchecked Sendable {
     set {_uniqueStorage()._approvers = newValue}
   }
 
+  /// 核验机构: it signed the person's check; empty: checked at the counter
+  public var provider: String {
+    get {_storage._provider}
+    set {_uniqueStorage()._provider = newValue}
+  }
+
+  /// 核验记录: the key of that check in namespace `account.check`
+  public var check: String {
+    get {_storage._check}
+    set {_uniqueStorage()._check = newValue}
+  }
+
+  /// 模拟核验: the provider checks nobody
+  public var standIn: Bool {
+    get {_storage._standIn}
+    set {_uniqueStorage()._standIn = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -907,7 +925,7 @@ nonisolated extension AuthorisationDecision: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}status\0\u{1}by\0\u{1}registrar\0\u{1}used\0\u{3}granted_ms\0\u{1}approvers\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}status\0\u{1}by\0\u{1}registrar\0\u{1}used\0\u{3}granted_ms\0\u{1}approvers\0\u{1}provider\0\u{1}check\0\u{3}stand_in\0")
 
   fileprivate class _StorageClass {
     var _facts: AuthorisationFacts? = nil
@@ -917,6 +935,9 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
     var _used: UInt32 = 0
     var _grantedMs: UInt64 = 0
     var _approvers: [String] = []
+    var _provider: String = String()
+    var _check: String = String()
+    var _standIn: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -934,6 +955,9 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
       _used = source._used
       _grantedMs = source._grantedMs
       _approvers = source._approvers
+      _provider = source._provider
+      _check = source._check
+      _standIn = source._standIn
     }
   }
 
@@ -959,6 +983,9 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
         case 5: try { try decoder.decodeSingularUInt32Field(value: &_storage._used) }()
         case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._grantedMs) }()
         case 7: try { try decoder.decodeRepeatedStringField(value: &_storage._approvers) }()
+        case 8: try { try decoder.decodeSingularStringField(value: &_storage._provider) }()
+        case 9: try { try decoder.decodeSingularStringField(value: &_storage._check) }()
+        case 10: try { try decoder.decodeSingularBoolField(value: &_storage._standIn) }()
         default: break
         }
       }
@@ -992,6 +1019,15 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
       if !_storage._approvers.isEmpty {
         try visitor.visitRepeatedStringField(value: _storage._approvers, fieldNumber: 7)
       }
+      if !_storage._provider.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._provider, fieldNumber: 8)
+      }
+      if !_storage._check.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._check, fieldNumber: 9)
+      }
+      if _storage._standIn != false {
+        try visitor.visitSingularBoolField(value: _storage._standIn, fieldNumber: 10)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1008,6 +1044,9 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
         if _storage._used != rhs_storage._used {return false}
         if _storage._grantedMs != rhs_storage._grantedMs {return false}
         if _storage._approvers != rhs_storage._approvers {return false}
+        if _storage._provider != rhs_storage._provider {return false}
+        if _storage._check != rhs_storage._check {return false}
+        if _storage._standIn != rhs_storage._standIn {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -106,6 +106,7 @@ extension ClaimState: WireMessage {
     if let value = reader.string(8) { self.basisConfirmedBy = value }
     while let value = reader.message(9, ClaimWorker.self) { self.workers.append(value) }
     while let value = reader.string(10, evenEmpty: true) { self.overpaid.append(value) }
+    if let value = reader.message(11, ClaimDecision.self) { self.decision = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -119,6 +120,25 @@ extension ClaimState: WireMessage {
     writer.string(8, self.basisConfirmedBy)
     for value in self.workers { writer.message(9, value) }
     for value in self.overpaid { writer.string(10, value, evenEmpty: true) }
+    if self.hasDecision { writer.message(11, self.decision) }
+  }
+}
+
+extension ClaimDecision: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.reviewer = value }
+    if let value = reader.string(2) { self.operator = value }
+    if let value = reader.uint32(3) { self.version = value }
+    if let value = reader.uint64(4) { self.timeMs = value }
+    while let value = reader.string(5, evenEmpty: true) { self.invoices.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.reviewer)
+    writer.string(2, self.operator)
+    writer.uint32(3, self.version)
+    writer.uint64(4, self.timeMs)
+    for value in self.invoices { writer.string(5, value, evenEmpty: true) }
   }
 }
 

@@ -415,6 +415,16 @@ public nonisolated struct ClaimState: @unchecked Sendable {
     set {_uniqueStorage()._overpaid = newValue}
   }
 
+  /// 终审决定: the newest; it holds while the claim has its version
+  public var decision: ClaimDecision {
+    get {_storage._decision ?? ClaimDecision()}
+    set {_uniqueStorage()._decision = newValue}
+  }
+  /// Returns true if `decision` has been explicitly set.
+  public var hasDecision: Bool {_storage._decision != nil}
+  /// Clears the value of `decision`. Subsequent reads from it will return its default value.
+  public mutating func clearDecision() {_uniqueStorage()._decision = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -512,6 +522,32 @@ public nonisolated struct ClaimState: @unchecked Sendable {
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The last reviewer's decision to approve a claim once its amount is posted.
+public nonisolated struct ClaimDecision: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 终审人
+  public var reviewer: String = String()
+
+  /// 经办人
+  public var `operator`: String = String()
+
+  /// 依据版本
+  public var version: UInt32 = 0
+
+  /// 决定时间
+  public var timeMs: UInt64 = 0
+
+  /// 涉及票据: of this decision and of those before it
+  public var invoices: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 /// What the RECOVERY claims that correct a claim ask back. Each amount includes the next.
@@ -1088,7 +1124,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0\u{1}decision\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1101,6 +1137,7 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _basisConfirmedBy: String = String()
     var _workers: [ClaimWorker] = []
     var _overpaid: [String] = []
+    var _decision: ClaimDecision? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1121,6 +1158,7 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _basisConfirmedBy = source._basisConfirmedBy
       _workers = source._workers
       _overpaid = source._overpaid
+      _decision = source._decision
     }
   }
 
@@ -1149,6 +1187,7 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 8: try { try decoder.decodeSingularStringField(value: &_storage._basisConfirmedBy) }()
         case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._workers) }()
         case 10: try { try decoder.decodeRepeatedStringField(value: &_storage._overpaid) }()
+        case 11: try { try decoder.decodeSingularMessageField(value: &_storage._decision) }()
         default: break
         }
       }
@@ -1191,6 +1230,9 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       if !_storage._overpaid.isEmpty {
         try visitor.visitRepeatedStringField(value: _storage._overpaid, fieldNumber: 10)
       }
+      try { if let v = _storage._decision {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1210,6 +1252,7 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._basisConfirmedBy != rhs_storage._basisConfirmedBy {return false}
         if _storage._workers != rhs_storage._workers {return false}
         if _storage._overpaid != rhs_storage._overpaid {return false}
+        if _storage._decision != rhs_storage._decision {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1221,6 +1264,56 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension ClaimState.Status: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0SUBMITTED\0\u{1}ACCEPTED\0\u{1}ASSESSED\0\u{1}REVIEWED\0\u{1}APPROVED\0\u{1}PAYING\0\u{1}PAID\0\u{1}RECOVERED\0\u{1}REFUSED\0\u{1}WITHDRAWN\0\u{1}ANNULLED\0")
+}
+
+nonisolated extension ClaimDecision: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Decision"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{1}operator\0\u{1}version\0\u{3}time_ms\0\u{1}invoices\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.reviewer) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.timeMs) }()
+      case 5: try { try decoder.decodeRepeatedStringField(value: &self.invoices) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.reviewer.isEmpty {
+      try visitor.visitSingularStringField(value: self.reviewer, fieldNumber: 1)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 2)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 3)
+    }
+    if self.timeMs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.timeMs, fieldNumber: 4)
+    }
+    if !self.invoices.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.invoices, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimDecision, rhs: ClaimDecision) -> Bool {
+    if lhs.reviewer != rhs.reviewer {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.timeMs != rhs.timeMs {return false}
+    if lhs.invoices != rhs.invoices {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension ClaimRecovery: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

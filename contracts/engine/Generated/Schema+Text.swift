@@ -21,6 +21,9 @@ extension Schema {
       4 tags *yilian.accounts.v1.Tag 关联标识
       5 standings *yilian.accounts.v1.Standing 身份与待遇
       6 check yilian.accounts.v1.IdentityCheck 最近一次身份核验
+      20 signed yilian.accounts.v1.SignedCheck 核验机构签名: of that check; absent if made at the counter
+      7 changes *yilian.accounts.v1.Standing 待复核的修改 of standings that are in force
+      21 fromRecord bool 自动开户: a record opened it, and no registrar has since
     enum yilian.accounts.v1.State.Status
       0 OPEN - 正常
       1 CLOSED - 已注销
@@ -57,6 +60,24 @@ extension Schema {
     message yilian.accounts.v1.CheckIdentity
       1 record string
       2 check yilian.accounts.v1.IdentityCheck
+    message yilian.accounts.v1.SignedCheck
+      1 provider string 核验机构, as it is registered
+      2 standIn bool 模拟核验: the provider checks nobody
+      3 id string 核验流水号: 32 random hexadecimal digits of the caller
+      4 chain string 链标识, in hexadecimal
+      5 means yilian.accounts.v1.IdentityCheck.Means 核验方式
+      6 outcome yilian.accounts.v1.IdentityCheck.Outcome 核验结果
+      7 timeMs uint64 核验时间, by the provider's clock
+      8 person string 身份摘要: SHA-256 of SALT:NUMBER, in hexadecimal
+      9 account string 账户; empty for an application
+      10 grantee string 授权单位
+      11 purpose string 用途
+      12 authorisation string 授权编号
+      13 application string 申请摘要, in hexadecimal
+      14 signature bytes 签名
+    message yilian.accounts.v1.RecordCheck
+      1 check yilian.accounts.v1.SignedCheck
+      2 sealed bytes SALT:NUMBER, sealed with the chain's index key
     message yilian.accounts.v1.Standing
       1 kind yilian.accounts.v1.Standing.Kind 类别
       2 number string 编号, unique within the kind
@@ -103,6 +124,16 @@ extension Schema {
     message yilian.accounts.v1.Shared
       1 member string
       2 height uint64
+      3 account string
+      4 entry yilian.accounts.v1.Standing as it was sent, or as it came
+      5 channel string of the newest packet that was sent
+      6 packetKey string its business key
+      7 version uint64 of the document that came
+    message yilian.accounts.v1.AdoptFiling
+      1 record string
+      2 standing yilian.accounts.v1.Standing in force or ended
+      3 key string of the document
+      4 version uint64
     message yilian.archives.v1.Facts
       1 category yilian.archives.v1.Facts.Category 类别
       2 date uint32 日期, yyyymmdd
@@ -205,6 +236,9 @@ extension Schema {
       5 used uint32 已调阅次数
       6 grantedMs uint64 授权时间
       7 approvers *string 审批人: one member for each level so far
+      8 provider string 核验机构: it signed the person's check; empty: checked at the counter
+      9 check string 核验记录: the key of that check in namespace `account.check`
+      10 standIn bool 模拟核验: the provider checks nobody
     enum yilian.authorisations.v1.State.Status
       0 REQUESTED - 待授权
       1 GRANTED - 已授权
@@ -305,6 +339,7 @@ extension Schema {
       8 basisConfirmedBy string 依据确认人: a second handler
       9 workers *yilian.claims.v1.Worker who worked on it, also before it was returned
       10 overpaid *string 重复支付: payments that the bank made besides the claim's own
+      11 decision yilian.claims.v1.Decision 终审决定: the newest; it holds while the claim has its version
     enum yilian.claims.v1.State.Status
       0 SUBMITTED - 已申报
       1 ACCEPTED - 已受理
@@ -317,6 +352,12 @@ extension Schema {
       8 REFUSED - 不予支付
       9 WITHDRAWN - 已撤回
       10 ANNULLED - a joint decision ended it: its name is free
+    message yilian.claims.v1.Decision
+      1 reviewer string 终审人
+      2 operator string 经办人
+      3 version uint32 依据版本
+      4 timeMs uint64 决定时间
+      5 invoices *string 涉及票据: of this decision and of those before it
     message yilian.claims.v1.Recovery
       1 approvedFen sint64 已核定追回
       2 orderedFen sint64 已列入进账单
@@ -391,6 +432,7 @@ extension Schema {
       15 receivedBy string 银行签收人: the bank's member who took a file by hand
       16 workers *yilian.claims.v1.Worker
       17 custody yilian.funds.v1.Custody
+      18 businesses *string 所含业务类别: of its claims, if they are of several
     enum yilian.funds.v1.State.Status
       0 GENERATED - 已生成
       1 ACCEPTED - 已受理
@@ -708,6 +750,7 @@ extension Schema {
       13 revoked *yilian.invoices.v1.Posting postings that ended here, and that their place still holds
       14 upload yilian.invoices.v1.Upload the settlement that another chain uploaded, until it is revoked
       15 revokedByUnit bool `revoked` has a bound for each unit
+      20 copyLink yilian.invoices.v1.Link to the copy of another chain's settlement; it limits nothing
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
       1 REVERSED - 已冲红: a red invoice ended it
@@ -798,6 +841,13 @@ extension Schema {
       1 AGREES - 一致
       2 DIFFERS - 不一致
       3 UNKNOWN - 无法核对: the invoice has no tag of its elements
+    message yilian.invoices.v1.PhoneMatch
+      1 payer yilian.records.v1.Subjects whose account has the phone number; `by` matched it
+      2 former yilian.records.v1.Subjects the invoice's subjects at that time
+      3 after uint32 earlier invoices of this name, which were annulled
+      4 confirmer string empty until another member has confirmed it
+    message yilian.invoices.v1.ConfirmPayer
+      1 record string CODE:NUMBER
     message yilian.publications.v1.Facts
       1 sort yilian.publications.v1.Facts.Sort 类别
       2 title string 标题
@@ -912,6 +962,7 @@ extension Schema {
       3 sequence uint64
       4 contents *bytes of a forwarded record: digests of the contents at its origin
       5 adopted bool the contents are this chain's own now, and no longer the packet's
+      6 through bytes the hub that passed it on; empty if its origin sent it
     message yilian.records.v1.Copy
       1 content yilian.records.v1.Content its owner key is the member's
       2 channel string the packet that brought it
@@ -953,6 +1004,8 @@ extension Schema {
       4 contents *yilian.records.v1.Content the main one first
       5 subjects yilian.records.v1.Subjects of a new record
       6 operator string 经办人: a staff number or a desk, not a person's name
+    message yilian.records.v1.Attach
+      1 draft yilian.records.v1.Draft with the record's name and owner, and the new contents only
     message yilian.records.v1.Step
       1 record string
       2 version uint32 on which the decision is based
@@ -1077,6 +1130,10 @@ extension Schema {
       7 answers string
       8 revoked bool
       9 organisation string of the first sender: the document is its own
+      10 regions *string at a hub: the region codes that its versions were addressed to
+      11 firstChain bytes of a document that came through a hub: the chain that sent it
+    message yilian.relay.v1.Passed
+      1 firstChain bytes
     message yilian.relay.v1.HeaderName
       1 chainId bytes
       2 revision uint64 of the chain's record
@@ -1101,6 +1158,12 @@ extension Schema {
       20 sentMs uint64 the source's block time; 0 in what members sign
       21 organisation string the sender's, given by the contract; empty in what members sign
       22 told bytes what the contract says of the matter as it is sent; the same
+    message yilian.relay.v1.Held
+      1 chain bytes its source: the first chain
+      2 channel string
+      3 sequence uint64
+      4 sender string
+      5 organisation string
     message yilian.relay.v1.Sealed
       1 attachment bytes digest of nonce ‖ ciphertext
       2 keys *yilian.records.v1.WrappedKey
@@ -1135,7 +1198,7 @@ extension Schema {
       1 failure yilian.relay.v1.Failure
       2 result bytes what the type answers, empty if it has no answer
       3 height uint64 of the destination's block
-      4 open bool the recipient has not decided yet
+      4 open bool the recipient has not decided yet, or a hub holds the packet
     message yilian.relay.v1.Update
       1 header yilian.relay.v1.HeaderName
       2 epoch uint64 the header's
@@ -1303,6 +1366,9 @@ extension Schema {
     message yilian.settlements.v1.Number
       1 settlement string that has the number
       2 invoice string that states it
+      3 copy string the copy of another chain's settlement that has the number
+    message yilian.settlements.v1.CompareCopy
+      1 record string the copy of another chain's settlement
     message yilian.settlements.v1.State
       1 head yilian.records.v1.Head
       2 facts yilian.settlements.v1.Facts

@@ -69,6 +69,7 @@ extension FundState: WireMessage {
     if let value = reader.string(15) { self.receivedBy = value }
     while let value = reader.message(16, ClaimWorker.self) { self.workers.append(value) }
     if let value = reader.message(17, FundCustody.self) { self.custody = value }
+    while let value = reader.string(18, evenEmpty: true) { self.businesses.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -89,6 +90,7 @@ extension FundState: WireMessage {
     writer.string(15, self.receivedBy)
     for value in self.workers { writer.message(16, value) }
     if self.hasCustody { writer.message(17, self.custody) }
+    for value in self.businesses { writer.string(18, value, evenEmpty: true) }
   }
 }
 

@@ -246,6 +246,12 @@ public nonisolated struct FundState: @unchecked Sendable {
   /// Clears the value of `custody`. Subsequent reads from it will return its default value.
   public mutating func clearCustody() {_uniqueStorage()._custody = nil}
 
+  /// 所含业务类别: of its claims, if they are of several
+  public var businesses: [String] {
+    get {_storage._businesses}
+    set {_uniqueStorage()._businesses = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -1207,7 +1213,7 @@ nonisolated extension FundTally: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 
 nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}waiting\0\u{1}paid\0\u{1}failed\0\u{1}bounced\0\u{1}stopped\0\u{1}items\0\u{1}nothing\0\u{1}warnings\0\u{1}makers\0\u{1}account\0\u{3}account_unreviewed\0\u{3}received_by\0\u{1}workers\0\u{1}custody\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}waiting\0\u{1}paid\0\u{1}failed\0\u{1}bounced\0\u{1}stopped\0\u{1}items\0\u{1}nothing\0\u{1}warnings\0\u{1}makers\0\u{1}account\0\u{3}account_unreviewed\0\u{3}received_by\0\u{1}workers\0\u{1}custody\0\u{1}businesses\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1227,6 +1233,7 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     var _receivedBy: String = String()
     var _workers: [ClaimWorker] = []
     var _custody: FundCustody? = nil
+    var _businesses: [String] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1254,6 +1261,7 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       _receivedBy = source._receivedBy
       _workers = source._workers
       _custody = source._custody
+      _businesses = source._businesses
     }
   }
 
@@ -1289,6 +1297,7 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         case 15: try { try decoder.decodeSingularStringField(value: &_storage._receivedBy) }()
         case 16: try { try decoder.decodeRepeatedMessageField(value: &_storage._workers) }()
         case 17: try { try decoder.decodeSingularMessageField(value: &_storage._custody) }()
+        case 18: try { try decoder.decodeRepeatedStringField(value: &_storage._businesses) }()
         default: break
         }
       }
@@ -1352,6 +1361,9 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       try { if let v = _storage._custody {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 17)
       } }()
+      if !_storage._businesses.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._businesses, fieldNumber: 18)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1378,6 +1390,7 @@ nonisolated extension FundState: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         if _storage._receivedBy != rhs_storage._receivedBy {return false}
         if _storage._workers != rhs_storage._workers {return false}
         if _storage._custody != rhs_storage._custody {return false}
+        if _storage._businesses != rhs_storage._businesses {return false}
         return true
       }
       if !storagesAreEqual {return false}

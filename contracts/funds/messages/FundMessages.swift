@@ -54,4 +54,8 @@ extension FundContract {
 }
 
 /// C50, C51: the bank's answer, as the bank wrote it. Only `report` changes payments.
-enum PaymentResult: DocumentKind { static let name = "payment.result" }
+enum PaymentResult: DocumentKind {
+  static let name = "payment.result"
+  /// A batch has the region of its claims, and a hub has registers only of those.
+  static let namedKind: String? = ClaimContract.name
+}

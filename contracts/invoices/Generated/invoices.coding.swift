@@ -229,6 +229,7 @@ extension InvoiceState: WireMessage {
     while let value = reader.message(13, InvoicePosting.self) { self.revoked.append(value) }
     if let value = reader.message(14, InvoiceUpload.self) { self.upload = value }
     if let value = reader.bool(15) { self.revokedByUnit = value }
+    if let value = reader.message(20, InvoiceLink.self) { self.copyLink = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -247,6 +248,7 @@ extension InvoiceState: WireMessage {
     for value in self.revoked { writer.message(13, value) }
     if self.hasUpload { writer.message(14, self.upload) }
     writer.bool(15, self.revokedByUnit)
+    if self.hasCopyLink { writer.message(20, self.copyLink) }
   }
 }
 

@@ -530,6 +530,16 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
     set {_uniqueStorage()._revokedByUnit = newValue}
   }
 
+  /// to the copy of another chain's settlement; it limits nothing
+  public var copyLink: InvoiceLink {
+    get {_storage._copyLink ?? InvoiceLink()}
+    set {_uniqueStorage()._copyLink = newValue}
+  }
+  /// Returns true if `copyLink` has been explicitly set.
+  public var hasCopyLink: Bool {_storage._copyLink != nil}
+  /// Clears the value of `copyLink`. Subsequent reads from it will return its default value.
+  public mutating func clearCopyLink() {_uniqueStorage()._copyLink = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -1784,7 +1794,7 @@ nonisolated extension InvoicePayment: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1802,6 +1812,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _revoked: [InvoicePosting] = []
     var _upload: InvoiceUpload? = nil
     var _revokedByUnit: Bool = false
+    var _copyLink: InvoiceLink? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1827,6 +1838,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _revoked = source._revoked
       _upload = source._upload
       _revokedByUnit = source._revokedByUnit
+      _copyLink = source._copyLink
     }
   }
 
@@ -1860,6 +1872,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 13: try { try decoder.decodeRepeatedMessageField(value: &_storage._revoked) }()
         case 14: try { try decoder.decodeSingularMessageField(value: &_storage._upload) }()
         case 15: try { try decoder.decodeSingularBoolField(value: &_storage._revokedByUnit) }()
+        case 20: try { try decoder.decodeSingularMessageField(value: &_storage._copyLink) }()
         default: break
         }
       }
@@ -1917,6 +1930,9 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       if _storage._revokedByUnit != false {
         try visitor.visitSingularBoolField(value: _storage._revokedByUnit, fieldNumber: 15)
       }
+      try { if let v = _storage._copyLink {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 20)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1941,6 +1957,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._revoked != rhs_storage._revoked {return false}
         if _storage._upload != rhs_storage._upload {return false}
         if _storage._revokedByUnit != rhs_storage._revokedByUnit {return false}
+        if _storage._copyLink != rhs_storage._copyLink {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -9,7 +9,7 @@ internal import Wire
 /// the end of one counts once it is acknowledged. So nothing that others do meanwhile can stand
 /// against releasing or keeping it, and no amount is ever free on one chain and used on the other.
 /// Until it is settled it names its packet, and nothing else changes it (I17).
-protocol InvoiceAct: MessageType
+protocol InvoiceAct: PassedMessage
 where Origin == InvoiceState, Delivery == InvoiceState, Body: NamesInvoice {
   /// The invoice at the source as the packet is sent.
   static func begin(
@@ -57,6 +57,10 @@ extension InvoiceAct {
     return [packet.shareBack(of: act)]
   }
 
+  static func passedCopy(_ packet: RelayPacket) -> AssetID? {
+    body(of: packet).map { packet.shareBack(of: $0) }
+  }
+
   static func sent(
     _ packet: RelayPacket, _ act: Body, _ before: InvoiceState?, _ scope: CallScope
   ) throws(Refusal) -> InvoiceState {
@@ -71,7 +75,12 @@ extension InvoiceAct {
   ) throws(Refusal) -> InvoiceState {
     var invoice = try known(before, act)
     try scope.checkShared(invoice, act, by: packet)
-    try carryOut(act, &invoice, by: packet.sourceChain.octets, packet, scope)
+    let first = try scope.firstSent(packet)
+    // I33. A hub speaks for another chain only to the invoice's origin.
+    guard first.sourceChain == packet.sourceChain || !invoice.head.hasOrigin else {
+      throw invoice.isOfOtherChain
+    }
+    try carryOut(act, &invoice, by: first.sourceChain.octets, first, scope)
     return invoice
   }
 
@@ -122,7 +131,8 @@ extension RelayPacket {
 
   /// I18. Refuses to put aside of another chain's invoice what that chain is not asked about.
   func checkHub(_ invoice: InvoiceState) throws(Refusal) {
-    guard !invoice.head.hasOrigin || invoice.head.origin.chain == destinationChain else {
+    let path = [invoice.head.origin.chain, invoice.head.origin.through]
+    guard !invoice.head.hasOrigin || path.contains(destinationChain) else {
       throw invoice.isOfOtherChain
     }
   }

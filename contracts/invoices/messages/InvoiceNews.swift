@@ -41,12 +41,17 @@ enum ShareMessage: PlainMessage {
     }
   }
 
-  /// What is shared is what this chain recorded itself.
+  /// What is shared is what this chain recorded itself, or what it passes on as a hub (I33).
   static func checkSent(
     _ packet: RelayPacket, _ share: InvoiceShare, _ scope: CallScope
   ) throws(Refusal) {
     try packet.checkContent()
-    let invoice = try scope.ownInvoice(share.facts.code, share.facts.number).1
+    let invoice = try scope.invoice(share.facts.code, share.facts.number).1
+    if invoice.head.hasOrigin {
+      guard scope.mayPassOn(invoice.head) else { throw invoice.isOfOtherChain }
+      // Owning a copy is no ground.
+      try scope.checkGround(of: packet, kind: InvoiceContract.name, region: invoice.facts.region)
+    }
     let isSame =
       // Byte by byte: `==` of texts is that of Unicode, and changes with its versions.
       invoice.facts.encoded == share.facts.encoded
@@ -87,11 +92,11 @@ enum ShareMessage: PlainMessage {
     try packet.checkContent()
     // One chain records an invoice: two would both let it be reimbursed (D21).
     let name = asset(share.facts).key
-    try scope.checkOrigin(
-      InvoiceContract.name, name, is: packet.sourceChain.octets, field: "facts.number")
+    let path = try scope.path(
+      InvoiceContract.name, name, from: packet.sourceChain.octets, field: "facts.number")
     let copy = sealed.asCopy(of: packet, by: scope.caller.id)
     var invoice = InvoiceState()
-    if var former = before, former.head.origin.chain == packet.sourceChain,
+    if var former = before, former.head.origin.chain == path.chain,
       former.head.after < packet.toldUse.after
     {
       // The origin gave the name to the right invoice, which may concern somebody else. Postings
@@ -104,15 +109,17 @@ enum ShareMessage: PlainMessage {
         details: packet.name)
     } else if let before, before.head.hasOrigin || scope.rules == 1 {
       let isSame = before.facts.encoded == share.facts.encoded
-      guard share.again > 0, isSame, before.head.origin.chain == packet.sourceChain else {
+      // The first share on a new path is a further one for the copy.
+      let isAgain = share.again > 0 || before.head.origin.through != path.through
+      guard isAgain, isSame, before.head.origin.chain == path.chain else {
         throw Refusal(
           isSame ? Records.duplicate : Records.conflict, field: "facts.number", value: name)
       }
-      return try before.shared(again: copy, packet)
+      return try before.shared(again: copy, packet, on: path)
     }
     invoice.facts = share.facts
     invoice.head.after = packet.toldUse.after
-    invoice.head.origin.chain = packet.sourceChain
+    invoice.head.origin = path
     invoice.head.take(copy)
     invoice.follow(packet.toldUse)
     if !share.blueNumber.isEmpty {
@@ -138,11 +145,12 @@ extension InvoiceState {
   /// The invoice after its origin shared it once more. Its owner gets the new file in the place of
   /// the former, which may not open; further members get copies of their own.
   fileprivate func shared(
-    again copy: RecordCopy, _ packet: RelayPacket
+    again copy: RecordCopy, _ packet: RelayPacket, on path: RecordOrigin
   ) throws(Refusal) -> InvoiceState {
     var invoice = self
     if packet.recipient == head.owner {
       invoice.head.take(copy)
+      invoice.head.origin.through = path.through
       // Their keys open the former file.
       invoice.head.readers.removeAll { $0.chain.isEmpty }
     } else {
@@ -166,7 +174,8 @@ extension RelayPacket {
 
 extension CallScope {
   fileprivate func use(of asset: AssetID) -> [UInt8] {
-    value(of: asset, as: InvoiceState.self).map { use(of: $0).encoded } ?? []
+    guard let invoice = value(of: asset, as: InvoiceState.self) else { return [] }
+    return (mayPassOn(invoice.head) ? invoice.useAtOrigin : use(of: invoice)).encoded
   }
 }
 
@@ -200,7 +209,9 @@ enum StatusMessage: PlainMessage {
     guard let invoice = scope.value(of: asset(packet), as: InvoiceState.self) else {
       throw Refusal(Records.notFound, field: "invoice", value: asset(packet).key)
     }
-    guard !invoice.head.hasOrigin else { throw invoice.isOfOtherChain }
+    guard !invoice.head.hasOrigin || scope.mayPassOn(invoice.head) else {
+      throw invoice.isOfOtherChain
+    }
     guard invoice.prints == status.prints, invoice.paper.code == status.paperCode,
       invoice.paper.number == status.paperNumber,
       // Nobody uses up the business key of a change that is yet to come.
@@ -218,7 +229,9 @@ enum StatusMessage: PlainMessage {
     guard var invoice = before else {
       throw Refusal(Records.notFound, field: "invoice", value: asset(packet).key)
     }
-    guard invoice.head.origin.chain == packet.sourceChain else {
+    let hub = scope.standing.registers.register(InvoiceContract.name, for: asset(packet).key)?.hub
+    let isPassed = !invoice.head.origin.through.isEmpty && hub == packet.sourceChain
+    guard invoice.head.origin.chain == packet.sourceChain || isPassed else {
       throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: asset(packet).key)
     }
     invoice.follow(packet.toldUse)

@@ -103,6 +103,11 @@ enum CheckMessage: PlainMessage {
     let invoice = scope.value(of: asset, as: InvoiceState.self)
     if let invoice, invoice.status != .annulled {
       answered.answer = invoice.answer(to: check, isLocked: scope.hold(of: invoice) != nil)
+      // A hub keeps no postings of other chains: it knows them from the origin.
+      if scope.mayPassOn(invoice.head), answered.answer.verdict == .authentic {
+        answered.answer.postedFen = max(invoice.postedFen, invoice.use.postedFen)
+        if invoice.use.lockedUntilMs > scope.timeMs { answered.answer.locked = true }
+      }
     }
     return answered
   }

@@ -44,7 +44,7 @@ enum RefuseMessage: PlainMessage {
     let own = invoice.head.contents(readableBy: scope.caller.id).first {
       $0.content.ownerKey.recipient == scope.caller.id
     }
-    guard invoice.head.origin.chain == packet.destinationChain, let source = own?.packet,
+    guard invoice.head.origin.source == packet.destinationChain.octets, let source = own?.packet,
       source.channel == refused.channel, source.sequence == refused.sequence
     else { throw refused.isNotShared }
   }

@@ -33,7 +33,7 @@ enum ItemsMessage: PlainMessage {
   static func checkSent(
     _ packet: RelayPacket, _ body: PublicationForwardedItems, _ scope: CallScope
   ) throws(Refusal) {
-    try scope.checkRegister(PublicationContract.name, body.record, field: "packet.body.record")
+    _ = try scope.checkSender(of: packet, about: body.record, of: PublicationContract.name)
     try scope.checkGround(of: packet, kind: PublicationContract.name, region: body.record.place)
     if let missing = body.assets.first(where: { scope.bytes(of: $0) == nil }) {
       throw Refusal(Records.notFound, field: "packet.body.codes", value: missing.key)
@@ -53,10 +53,10 @@ enum ItemsMessage: PlainMessage {
     _ before: RecordTotals?, _ scope: inout CallScope
   ) throws(Refusal) -> RecordTotals {
     let field = "packet.body.record"
-    try scope.checkOrigin(
-      PublicationContract.name, body.record, is: packet.sourceChain.octets, field: field)
+    let path = try scope.path(
+      PublicationContract.name, body.record, from: packet.sourceChain.octets, field: field)
     let publication = try scope.record(body.record, of: PublicationContract.publications).1
-    guard publication.head.origin.chain == packet.sourceChain else {
+    guard publication.head.origin.chain == path.chain else {
       throw Refusal(Records.conflict, field: field, value: body.record)
     }
     let limit = RelayContract.Limit.toldBytes

@@ -125,6 +125,7 @@ extension RecordOrigin: WireMessage {
     if let value = reader.uint64(3) { self.sequence = value }
     while let value = reader.data(4, evenEmpty: true) { self.contents.append(value) }
     if let value = reader.bool(5) { self.adopted = value }
+    if let value = reader.data(6) { self.through = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -133,6 +134,7 @@ extension RecordOrigin: WireMessage {
     writer.uint64(3, self.sequence)
     for value in self.contents { writer.data(4, value, evenEmpty: true) }
     writer.bool(5, self.adopted)
+    writer.data(6, self.through)
   }
 }
 
@@ -263,6 +265,16 @@ extension RecordDraft: WireMessage {
     for value in self.contents { writer.message(4, value) }
     if self.hasSubjects { writer.message(5, self.subjects) }
     writer.string(6, self.operator)
+  }
+}
+
+extension RecordAttach: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, RecordDraft.self) { self.draft = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasDraft { writer.message(1, self.draft) }
   }
 }
 

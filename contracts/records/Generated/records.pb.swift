@@ -225,6 +225,9 @@ public nonisolated struct RecordOrigin: Sendable {
   /// the contents are this chain's own now, and no longer the packet's
   public var adopted: Bool = false
 
+  /// the hub that passed it on; empty if its origin sent it
+  public var through: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -471,6 +474,29 @@ public nonisolated struct RecordDraft: Sendable {
   public init() {}
 
   fileprivate var _subjects: RecordSubjects? = nil
+}
+
+/// Adds contents to a record.
+public nonisolated struct RecordAttach: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// with the record's name and owner, and the new contents only
+  public var draft: RecordDraft {
+    get {_draft ?? RecordDraft()}
+    set {_draft = newValue}
+  }
+  /// Returns true if `draft` has been explicitly set.
+  public var hasDraft: Bool {self._draft != nil}
+  /// Clears the value of `draft`. Subsequent reads from it will return its default value.
+  public mutating func clearDraft() {self._draft = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _draft: RecordDraft? = nil
 }
 
 /// The arguments of a step that needs nothing else.
@@ -905,7 +931,7 @@ nonisolated extension RecordOpenings: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension RecordOrigin: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Origin"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}chain\0\u{1}channel\0\u{1}sequence\0\u{1}contents\0\u{1}adopted\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}chain\0\u{1}channel\0\u{1}sequence\0\u{1}contents\0\u{1}adopted\0\u{1}through\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -918,6 +944,7 @@ nonisolated extension RecordOrigin: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.sequence) }()
       case 4: try { try decoder.decodeRepeatedBytesField(value: &self.contents) }()
       case 5: try { try decoder.decodeSingularBoolField(value: &self.adopted) }()
+      case 6: try { try decoder.decodeSingularBytesField(value: &self.through) }()
       default: break
       }
     }
@@ -939,6 +966,9 @@ nonisolated extension RecordOrigin: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.adopted != false {
       try visitor.visitSingularBoolField(value: self.adopted, fieldNumber: 5)
     }
+    if !self.through.isEmpty {
+      try visitor.visitSingularBytesField(value: self.through, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -948,6 +978,7 @@ nonisolated extension RecordOrigin: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.sequence != rhs.sequence {return false}
     if lhs.contents != rhs.contents {return false}
     if lhs.adopted != rhs.adopted {return false}
+    if lhs.through != rhs.through {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1339,6 +1370,40 @@ nonisolated extension RecordDraft: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.contents != rhs.contents {return false}
     if lhs._subjects != rhs._subjects {return false}
     if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension RecordAttach: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Attach"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}draft\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._draft) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._draft {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RecordAttach, rhs: RecordAttach) -> Bool {
+    if lhs._draft != rhs._draft {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

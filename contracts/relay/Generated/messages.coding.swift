@@ -71,6 +71,8 @@ extension RelayReceivedDocument: WireMessage {
     if let value = reader.string(7) { self.answers = value }
     if let value = reader.bool(8) { self.revoked = value }
     if let value = reader.string(9) { self.organisation = value }
+    while let value = reader.string(10, evenEmpty: true) { self.regions.append(value) }
+    if let value = reader.data(11) { self.firstChain = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -83,5 +85,17 @@ extension RelayReceivedDocument: WireMessage {
     writer.string(7, self.answers)
     writer.bool(8, self.revoked)
     writer.string(9, self.organisation)
+    for value in self.regions { writer.string(10, value, evenEmpty: true) }
+    writer.data(11, self.firstChain)
+  }
+}
+
+extension RelayPassed: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.firstChain = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.firstChain)
   }
 }

@@ -165,6 +165,25 @@ public nonisolated struct RelayReceivedDocument: Sendable {
   /// of the first sender: the document is its own
   public var organisation: String = String()
 
+  /// at a hub: the region codes that its versions were addressed to
+  public var regions: [String] = []
+
+  /// of a document that came through a hub: the chain that sent it
+  public var firstChain: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// What a hub's contract tells of a document that it passes on.
+public nonisolated struct RelayPassed: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var firstChain: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -335,7 +354,7 @@ nonisolated extension RelayDocument: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension RelayReceivedDocument: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ReceivedDocument"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}origin\0\u{1}channel\0\u{1}sequence\0\u{1}recipient\0\u{1}version\0\u{1}commitment\0\u{1}answers\0\u{1}revoked\0\u{1}organisation\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}origin\0\u{1}channel\0\u{1}sequence\0\u{1}recipient\0\u{1}version\0\u{1}commitment\0\u{1}answers\0\u{1}revoked\0\u{1}organisation\0\u{1}regions\0\u{3}first_chain\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -352,6 +371,8 @@ nonisolated extension RelayReceivedDocument: SwiftProtobuf.Message, SwiftProtobu
       case 7: try { try decoder.decodeSingularStringField(value: &self.answers) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self.revoked) }()
       case 9: try { try decoder.decodeSingularStringField(value: &self.organisation) }()
+      case 10: try { try decoder.decodeRepeatedStringField(value: &self.regions) }()
+      case 11: try { try decoder.decodeSingularBytesField(value: &self.firstChain) }()
       default: break
       }
     }
@@ -385,6 +406,12 @@ nonisolated extension RelayReceivedDocument: SwiftProtobuf.Message, SwiftProtobu
     if !self.organisation.isEmpty {
       try visitor.visitSingularStringField(value: self.organisation, fieldNumber: 9)
     }
+    if !self.regions.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.regions, fieldNumber: 10)
+    }
+    if !self.firstChain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.firstChain, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -398,6 +425,38 @@ nonisolated extension RelayReceivedDocument: SwiftProtobuf.Message, SwiftProtobu
     if lhs.answers != rhs.answers {return false}
     if lhs.revoked != rhs.revoked {return false}
     if lhs.organisation != rhs.organisation {return false}
+    if lhs.regions != rhs.regions {return false}
+    if lhs.firstChain != rhs.firstChain {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension RelayPassed: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Passed"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}first_chain\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.firstChain) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.firstChain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.firstChain, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RelayPassed, rhs: RelayPassed) -> Bool {
+    if lhs.firstChain != rhs.firstChain {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

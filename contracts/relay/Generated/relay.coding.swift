@@ -64,6 +64,24 @@ extension RelayPacket: WireMessage {
   }
 }
 
+extension RelayHeld: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.chain = value }
+    if let value = reader.string(2) { self.channel = value }
+    if let value = reader.uint64(3) { self.sequence = value }
+    if let value = reader.string(4) { self.sender = value }
+    if let value = reader.string(5) { self.organisation = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.chain)
+    writer.string(2, self.channel)
+    writer.uint64(3, self.sequence)
+    writer.string(4, self.sender)
+    writer.string(5, self.organisation)
+  }
+}
+
 extension RelaySealed: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.data(1) { self.attachment = value }

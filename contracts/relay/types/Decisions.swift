@@ -52,7 +52,9 @@ extension Method {
 extension RelayPacket {
   /// `nil` for other types, and for a public part that `send` refuses.
   fileprivate var decision: (kind: any DecidedKind.Type, document: RelayDocument)? {
-    guard let type = RelayContract.messageType(messageType) as? any CarriesDecision.Type,
+    // The decision of a document that a hub passes on was checked where it was taken.
+    guard passed == nil,
+      let type = RelayContract.messageType(messageType) as? any CarriesDecision.Type,
       let document = try? RelayDocument(strict: body.octets, limit: RelayContract.Limit.bodyBytes),
       document.key.isRelayWord(within: RelayContract.Limit.documentKeyBytes)
     else { return nil }

@@ -10,6 +10,8 @@ protocol DocumentKind: Sendable {
   /// What the destination keeps them under.
   static var kind: String { get }
   static var act: DocumentAct { get }
+  /// The kind of register for the name that a key may contain; `nil` if keys name none.
+  static var namedKind: String? { get }
 }
 
 enum DocumentAct {
@@ -24,6 +26,7 @@ enum DocumentAct {
 extension DocumentKind {
   static var kind: String { name }
   static var act: DocumentAct { .put }
+  static var namedKind: String? { nil }
 }
 
 /// A sealed document under a key and version: a newer one replaces an older at the destination.
@@ -70,12 +73,15 @@ enum DocumentMessage<Kind: DocumentKind>: PlainMessage {
     _ before: RelayReceivedDocument?, _ scope: inout CallScope
   ) throws(Refusal) -> RelayReceivedDocument {
     if Kind.act == .put { try packet.checkContent() }
+    let firstChain = try scope.firstChain(of: packet)
+    // Many chains ask the same, and a query replaces nothing.
+    let before = Kind.act == .ask && scope.rules > 1 ? nil : before
     // A document belongs to the organisation that sent it first.
     let isOwn = before.map {
-      $0.origin == packet.sourceChain
+      $0.origin == packet.sourceChain && $0.firstChain.octets == firstChain
         && $0.organisation.utf8.elementsEqual(packet.organisation.utf8)
     }
-    guard isOwn ?? true else {
+    guard isOwn ?? scope.mayBegin(document, about: Kind.namedKind, from: packet) else {
       throw Refusal(
         RelayContract.otherOrigin, field: "packet.body.key", value: document.key)
     }
@@ -102,8 +108,22 @@ enum DocumentMessage<Kind: DocumentKind>: PlainMessage {
     received.commitment = packet.commitment
     received.answers = document.answers
     received.revoked = Kind.act == .revoke
+    received.firstChain = firstChain.data
+    received.regions = try scope.regions(of: packet, after: before?.regions ?? [])
     return received
   }
 
   static func answer(_ delivery: RelayReceivedDocument) -> [UInt8] { [] }
+}
+
+extension CallScope {
+  /// M7. All provinces share a hub's keys, so none may take one that names another's record.
+  fileprivate func mayBegin(
+    _ document: RelayDocument, about kind: String?, from packet: RelayPacket
+  ) -> Bool {
+    guard rules > 1, let kind, standing.registers.isHub else { return true }
+    let parts = document.key.split(separator: ":").drop { $0.utf8.count != 6 || UInt32($0) == nil }
+    let chain = standing.registers.register(kind, for: parts.joined(separator: ":"))?.chain
+    return parts.count < 2 || chain.map { $0.isEmpty || $0 == packet.sourceChain } ?? true
+  }
 }

@@ -5,7 +5,7 @@ extension RelayContract {
   /// as the result of an acknowledgement. A code is never reused with another meaning.
   public static let messageCodes: [Refusal.Code] = [
     noContent, otherFacts, olderVersion, otherOrigin, unknownDocument, otherUnit, notShared,
-    notCallable, senderUnknown, outOfScope, versionTooFar, noGround, noDecision,
+    notCallable, senderUnknown, outOfScope, versionTooFar, noGround, noDecision, noHub,
   ]
 
   static let noContent = Refusal.Code(
@@ -28,6 +28,9 @@ extension RelayContract {
   static let noDecision: Refusal.Code = Refusal.Code(
     "message.no_decision",
     "this type carries a decision of the ledger: send it with the command of its record")
+  static let noHub: Refusal.Code = Refusal.Code(
+    "message.no_hub",
+    "only its recipient at a hub passes a document on, to a chain whose registers name that hub")
   static let notShared = Refusal.Code(
     "message.not_shared", "ask the chain that recorded the invoice to share it first")
   static let notCallable = Refusal.Code(

@@ -55,8 +55,10 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
   static func checkSent(
     _ packet: RelayPacket, _ body: RecordForwarded, _ scope: CallScope
   ) throws(Refusal) {
-    try scope.checkRegister(Kind.records.name, body.record, field: "packet.body.record")
-    guard let record = named(in: packet, scope), !record.head.hasOrigin
+    let origin = try scope.checkSender(of: packet, about: body.record, of: Kind.records.name)
+    let present = scope.value(of: delivery(packet), as: State.self)
+    guard let record = named(in: packet, scope), let head = present?.head,
+      origin.isEmpty ? !head.hasOrigin : scope.mayPassOn(head) && head.origin.chain.octets == origin
     else { throw Refusal(Records.notFound, field: Kind.records.name, value: body.record) }
     guard record.head.version == body.version else {
       throw Refusal(
@@ -72,11 +74,13 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
       && record.head.destination(packet.destinationChain.octets)?.after == record.head.after
     guard !isEndOfCopy else { return }
     let region = Kind.place(of: record, named: body.record)
-    guard record.head.owner != scope.caller.id else {
+    // Owning a copy is no ground for passing it on.
+    let isOwner = record.head.owner == scope.caller.id
+    guard !isOwner || !origin.isEmpty else {
       return try scope.checkOwnersGround(of: packet, kind: Kind.records.name, region: region)
     }
     try scope.checkGround(of: packet, kind: Kind.records.name, region: region)
-    let canOpen = Kind.records.isPublic || record.head.reader(scope.caller.id) != nil
+    let canOpen = Kind.records.isPublic || isOwner || record.head.reader(scope.caller.id) != nil
     guard body.copy == 0 || canOpen else {
       throw Refusal(Records.notReader, field: "member", value: scope.caller.id)
     }
@@ -109,6 +113,10 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
     var told = State()
     told.follow(record)
     told.head.origin.contents = record.head.contents.map(\.attachment)
+    if let copy = scope.value(of: delivery(packet), as: State.self)?.head, copy.hasOrigin {
+      told.head.origin.chain = copy.origin.chain
+      told.head.origin.contents = record.head.origin.contents
+    }
     return told.encoded
   }
 
@@ -116,10 +124,14 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
     _ packet: RelayPacket, _ sealed: RelaySealed, _ body: RecordForwarded, _ before: State?,
     _ scope: inout CallScope
   ) throws(Refusal) -> State {
-    try scope.checkOrigin(
-      Kind.records.name, body.record, is: packet.sourceChain.octets, field: "packet.body.record")
+    let path = try scope.path(
+      Kind.records.name, body.record, from: packet.sourceChain.octets, field: "packet.body.record")
     try body.checkContent(of: packet)
-    let (asset, told) = (delivery(packet), try record(in: packet))
+    let asset = delivery(packet)
+    var told = try record(in: packet)
+    if scope.rules > 1 { try packet.checkTells(path, of: body.record) }
+    told.head.origin.chain = path.chain
+    told.head.origin.through = path.through
     var known = before
     if var former = before {
       try former.checkFollows(told, named: body.record)
@@ -134,10 +146,12 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
     }
     var copy = known ?? told
     copy.follow(told)
+    copy.head.destinations = before?.head.destinations ?? []
     copy.head.keepContents(ifThoseOf: told.head.origin)
     if copy.head.owner.isEmpty { copy.head.owner = packet.recipient }
     if body.copy > 1 || body.copy == 1 && copy.head.origin.sequence == 0 {
       copy.head.take(sealed.asCopy(of: packet, by: scope.caller.id))
+      copy.head.origin.through = told.head.origin.through
       copy.head.readers = []
       // Documents for everybody are there once the recipient has unsealed them.
       if Kind.records.isPublic { copy.head.contents = [] }

@@ -114,11 +114,23 @@ extension SettlementNumber: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.settlement = value }
     if let value = reader.string(2) { self.invoice = value }
+    if let value = reader.string(3) { self.copy = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.settlement)
     writer.string(2, self.invoice)
+    writer.string(3, self.copy)
+  }
+}
+
+extension SettlementCompareCopy: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
   }
 }
 

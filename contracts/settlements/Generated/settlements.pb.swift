@@ -248,6 +248,22 @@ public nonisolated struct SettlementNumber: Sendable {
   /// that states it
   public var invoice: String = String()
 
+  /// the copy of another chain's settlement that has the number
+  public var copy: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+public nonisolated struct SettlementCompareCopy: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the copy of another chain's settlement
+  public var record: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -719,7 +735,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Number"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}invoice\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}invoice\0\u{1}copy\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -729,6 +745,7 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.settlement) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.copy) }()
       default: break
       }
     }
@@ -741,12 +758,46 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.invoice.isEmpty {
       try visitor.visitSingularStringField(value: self.invoice, fieldNumber: 2)
     }
+    if !self.copy.isEmpty {
+      try visitor.visitSingularStringField(value: self.copy, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: SettlementNumber, rhs: SettlementNumber) -> Bool {
     if lhs.settlement != rhs.settlement {return false}
     if lhs.invoice != rhs.invoice {return false}
+    if lhs.copy != rhs.copy {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementCompareCopy: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".CompareCopy"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementCompareCopy, rhs: SettlementCompareCopy) -> Bool {
+    if lhs.record != rhs.record {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

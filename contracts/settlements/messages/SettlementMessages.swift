@@ -15,7 +15,10 @@ enum SettlementShare: ForwardedKind {
 }
 
 /// C09: an electronic settlement voucher.
-enum VoucherReport: DocumentKind { static let name = "voucher.report" }
+enum VoucherReport: DocumentKind {
+  static let name = "voucher.report"
+  static let namedKind: String? = SettlementContract.name
+}
 
 /// C25: a voucher of another place is asked for.
 enum VoucherQuery: DocumentKind {

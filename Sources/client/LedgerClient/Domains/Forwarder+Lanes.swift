@@ -7,18 +7,20 @@ extension Forwarder {
   /// All that the channel's terms ask of this member; nothing while the channel is closed.
   public var lanes: [Lane] {
     guard !way.terms.closed else { return [] }
-    let records = way.terms.grounds.compactMap { ground in
-      guard ground.kind == PublicationContract.name else {
-        return lane(for: ground, belongings: nil)
+    let records = (registers.isHub ? [false, true] : [false]).flatMap { copies in
+      way.terms.grounds.compactMap { ground in
+        guard ground.kind == PublicationContract.name else {
+          return lane(for: ground, copies: copies, belongings: nil)
+        }
+        return lane(
+          for: ground, copies: copies,
+          belongings: (PublicationContract.items, { @Sendable in codes($0, on: ground) }))
       }
-      return lane(
-        for: ground, belongings: (PublicationContract.items, { @Sendable in codes($0, on: ground) })
-      )
     }
     let getsPublications = registers.records.contains {
-      $0.kind == PublicationContract.name && $0.chain == way.terms.remoteChain
+      $0.kind == PublicationContract.name && $0.source == way.terms.remoteChain.octets
     }
-    return records + (getsPublications ? [adoption] : [])
+    return records + documentLanes + (getsPublications ? [adoption] : [])
       + (way.terms.messageTypes.contains(where: RecordRoute.messageTypes.contains) ? [ends] : [])
       + (way.terms.messageTypes.contains(Self.statusType) ? [invoiceStatus] : [])
       + (takesReports ? [placeReports] : [])

@@ -88,7 +88,7 @@ extension Forwarder {
       let packet = packet(report.messageType, body, to: way.terms.place, for: Self.purpose)
       let call =
         report.kind == .refusal
-        ? try await release(packet, at: invoice.state.head.origin.chain.octets)
+        ? try await release(packet, at: invoice.state.head.origin.source)
         : try ledger.prepareSend(packet, content: nil, over: way, by: identity)
       guard let call else { continue }
       sent[invoice.asset, default: 0] += 1

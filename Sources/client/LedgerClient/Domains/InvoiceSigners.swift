@@ -80,9 +80,14 @@ public struct InvoiceSigners: Sendable {
 extension SignerCertificates {
   /// Who signed one of the contents that a signature may be of.
   fileprivate func signer(of signature: InvoiceSignature, time: Int) -> Signer? {
-    signature.contents().lazy.compactMap { content in
-      signer(of: content, signature.bytes, serialNumber: signature.serialNumber, time: time)
-    }.first
+    let forms = CurveSignature.forms(of: signature.bytes)
+    for content in signature.contents() {
+      for form in forms {
+        let found = signer(of: content, form, serialNumber: signature.serialNumber, time: time)
+        if let found { return found }
+      }
+    }
+    return nil
   }
 }
 

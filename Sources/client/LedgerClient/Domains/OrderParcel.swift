@@ -22,14 +22,17 @@ extension RelayPacket {
     guard isTiedOrder else { return content }
     guard let order = try? FundOrder(serializedBytes: told),
       let parcel = try? FundOrderParcel(serializedBytes: content),
-      let format = BankOrder.Format.allCases.first(where: { "\($0)" == parcel.format }),
       let batch = try? RelayDocument(serializedBytes: body).key,
       let date = CalendarDate(number: order.facts.date)
     else { throw .otherTable("content", "\(content.count) bytes") }
     let payees = try parcel.payees(of: order, batch: batch, suite: suite)
     do {
-      return try BankOrder(batch: batch, date: date, payees: payees)
-        .file(format, from: order.account)
+      let lines = BankOrder(batch: batch, date: date, payees: payees)
+      if let format = BankOrder.Format.allCases.first(where: { "\($0)" == parcel.format }) {
+        return try lines.file(format, from: order.account)
+      }
+      let profile = try BankProfile(Array(parcel.format.utf8))
+      return try lines.file(profile.format, from: order.account, profile: profile)
     } catch {
       throw .otherTable(error.place, error.value)
     }

@@ -50,7 +50,9 @@ extension RemoteLedger {
     let reader = try await member(state.member)
     var answer = AuthorisationAnswer()
     answer.name = use.key
-    guard try await trusts(state.registrar, among: registrars, as: identity) else {
+    guard try await trusts(state.registrar, among: registrars, as: identity),
+      try await !restsOnOtherPerson(state.use.authorisation, as: identity)
+    else {
       answer.denied = "registrar"
       try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
       return false

@@ -14,12 +14,20 @@ extension RemoteLedger {
   public func share(
     of invoice: AssetID, under use: AssetID, by identity: Identity, timeMs: UInt64
   ) async throws(LedgerClientFault) -> (share: InvoiceShare, file: [UInt8]) {
+    let (share, files) = try await shareWithFiles(
+      of: invoice, under: use, by: identity, timeMs: timeMs)
+    return (share, files.original)
+  }
+
+  /// The same with the standard form, if one was recorded or came with the invoice.
+  package func shareWithFiles(
+    of invoice: AssetID, under use: AssetID, by identity: Identity, timeMs: UInt64
+  ) async throws(LedgerClientFault) -> (share: InvoiceShare, files: InvoiceFiles) {
     guard let trail = try await trail(of: invoice).fact else {
       throw .refused(Records.notFound, field: "invoice", value: invoice.key)
     }
-    let facts = try invoiceState(trail.current.value).facts
-    let (state, file) = try await read(
-      code: facts.code, number: facts.number, under: use, by: identity, timeMs: timeMs)
+    let file = try await mainFile(of: invoice, under: use, by: identity, timeMs: timeMs)
+    let state = try invoiceState(file.value.value)
     var share = InvoiceShare()
     share.facts = state.facts
     if state.isRed {
@@ -28,7 +36,7 @@ extension RemoteLedger {
     }
     share.cursor =
       trail.events.dropFirst().first?.previousPosition ?? trail.current.leaf.position
-    return (share, file)
+    return (share, InvoiceFiles(file))
   }
 
   /// How often an invoice was shared with the chain of a channel, so that it can be shared again.
@@ -83,8 +91,10 @@ extension RemoteLedger {
     refused.channel = source.channel
     refused.sequence = source.sequence
     do throws(LedgerClientFault) {
-      let file = try await content(of: invoice, under: use, by: identity, timeMs: timeMs).content
-      if let read = try? parser.parse(file), facts(of: read).isSameInvoice(as: state.facts) {
+      let files = try await invoiceFiles(of: invoice, under: use, by: identity, timeMs: timeMs)
+      if let read = try? files.invoice(readBy: parser),
+        facts(of: read).isSameInvoice(as: state.facts)
+      {
         return nil
       }
       refused.fault = .otherFacts
@@ -171,7 +181,7 @@ extension RemoteLedger {
 
 extension InvoiceFacts {
   /// Whether a file with these facts can be that of the invoice with the others.
-  fileprivate func isSameInvoice(as other: InvoiceFacts) -> Bool {
+  package func isSameInvoice(as other: InvoiceFacts) -> Bool {
     code == other.code && number == other.number && amountFen == other.amountFen
       && issueDate == other.issueDate
   }
@@ -179,7 +189,7 @@ extension InvoiceFacts {
 
 extension AssetEvent {
   /// Whether its chain recorded an invoice itself.
-  fileprivate var recordsInvoice: Bool {
+  var recordsInvoice: Bool {
     asset.namespace == InvoiceContract.name && ["putBlue", "putRed"].contains(operation)
   }
 }

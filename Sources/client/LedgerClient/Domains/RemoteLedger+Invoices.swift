@@ -50,7 +50,7 @@ extension RemoteLedger {
       attachments: [sealed.content.attachment])
   }
 
-  private func seal(
+  func seal(
     _ file: [UInt8], _ schema: UInt32, of asset: AssetID, owner: Member, by identity: Identity
   ) throws(LedgerClientFault) -> (content: SealedContent, message: RecordContent) {
     do {
@@ -161,7 +161,8 @@ extension RemoteLedger {
   ) async throws(LedgerClientFault) -> [[UInt8]] {
     let asset = InvoiceContract.asset(code: state.facts.code, number: state.facts.number)
     var files: [[UInt8]] = []
-    for further in state.head.contents(readableBy: identity.member).dropFirst() {
+    for further in state.head.contents(readableBy: identity.member).dropFirst()
+    where further.content.schema != SealedContent.standardForm {
       files.append(
         try await content(
           further.content.attachment.octets, of: asset, under: use, by: identity, timeMs: timeMs

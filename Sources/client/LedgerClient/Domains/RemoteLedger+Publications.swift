@@ -57,20 +57,21 @@ extension PublicationItem {
       return
     }
     term.charge.name = (entry.name ?? entry.registeredName ?? entry.genericName ?? code).asFact
-    term.charge.grade = PublicationCharge.Grade(entry.grade)
-    let stated = entry.selfPaidShare.map { UInt32(clamping: $0.millionths / 100) }
-    if term.charge.grade == .b { term.charge.firstSelfPaidBp = min(10_000, stated ?? classB) }
+    term.charge.grade = PublicationCharge.Grade(entry.grade.flatMap(ChargeClass.init)?.grade)
+    let stated = entry.statedShare.map { UInt32(clamping: $0.millionths / 100) }
+    if term.charge.grade != .none {
+      term.charge.firstSelfPaidBp = min(10_000, stated ?? (term.charge.grade == .b ? classB : 0))
+    }
     if let limit = entry.priceLimit { term.charge.limit = Int64(clamping: limit.millionths / 100) }
   }
 }
 
 extension PublicationCharge.Grade {
-  /// The class as catalogues write it: 甲, 乙 and 丙, or their codes 01 to 03.
-  fileprivate init(_ text: String?) {
-    switch text {
-    case "甲", "甲类", "01", "1": self = .a
-    case "乙", "乙类", "02", "2": self = .b
-    default: self = .none
+  fileprivate init(_ grade: ChargeClass.Grade?) {
+    switch grade {
+    case .a: self = .a
+    case .b: self = .b
+    case .c, nil: self = .none
     }
   }
 }

@@ -36,22 +36,19 @@ extension SettlementFacts {
     guard let total = settlement.shares.total else {
       throw MissingFact(label: "医疗费总额", option: "")
     }
+    // A voucher without a settlement has only a total.
+    if let share = settlement.unstatedShare, settlement.id != nil {
+      throw MissingFact(label: share, option: "")
+    }
     self.date = date
     totalFen = total.rawValue
-    pooledFen = settlement.pooledFund.rawValue
+    pooledFen = (settlement.pooledFund ?? .zero).rawValue
     accountFen = (settlement.shares.account ?? .zero).rawValue
     cashFen = (settlement.shares.cash ?? .zero).rawValue
-    otherFen = totalFen - pooledFen - accountFen - cashFen
+    // The rest: other funds, and what is no fund, such as the institution's own share.
+    let rest = [pooledFen, accountFen, cashFen].reduce(Int128(totalFen)) { $0 - Int128($1) }
+    otherFen = Int64(clamping: rest)
     selfPaidFen = (settlement.shares.selfPaid ?? .zero).rawValue
     if let paper = settlement.invoice { invoice = "\(paper.code):\(paper.number)" }
-  }
-}
-
-extension Settlement {
-  /// What the pooled fund of the basic insurance paid, as a share or among the funds.
-  fileprivate var pooledFund: Fen {
-    let pools = ["310100", "390100"]
-    let parts = funds.filter { $0.fund.map(pools.contains) ?? false }.compactMap(\.amount)
-    return shares.pooled ?? parts.reduce(.zero) { $0.adding($1) ?? $0 }
   }
 }

@@ -10,22 +10,29 @@ extension Forwarder {
   /// Events that change neither a record's version nor who can open it.
   private static let idle: Set = ["use", "send", "acknowledge", "compensate", "receive", "adopt"]
 
+  /// Events of a copy after which a hub has nothing new to pass on.
+  private static let idleCopy: Set<String> = idle.subtracting(["receive", "adopt"])
+
   /// The records that a ground releases; `nil` if their kind is not forwarded.
-  /// - Parameter belongings: The namespace of assets that travel with them, and their packets.
+  /// - Parameters:
+  ///   - copies: Whether it is the lane of the copies that a hub passes on.
+  ///   - belongings: The namespace of assets that travel with them, and their packets.
   func lane(
-    for ground: WireGround,
+    for ground: WireGround, copies: Bool,
     belongings: (namespace: String, dispatch: @Sendable (LogChange) -> Dispatch?)?
   ) -> Lane? {
     guard let namespace = RecordRoute.namespaces[ground.kind] else { return nil }
     let own = registers.records.filter {
-      $0.kind == ground.kind && speaks(for: $0.prefix, of: ground.kind)
+      $0.kind == ground.kind && sends($0.prefix, of: ground.kind, asCopy: copies)
     }
-    let name = [way.terms.id, identity.member, ground.kind, ground.region, ground.recipient]
+    let name =
+      [way.terms.id, identity.member, ground.kind, ground.region, ground.recipient]
+      + (copies ? ["copies"] : [])
     return Lane(
       name: (name + own.map(\.prefix)).joined(separator: " "),
       concerns: { event in
         [namespace, belongings?.namespace].contains(event.asset.namespace)
-          && !Self.idle.contains(event.operation) && speaks(for: event.asset.key, of: ground.kind)
+          && isNews(event, of: ground.kind, asCopy: copies)
       },
       handle: { changes in
         let values = try await ledger.allValues(of: changes.map { $0.assets[0] })
@@ -34,7 +41,7 @@ extension Forwarder {
             change.assets[0].namespace == namespace
               ? value.flatMap { dispatch($0, on: ground) } : belongings?.dispatch(change)
           })
-      })
+      }, joinedNamespace: belongings?.namespace)
   }
 
   /// The ends of records that the other chain has, also where no ground releases them any more.
@@ -44,7 +51,7 @@ extension Forwarder {
       name: [way.terms.id, identity.member, "ends"].joined(separator: " "),
       concerns: { event in
         guard let kind = kinds[event.asset.namespace], event.sequence > 0 else { return false }
-        return !Self.idle.contains(event.operation) && speaks(for: event.asset.key, of: kind)
+        return isNews(event, of: kind, asCopy: false) || isNews(event, of: kind, asCopy: true)
       },
       handle: { changes in
         try await deliver(
@@ -82,8 +89,15 @@ extension Forwarder {
       })
   }
 
-  private func speaks(for name: String, of kind: String) -> Bool {
+  private func isNews(_ event: AssetEvent, of kind: String, asCopy: Bool) -> Bool {
+    !(asCopy ? Self.idleCopy : Self.idle).contains(event.operation)
+      && sends(event.asset.key, of: kind, asCopy: asCopy)
+  }
+
+  /// Whether the member speaks for a name, or passes its copy on over this channel.
+  private func sends(_ name: String, of kind: String, asCopy: Bool) -> Bool {
     guard let register = registers.register(kind, for: name) else { return false }
+    if asCopy { return registers.isHub && register.isPassed(to: way.terms.remoteChain.octets) }
     return register.chain.isEmpty && registers.speaks(organisation, for: register.organisation)
   }
 

@@ -23,8 +23,12 @@ public struct Forwarder: Sendable {
     /// A lane with another name reads the log from its beginning.
     public let name: String
     public let concerns: @Sendable (AssetEvent) -> Bool
-    /// Does what up to 64 changes still need, and says how far each has come.
+    /// Does what some changes still need, and says how far each has come.
     public let handle: @Sendable ([LogChange]) async throws -> [Outcome]
+    /// Most changes that `handle` gets at once.
+    package var roundCount: Int = 64
+    /// The namespace in which the assets of one call make one change.
+    var joinedNamespace: String?
   }
 
   /// A packet that the other chain should get.
@@ -34,10 +38,12 @@ public struct Forwarder: Sendable {
     var contents: (record: AssetID, without: RelayPacket)?
     /// Smaller packets that say the same, if the contract finds this one too large.
     var parts: [RelayPacket] = []
+    /// The document of another chain that it passes on.
+    var document: RelayReceivedDocument?
   }
 
   /// Bytes of contents under one signature.
-  private static let contentBytes = 8 << 20
+  static let contentBytes = 8 << 20
 
   let ledger: RemoteLedger
   let identity: Identity
@@ -132,9 +138,21 @@ public struct Forwarder: Sendable {
   /// Sends the first so many that one signature has room for.
   private func send(_ dispatches: [Dispatch]) async throws -> [Outcome] {
     var (calls, outcomes, bytes) = ([PreparedCall](), [Outcome](), 0)
+    // The place in `dispatches` of each call.
+    var places: [Int] = []
     let use = try await open(dispatches)
+    try await open(documents: dispatches.compactMap(\.document))
     for dispatch in dispatches where bytes < Self.contentBytes {
       var (packet, content, outcome) = (dispatch.packet, [UInt8]?.none, Outcome.waiting)
+      if let document = dispatch.document {
+        do throws(LedgerClientFault) {
+          content = try await self.content(of: document, for: &packet)
+        } catch {
+          guard error.isOfOneRecord else { throw error }
+          outcomes.append(.failed(reason: "\(error)"))
+          continue
+        }
+      }
       if let (record, facts) = dispatch.contents {
         do throws(LedgerClientFault) {
           let shared: AssetID? =
@@ -153,13 +171,14 @@ public struct Forwarder: Sendable {
         }
       }
       calls.append(try ledger.prepareSend(packet, content: content, over: way, by: identity))
+      places.append(outcomes.count)
       outcomes.append(outcome)
       bytes += content?.count ?? 0
     }
-    guard !calls.isEmpty else { return [] }
+    guard !calls.isEmpty else { return outcomes }
     let receipts = try await ledger.submit(
       calls.map(\.call), attachments: calls.flatMap(\.attachments), by: identity)
-    for (place, receipt) in receipts.enumerated() {
+    for (place, receipt) in zip(places, receipts) {
       guard case .refused(let refused) = receipt.outcome, !Self.passing.contains(refused.code)
       else { continue }
       let parts = refused.field == "packet.told" ? dispatches[place].parts : []
@@ -196,7 +215,7 @@ public struct Forwarder: Sendable {
 
 extension RelaySentMessage {
   /// Why it is undelivered: the destination's refusal, or the kind of failure.
-  fileprivate var reason: String {
+  var reason: String {
     failure == .effect ? String(decoding: result.octets, as: UTF8.self) : "\(failure)"
   }
 }

@@ -22,6 +22,22 @@ extension RemoteLedger {
   public func changes(
     in positions: Range<UInt64>, most: Int, where concerns: (AssetEvent) -> Bool
   ) async throws(LedgerClientFault) -> (changes: [LogChange], next: UInt64) {
+    try await changes(in: positions, most: most, where: concerns) { _ in true }
+  }
+
+  /// A lane's changes. Each has one asset, unless the lane sends a call's assets together.
+  package func changes(in positions: Range<UInt64>, most: Int, for lane: Forwarder.Lane)
+    async throws(LedgerClientFault) -> (changes: [LogChange], next: UInt64)
+  {
+    try await changes(in: positions, most: most, where: lane.concerns) {
+      $0.namespace == lane.joinedNamespace
+    }
+  }
+
+  private func changes(
+    in positions: Range<UInt64>, most: Int, where concerns: (AssetEvent) -> Bool,
+    joining joins: (AssetID) -> Bool
+  ) async throws(LedgerClientFault) -> (changes: [LogChange], next: UInt64) {
     var changes: [LogChange] = []
     var (newest, next): (AssetEvent?, UInt64?) = (nil, nil)
     do throws(ClientFault) {
@@ -31,7 +47,7 @@ extension RemoteLedger {
         guard positions.contains(item.position), item.kind == .event,
           let event = try? AssetEvent(decoding: item.record.octets), concerns(event)
         else { continue }
-        if let newest, event.continues(newest) {
+        if let newest, event.continues(newest), joins(event.asset) {
           changes[changes.count - 1].assets.append(event.asset)
         } else if changes.count == most {
           next = item.position

@@ -33,7 +33,8 @@ extension RemoteLedger {
     timeMs: UInt64
   ) async throws(LedgerClientFault) -> [UInt8] {
     var contents: [PlainContent] = []
-    for content in try await record(asset).record?.head.contents ?? [] {
+    let head = try await record(asset).record?.head
+    for content in head?.contents ?? [] {
       let bytes =
         if let use {
           try await self.content(
@@ -42,6 +43,8 @@ extension RemoteLedger {
         } else { try await document(content, of: asset) }
       contents.append(PlainContent(schema: content.schema, bytes))
     }
+    // A hub passes on the parcel that it got.
+    if head?.packet != nil { contents = contents.flatMap(\.unpacked) }
     // One sealed file travels as it is: its recipient reads it without adopting it.
     let isAlone =
       use != nil && contents.count == 1 && ![0, Records.parcelSchema].contains(contents[0].schema)
@@ -81,7 +84,7 @@ extension RemoteLedger {
         ofPacket: sequence, received: channel, source: source, by: identity, timeMs: timeMs)
     else { throw .refused(Records.notOwner, field: "member", value: identity.member) }
     let documents = try PlainContent(schema: Records.parcelSchema, bytes).parts(of: head)
-    try head.origin.check(documents.map(\.bytes), source)
+    try await check(documents.map(\.bytes), areOf: head.origin)
     return preparePublic("adopt", of: kind, call, documents: documents)
   }
 
@@ -92,15 +95,30 @@ extension RemoteLedger {
   ) async throws(LedgerClientFault) -> [[UInt8]] {
     var documents: [[UInt8]] = []
     for content in head.contents { documents.append(try await document(content, of: asset)) }
-    if head.origin.adopted { try head.origin.check(documents, await suite(of: head.origin)) }
+    if head.origin.adopted { try await check(documents, areOf: head.origin) }
     return documents
   }
 
+  /// The suite of the chain whose packet brought a copy.
   func suite(of origin: RecordOrigin) async throws(LedgerClientFault) -> any CryptoSuite {
-    guard let id = Digest(origin.chain.octets), let chain = try await trustedChain(id).record,
+    guard let id = Digest(origin.source), let chain = try await trustedChain(id).record,
       let suite = SuiteID(name: chain.suite)
-    else { throw .notProven(.otherAnswer(expected: origin.chain.octets.hex, found: "nothing")) }
+    else { throw .notProven(.otherAnswer(expected: origin.source.hex, found: "nothing")) }
     return suite.suite
+  }
+
+  /// The digests are in the origin's suite, which a chain behind a hub need not know.
+  private func check(
+    _ documents: [[UInt8]], areOf origin: RecordOrigin
+  ) async throws(LedgerClientFault) {
+    let suites =
+      origin.through.isEmpty ? [try await suite(of: origin)] : SuiteID.allCases.map(\.suite)
+    let digests = origin.contents.map(\.octets)
+    guard
+      suites.contains(where: { suite in
+        documents.map { suite.hash(.attachment, $0).bytes } == digests
+      })
+    else { throw .sealing(.otherCommitment) }
   }
 }
 
@@ -110,15 +128,5 @@ extension PlainContent {
     let parts = unpacked
     guard parts.count == head.origin.contents.count else { throw .sealing(.otherCommitment) }
     return parts
-  }
-}
-
-extension RecordOrigin {
-  fileprivate func check(
-    _ documents: [[UInt8]], _ suite: any CryptoSuite
-  ) throws(LedgerClientFault) {
-    guard documents.map({ suite.hash(.attachment, $0).bytes }) == contents.map(\.octets) else {
-      throw .sealing(.otherCommitment)
-    }
   }
 }

@@ -2,6 +2,7 @@ package import BuiltinContracts
 internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
+internal import SwiftProtobuf
 internal import Wording
 
 /// A change of an account.
@@ -9,7 +10,8 @@ package enum AccountChange: Sendable {
   /// An entry of an account, such as an enrolment, by its kind and number.
   package typealias Entry = (kind: AccountStanding.Kind, number: String)
 
-  case open(region: String, insurance: String)
+  case open(region: String, insurance: String, name: String? = nil)
+  case name(String)
   case close(reason: String)
   case checkIdentity(
     AccountIdentityCheck.Means, AccountIdentityCheck.Outcome, provider: String, purpose: String)
@@ -37,13 +39,20 @@ extension Session {
       }
     }
     switch change {
-    case .open(let region, let insurance):
-      return AccountMethods.open {
+    case .open(let region, let insurance, let ownerName):
+      let call = AccountOpen.with {
         $0.draft.name = name
         $0.facts.type = owner.isUnit ? .unitCode : .idCard
         $0.facts.place = region
         $0.facts.insurance = insurance
       }
+      return try await open(call, of: owner, named: ownerName)
+    case .name(let ownerName):
+      // A phone number that leads to the account is not its owner's number.
+      let indexes = try await ledger.blindIndexes(for: identity)
+      let isOwn = indexes.contains { $0.tag(of: owner) == name }
+      let profile = isOwn ? AccountProfile(of: owner, name: ownerName) : .init(name: ownerName)
+      return try await add(profile, to: name)
     case .close(let reason):
       let head = try await ledger.existingRecord(Accounts.asset(name)).record.head
       return AccountMethods.close { Decision(reason: reason).fill(&$0, name, head) }
@@ -91,8 +100,13 @@ extension Session {
       throw Objection("the account has no \(entry.kind) \(entry.number)")
     }
     let key = AccountContract.key(ofEntry: entry.kind, entry.number, of: name, suite: ledger.suite)
+    let isDecided = try await ledger.standing().settings.rulesVersion > 1
+    var crossing = crossing
+    if isDecided, entry.kind == .filing, crossing.policy == "default", let care = found.careRegion {
+      crossing.address(toRegion: care)
+    }
     let plan = try await document(owner.document(found), "standing.share", key: key, over: crossing)
-    guard try await ledger.standing().settings.rulesVersion > 1 else { return (key, plan) }
+    guard isDecided else { return (key, plan) }
     let release = AccountMethods.shareStanding {
       $0.account = name
       $0.kind = entry.kind
@@ -100,5 +114,14 @@ extension Session {
       $0.key = key
     }
     return (key, release + plan)
+  }
+}
+
+extension BlindIndex {
+  fileprivate func tag(of owner: AccountOwner) -> String {
+    switch owner {
+    case .person(let number): person(number).hex
+    case .unit(let code): unit(code).hex
+    }
   }
 }

@@ -4,13 +4,44 @@ internal import Documents
 internal import Foundation
 internal import LedgerClient
 internal import SwiftProtobuf
+internal import Wording
 
 package enum Accounts: RecordDomain {
   package static let contract = AccountContract.contract
   package static let recorder = "insurance"
-  /// Schema 20: the profile.
-  package static let contentSchema: UInt32? = 20
+  static let profileSchema: UInt32 = 20
+  package static let contentSchema: UInt32? = profileSchema
   package static let isNamedByTag = true
+  package static let table: RecordTable? = EnrolmentTable.form
+  package typealias Reading = LinesAndTables
+
+  /// A line without a profile gets one with the identity number or the unit's code.
+  package static func complete(_ record: inout NewRecord, content: [UInt8]?) throws {
+    guard let subject = record.persons.first, content != nil || record.contents.isEmpty else {
+      return
+    }
+    let given = content.flatMap { AccountProfile(files: [$0]) }
+    guard content == nil || given?.name != nil else {
+      throw RecordFault(reason: "the 'content' of an account has its 'name' as a text")
+    }
+    record.hasDerivedContents = content == nil
+    record.contents =
+      [AccountProfile(of: subject.owner, name: given?.name).content]
+      + record.contents.dropFirst()
+  }
+
+  /// An account's region and insurance follow its enrolment when that moves.
+  package static func isLaterState(_ record: any Recorded, of call: any Recording) -> Bool {
+    guard let account = record as? AccountState, let facts = (call as? AccountOpen)?.facts else {
+      return false
+    }
+    return facts.type == account.facts.type
+      && account.standings.contains {
+        ($0.kind, $0.status, $0.place, $0.scope) == (
+          .enrolment, .ended, facts.place, facts.insurance
+        )
+      }
+  }
 }
 
 /// The owner of an account. Only a member with the chain's index key can find the account.
@@ -35,6 +66,10 @@ package enum AccountOwner: Sendable {
     }
     return Array(try JSONEncoder().encode(document))
   }
+}
+
+extension NewRecord.Person {
+  var owner: AccountOwner { part == .unit ? .unit(identifier) : .person(identifier) }
 }
 
 extension Session {

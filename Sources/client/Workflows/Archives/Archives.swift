@@ -3,7 +3,7 @@ internal import Cryptography
 package import Documents
 internal import Foundation
 package import LedgerClient
-package import LedgerModel
+internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
@@ -17,25 +17,36 @@ package enum Archives: RecordDomain {
   /// The four qualities that a check asks for.
   package static let qualities = ["authentic", "complete", "usable", "secure"]
 
+  /// The channel of a matter for which the import names none: the counter.
+  package static let defaultChannel: String = "窗口"
+
   /// C52. A person or unit gets an account with their first archive.
   package static func companions(
-    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
-  ) async throws -> [Transaction.Call] {
+    of records: [NewRecord], _ index: BlindIndex, with submitter: RecordSubmitter<Self>
+  ) async throws -> [PreparedCall] {
     // After the index key was replaced, the account may be there under a former tag.
     guard index.generation == 0 else { return [] }
     var tags: Set<String> = []
     let accounts = records.flatMap { record in
-      record.subjects(index).subjects.map { subject in
-        AccountOpen.with {
+      zip(record.persons, record.subjects(index).subjects).map { person, subject in
+        let open = AccountOpen.with {
           $0.draft.name = subject.tag.octets.hex
           $0.facts.type = subject.part == .unit ? .unitCode : .idCard
           $0.facts.place = String(record.call.draft.name.prefix(6))
+          $0.facts.insurance = person.insurance ?? ""
+          $0.draft.tag(name: person.name, with: index)
         }
+        return (open: open, profile: AccountProfile(of: person.owner, name: person.name))
       }
-    }.filter { tags.insert($0.draft.name).inserted }
-    let known = try await ledger.allValues(of: accounts.map { Accounts.asset($0.draft.name) })
-    return zip(accounts, known).filter { $1 == nil }.map {
-      ledger.prepare(Accounts.name, "open", $0.0).call
+    }.filter { tags.insert($0.open.draft.name).inserted }
+    let ledger = submitter.ledger
+    let known = try await ledger.allValues(of: accounts.map { Accounts.asset($0.open.draft.name) })
+    let isLater = try await ledger.standing().settings.rulesVersion > 1
+    let method = isLater ? AccountMethods.openForRecord : AccountMethods.open
+    return try zip(accounts, known).filter { $1 == nil }.map { account, _ in
+      try ledger.prepare(
+        method.name, of: Accounts.name, account.open, sealing: [account.profile.content],
+        owner: submitter.owner, by: submitter.identity)
     }
   }
 
@@ -44,8 +55,8 @@ package enum Archives: RecordDomain {
     package var place = ""
     /// The category: insured, contribution, transfer, change or matter.
     package var category = "matter"
-    /// By which channel the matter was handled (办理渠道).
-    package var channel = "窗口"
+    /// By which channel the matter was handled (办理渠道); `nil` for the default, with a note.
+    package var channel: String?
     /// The identity number of the person whom the files are about.
     package var about: String?
     /// They passed the check for filing (四性检测): record that as well.
@@ -81,6 +92,13 @@ package enum Archives: RecordDomain {
         }
         if about == nil {
           record.notes.append("\(name) is in no person's list until 'yilian archive attribute'")
+        }
+        if channel == nil, category == "matter" {
+          record.notes.append(
+            "\(name) has the default channel \(defaultChannel): --channel names another")
+        }
+        if file.retention == nil {
+          record.notes.append("\(name) is kept for ever: the file does not say \("保管期限")")
         }
         // A reader of one archive must not get the entries of the others.
         if files.count > 1 {
@@ -131,20 +149,22 @@ package enum Archives: RecordDomain {
       put.facts.date = date.number
       put.facts.institution = file.organisation ?? creator ?? file.fonds ?? place
       put.facts.years = UInt32(clamping: file.retention?.years ?? 0)
-      if category == .matter { put.facts.matter.channel = channel }
+      if category == .matter { put.facts.matter.channel = channel ?? defaultChannel }
       var record = NewRecord(call: put)
       if let about { record.persons = [NewRecord.Person(part: .person, identifier: about)] }
-      if checked {
-        let check = ArchiveCheckCall.with {
-          $0.record = put.draft.name
-          ($0.check.authentic, $0.check.complete) = (true, true)
-          ($0.check.usable, $0.check.secure) = (true, true)
-        }
-        record.further = [
-          Transaction.Call(contract: Archives.name, method: "check", arguments: check.encoded)
-        ]
-      }
+      record.further = checks(of: put.draft.name)
       return record
+    }
+
+    /// The call that records the check for filing, if the archives passed one.
+    func checks(of name: String) -> [Transaction.Call] {
+      guard checked else { return [] }
+      let check = ArchiveCheckCall.with {
+        $0.record = name
+        ($0.check.authentic, $0.check.complete) = (true, true)
+        ($0.check.usable, $0.check.secure) = (true, true)
+      }
+      return [Transaction.Call(contract: Archives.name, method: "check", arguments: check.encoded)]
     }
   }
 }

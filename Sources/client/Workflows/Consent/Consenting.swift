@@ -103,15 +103,7 @@ extension Session {
     _ number: String, _ facts: AuthorisationFacts, of owner: AccountOwner, to grantee: String,
     naming: ConsentNaming, checkedBy means: AccountIdentityCheck.Means, provider: String
   ) async throws -> Plan {
-    let account = try await account(of: owner)
-    let records = try await records(naming, of: owner, for: facts)
-    let plan = AuthorisationMethods.grant {
-      $0.name = number
-      $0.account = account
-      $0.facts = facts
-      $0.facts.grantee = grantee
-      $0.facts.records += records
-    }
+    let plan = try await grant(number, facts, of: owner, to: grantee, naming: naming)
     // A consent that will be refused leaves no identity check behind.
     if try await ledger.standing().settings.safeguards.contains(.registrars),
       let refused = try await rehearse(plan),
@@ -123,6 +115,25 @@ extension Session {
       change(
         accountOf: owner, .checkIdentity(means, .verified, provider: provider, purpose: number)))
     return plan
+  }
+
+  /// Has a provider check the person, and plans a consent that nobody asked for (授权).
+  /// - Throws: `Objection` if the check failed, which is recorded.
+  package func grantConsent(
+    _ number: String, _ facts: AuthorisationFacts, to grantee: String, naming: ConsentNaming,
+    on evidence: CheckEvidence, at provider: IdentityProvider
+  ) async throws -> (plan: Plan, outcome: CheckOutcome) {
+    let plan = try await grant(
+      number, facts, of: .person(evidence.number), to: grantee, naming: naming)
+    // A consent that no check can cure costs no check.
+    let curable = [AuthorisationContract.ownOrganisation, AuthorisationContract.unverified]
+    if let refused = try await rehearse(plan), !curable.map(\.name).contains(refused.code) {
+      throw LedgerClientFault(refused).withoutPseudonym
+    }
+    let outcome = try await checkPerson(
+      evidence, for: .grant(number, grantee: grantee, purpose: facts.purpose), at: provider)
+    try outcome.checkVerified()
+    return (plan, outcome)
   }
 
   /// Approves, refuses or revokes a consent.
@@ -147,6 +158,21 @@ extension Session {
     else { throw Objection("this person did not grant \(number)") }
     let type = state.status == .granted ? "authorisation.put" : "authorisation.revoke"
     return try await document(owner.document(state), type, key: number, over: crossing)
+  }
+
+  private func grant(
+    _ number: String, _ facts: AuthorisationFacts, of owner: AccountOwner, to grantee: String,
+    naming: ConsentNaming
+  ) async throws -> Plan {
+    let account = try await account(of: owner)
+    let records = try await records(naming, of: owner, for: facts)
+    return AuthorisationMethods.grant {
+      $0.name = number
+      $0.account = account
+      $0.facts = facts
+      $0.facts.grantee = grantee
+      $0.facts.records += records
+    }
   }
 
   private func records(

@@ -23,6 +23,7 @@ extension RemoteLedger {
   func checkSafeguards(of changes: [WireChange]) async throws {
     guard changes.contains(where: \.setSettings.namesSafeguards) else { return }
     let standing = try await standing()
+    try standing.settings.check(changes.flatMap(\.setSettings.providers))
     guard standing.settings.rulesVersion > 1 else {
       throw Objection(
         "the chain has version 1 of the rules, which has no safeguards and no custodians: first "

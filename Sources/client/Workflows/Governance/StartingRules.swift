@@ -10,6 +10,8 @@ package struct StartingRules {
   package let version: UInt64
   private let safeguards: [String]
   private let custodians: [WireCustodian]
+  /// No founder makes the chain a trial for the others.
+  private let isTrial: Bool
 
   /// - Parameters:
   ///   - version: The newest without this.
@@ -22,6 +24,7 @@ package struct StartingRules {
     }
     safeguards = participants.flatMap { $0.safeguards ?? [] }
     custodians = participants.flatMap { $0.custodians ?? [] }.map(\.wire)
+    isTrial = !participants.isEmpty && participants.allSatisfy { $0.trial == true }
     let named = custodians.map(\.organisation)
     if let twice = named.first(where: { id in named.count { $0 == id } > 1 }) {
       throw Objection.usage("custodians names \(twice) twice: name it once")
@@ -57,6 +60,7 @@ package struct StartingRules {
     if version > 1 {
       wire.safeguards = safeguards
       wire.custodians = custodians
+      wire.trial = isTrial
     }
     return try ChainSettings(wire)
   }

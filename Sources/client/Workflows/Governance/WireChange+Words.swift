@@ -47,7 +47,8 @@ extension WireChange {
 extension WireSettings {
   fileprivate var words: Words {
     let set: [Words] = text.isEmpty ? [] : ["set \(text)"]
-    return (set + custodians.map { "set custodian \($0.organisation): \($0.words)" }).listed
+    let named: [Words] = custodians.map { "set custodian \($0.organisation): \($0.words)" }
+    return (set + named + providers.map(\.change)).listed
   }
 
   /// The settings that are numbers, by the names that proposals use.

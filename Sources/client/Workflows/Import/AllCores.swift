@@ -7,14 +7,20 @@ extension Array where Element: Sendable {
   package func mapOnAllCores<Value: Sendable>(
     _ transform: @escaping @Sendable (Element) throws -> Value
   ) async throws -> [Value] {
-    try await onThread {
-      let results = Mutex([Result<Value, any Error>?](repeating: nil, count: count))
-      DispatchQueue.concurrentPerform(iterations: count) { place in
+    let results = Mutex([Result<Value, any Error>?](repeating: nil, count: count))
+    let taken = Atomic(0)
+    let work: @Sendable () -> Void = {
+      while case let place = taken.add(1, ordering: .relaxed).oldValue, place < count {
         let result = Result { try transform(self[place]) }
         results.withLock { $0[place] = result }
       }
-      return results.withLock { $0 }
-    }.compactMap { try $0?.get() }
+    }
+    await withTaskGroup { tasks in
+      for _ in 0..<Swift.min(count, ThreadLane.cores) {
+        tasks.addTask { await ThreadLane.imports.run(work) }
+      }
+    }
+    return try results.withLock { $0 }.compactMap { try $0?.get() }
   }
 
   /// The elements in their order, in one share for each core.
@@ -27,7 +33,5 @@ extension Array where Element: Sendable {
 
 /// Does work that takes long on a thread for it: the cooperative ones answer everybody else.
 package func onThread<Value: Sendable>(_ work: @escaping @Sendable () -> Value) async -> Value {
-  await withCheckedContinuation { continuation in
-    DispatchQueue.global().async { continuation.resume(returning: work()) }
-  }
+  await ThreadLane.general.run(work)
 }

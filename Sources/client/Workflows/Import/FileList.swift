@@ -1,6 +1,7 @@
 internal import Cryptography
 package import Documents
 internal import Foundation
+internal import NetworkLayout
 internal import Wording
 
 /// The files that a command was given, with what is in folders and ZIP archives.
@@ -56,6 +57,44 @@ package struct FileList {
         }
         return try source(of: files[place])
       }, digest: Self.digest)
+  }
+
+  /// A file that a line of JSON names: in the line's ZIP archive, or else on the disk.
+  /// - Parameter onDisk: Whether lines may name files of this machine.
+  func bytes(at path: String, namedIn lines: OriginalFile, onDisk: Bool) throws -> [UInt8] {
+    if lines.isArchived, let place = names.places[Self.name(path, beside: lines)] {
+      return try bytes(of: files[place])
+    }
+    guard onDisk else {
+      throw RecordFault(
+        reason: "\(path) was not sent: send the lines with their 'files' in one ZIP archive, "
+          + "or put JSON into the line as its 'content'")
+    }
+    let folder = URL(filePath: lines.name).deletingLastPathComponent()
+    do { return try Files.read(URL(filePath: path, relativeTo: folder)) } catch {
+      throw RecordFault(reason: "\(path) cannot be read: \(error)")
+    }
+  }
+
+  /// The files of the list that its lines of JSON name. Faults are told when the lines are read.
+  func filesNamedByLines<Kind: RecordDomain>(of kind: Kind.Type) -> Set<String> {
+    let sources = files.filter { $0.name.hasSuffix(".jsonl") }
+    guard sources.count < files.count else { return [] }
+    var named: Set<String> = []
+    for file in sources {
+      guard var lines = try? TextLines(source(of: file)) else { continue }
+      while let line = try? lines.next() {
+        let paths = (try? RecordLine<Kind>(line))?.files ?? []
+        let beside = paths.map { Self.name($0, beside: file) }
+        named.formUnion(beside.filter(names.places.keys.contains))
+      }
+    }
+    return named
+  }
+
+  private static func name(_ path: String, beside file: OriginalFile) -> String {
+    let folder = file.name.lastIndex(of: "/").map { file.name[...$0] } ?? ""
+    return folder + path.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
   }
 
   /// A file that was not named itself. A package reaches nothing outside of its folder.

@@ -12,15 +12,33 @@ package struct NewRecord: Sendable {
   package var call: any Recording
   /// Whom it concerns, by identity number, code of a unit or the like.
   var persons: [Person] = []
+  /// The further details of its person in its file.
+  var clues: PersonClues?
   var contents: [PlainContent] = []
+  /// Whether its contents only repeat its line, so that a record with other contents agrees.
+  var hasDerivedContents: Bool = false
   /// What is called after it, and may be refused.
   var further: [Transaction.Call] = []
   /// What the person who imports it should know.
   var notes: [Words] = []
+  /// The entry that a row sets in its record, which may be on the ledger already.
+  var entry: Entry?
+
+  /// Its verdict is that of the row.
+  struct Entry: Sendable {
+    /// Unique within the record.
+    let name: String
+    /// The one call, given the record's name.
+    let calls: @Sendable (_ record: String) -> [Transaction.Call]
+    let isIn: @Sendable (any Recorded) -> Bool
+  }
 
   struct Person: Sendable {
     var part: RecordSubject.Part
     var identifier: String
+    /// For an account that is opened with the record.
+    var name: String?
+    var insurance: String?
   }
 
   /// Whom it concerns, as this chain tags them.
@@ -36,5 +54,16 @@ package struct NewRecord: Sendable {
         }
       }
     }
+  }
+}
+
+extension NewRecord {
+  /// Why it is refused, given the verdicts on its call and on the further ones.
+  func verdict(of verdicts: ArraySlice<Receipt.Refused?>) -> Receipt.Refused? {
+    let own = verdicts.first ?? nil
+    guard entry != nil else { return own }
+    let isThere = own.map { $0.isDoneAlready || $0.code == "record.conflict" } ?? true
+    let last = verdicts.last ?? nil
+    return isThere || last == nil ? last : own
   }
 }

@@ -48,12 +48,20 @@ package struct RecordImport<Kind: RecordDomain> {
   package var judged: (_ place: String, _ record: String?, Verdict) -> Void = { _, _, _ in }
   /// Whether lines of JSON may name files of this machine: not if somebody else sent them.
   package var readsNamedFiles = false
+  /// Told how a table is read, before its rows are judged.
+  package var tableNoted: (_ file: String, Words) -> Void = { _, _ in }
+  /// Most rows of all tables.
+  package var rowsLeft = Int.max
 
   private var batch: Batch = []
   /// The batch that is on its way. There is one at a time, which keeps the order of the files.
   private var sent: (batch: Batch, refusals: Task<[Receipt.Refused?], any Error>)?
   private var batched = (calls: 0, bytes: 0)
   private var outcome = Outcome()
+  /// The entries that rows have set: a second row would overwrite the first.
+  private var entries: Set<String> = []
+  /// Files that add to a record. They come last, as their record may be in a later file.
+  private var additions: [OriginalFile] = []
 
   package init(_ submitter: RecordSubmitter<Kind>) {
     self.submitter = submitter
@@ -62,24 +70,70 @@ package struct RecordImport<Kind: RecordDomain> {
   /// Records what the files say, in their order.
   package mutating func run(_ list: FileList, reading: Kind.Reading) async throws -> Outcome {
     let reader = RecordReader<Kind>(reading: reading, names: list.names)
-    for var files in list.files.portions {
+    let named = list.filesNamedByLines(of: Kind.self)
+    let own = list.files.filter { file in
+      !named.contains(file.name) || readsNamedFiles && !reading.isEnclosure(file.name)
+    }
+    outcome.others += list.files.count - own.count
+    for var files in own.portions {
       while !files.isEmpty {
         let findings = try await reader.read(files)
-        for (file, finding) in zip(files, findings) { try await add(finding, in: file.name) }
+        for (file, finding) in zip(files, findings) {
+          try await add(finding, in: file, of: list, region: reading.region)
+        }
         files.removeFirst(findings.count)
       }
     }
     try await submit()
     try await report()
+    try await attach(with: reader)
     return outcome
   }
 
-  private mutating func add(_ finding: RecordReader<Kind>.Finding, in file: String) async throws {
+  /// Reads the additions again, in portions that fit in memory.
+  private mutating func attach(with reader: RecordReader<Kind>) async throws {
+    for var files in additions.portions {
+      while !files.isEmpty {
+        let findings = try await reader.read(files)
+        var found: [(place: String, addition: RecordAddition, file: [UInt8])] = []
+        for (file, finding) in zip(files, findings) {
+          guard case .addition(let addition, let bytes) = finding else {
+            refuse(file.name, FileFault(reason: "the file changed while it was read: repeat"))
+            continue
+          }
+          found.append((file.name, addition, bytes))
+        }
+        files.removeFirst(findings.count)
+        let verdicts = try await submitter.attach(found.map { ($0.addition, $0.file) })
+        for ((place, addition, _), verdict) in zip(found, verdicts) {
+          if case .refused(let fault) = verdict {
+            refuse(place, fault, record: addition.record)
+            continue
+          }
+          if case .known = verdict { outcome.known += 1 } else { outcome.recorded += 1 }
+          judged(place, addition.record, verdict)
+        }
+      }
+    }
+  }
+
+  private mutating func add(
+    _ finding: RecordReader<Kind>.Finding, in original: OriginalFile, of list: FileList,
+    region: String?
+  ) async throws {
+    let file = original.name
     switch finding {
     case .records(let records):
       for record in records { try await add(record, from: file) }
     case .lines(let source):
-      do { try await add(lines: source, of: file) } catch let fault as DocumentFault {
+      do { try await add(lines: source, of: original, in: list) } catch let fault as DocumentFault {
+        refuse(file, FileFault(fault))
+      }
+    case .line(let line): try await add(line: line, at: file, of: original, in: list)
+    case .addition: additions.append(original)
+    case .tables(let tables):
+      let defaults = RecordTable.Defaults(owner: submitter.owner, region: region)
+      do { try await add(tables, of: file, defaults) } catch let fault as DocumentFault {
         refuse(file, FileFault(fault))
       }
     case .otherKind(let kind):
@@ -91,23 +145,72 @@ package struct RecordImport<Kind: RecordDomain> {
     }
   }
 
-  private mutating func add(lines source: ByteSource, of file: String) async throws {
+  private mutating func add(
+    lines source: ByteSource, of file: OriginalFile, in list: FileList
+  ) async throws {
     var lines = try TextLines(source)
     var number = 0
     while let line = try lines.next() {
       number += 1
       guard !line.isEmpty else { continue }
-      let place = "\(file):\(number)"
-      do {
-        let folder = readsNamedFiles ? URL(filePath: file).deletingLastPathComponent() : nil
-        try await add(try RecordLine<Kind>(line).record(in: folder), from: place)
-      } catch let fault as RecordFault {
-        refuse(place, FileFault(reason: fault.reason))
+      try await add(line: line, at: "\(file.name):\(number)", of: file, in: list)
+    }
+  }
+
+  private mutating func add(
+    line: [UInt8], at place: String, of file: OriginalFile, in list: FileList
+  ) async throws {
+    do {
+      let record = try RecordLine<Kind>(line).record { [readsNamedFiles] path in
+        try list.bytes(at: path, namedIn: file, onDisk: readsNamedFiles)
+      }
+      try await add(record, from: place)
+    } catch let fault as RecordFault {
+      refuse(place, FileFault(reason: fault.reason))
+    } catch let fault as DocumentFault {
+      refuse(place, FileFault(fault))
+    }
+  }
+
+  private mutating func add(
+    _ found: RecordTable.File, of file: String, _ defaults: RecordTable.Defaults
+  ) async throws {
+    guard let form = Kind.table else { return }
+    let (count, notes) = try found.survey()
+    guard 1...max(1, rowsLeft) ~= count, rowsLeft > 0 else {
+      let reason: Words =
+        count == 0
+        ? "the table has no row below its headings"
+        : "the table has \(count) rows, and \(rowsLeft) are taken at once: divide it"
+      return refuse(file, FileFault(reason: reason))
+    }
+    rowsLeft -= count
+    let assumed = found.tables.flatMap { form.assumptions($0, defaults) }
+    for note in notes.map(Words.init(note:)) + assumed {
+      tableNoted(file, note)
+    }
+    for table in found.tables {
+      var rows = try table.rows()
+      while let row = try rows.next() {
+        guard !row.isSum else { continue }
+        let place = "\(file), \(row.place)"
+        do { try await add(form.record(row, defaults), from: place) } catch let bad as DocumentFault
+        {
+          refuse(place, FileFault(bad))
+        }
       }
     }
   }
 
-  private mutating func add(_ record: NewRecord, from place: String) async throws {
+  private mutating func add(_ new: NewRecord, from place: String) async throws {
+    var record = new
+    if let entry = new.entry {
+      let name = submitter.name(of: new)
+      guard entries.insert("\(name) \(entry.name)").inserted else {
+        return refuse(place, FileFault(reason: "an earlier row sets \(entry.name) too: keep one"))
+      }
+      record.further += entry.calls(name)
+    }
     guard record.contents.count <= Limits.attachmentsPerCall,
       record.contents.allSatisfy({ $0.bytes.count <= SealedContent.bytesMax })
     else {
@@ -142,14 +245,13 @@ package struct RecordImport<Kind: RecordDomain> {
     var rest = try await refusals.value[...]
     let verdicts = batch.map { _, record -> Receipt.Refused? in
       defer { rest = rest.dropFirst(1 + record.further.count) }
-      return rest.first ?? nil
+      return record.verdict(of: rest.prefix(1 + record.further.count))
     }
     // Whether the ledger has each record already, be it from another file.
     var agreed = verdicts.map { $0?.isDoneAlready == true }
     for (index, (_, record)) in batch.enumerated() where verdicts[index]?.code == "record.conflict"
     {
-      let known = try await ledger.record(Kind.asset(submitter.name(of: record))).record
-      agreed[index] = known.map { Kind.agrees(record.call, with: $0) } ?? false
+      agreed[index] = try await submitter.agrees(record)
     }
     let ofOthers = try await submitter.concernOthers(
       zip(batch, agreed).map { $1 ? $0.record : nil })
@@ -165,7 +267,7 @@ package struct RecordImport<Kind: RecordDomain> {
       case let refused? where agreed[index]:
         outcome.known += 1
         judged(place, name, .known)
-        guard !refused.isDoneAlready else { break }
+        guard !refused.isDoneAlready, Kind.table == nil else { break }
         show("agree", "\(place): the ledger has \(name) from another file")
       case let refused?:
         let own = UpdatedPersons.codes.first { $0.name == refused.code }
@@ -184,6 +286,8 @@ package struct RecordImport<Kind: RecordDomain> {
       try await Kind.share(
         there.map(submitter.name), on: ledger, by: submitter.identity)
     }
+    let recorded = batch.indices.filter { verdicts[$0] == nil }.map { batch[$0].record }
+    for note in try await submitter.findPersons(of: recorded) { show("note", note) }
     for finding in try await Kind.findings(of: batch.map(\.record), on: ledger) {
       outcome.findings.append("\(finding)")
       show("differ", finding)

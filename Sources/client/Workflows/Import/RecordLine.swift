@@ -1,31 +1,51 @@
 internal import BuiltinContracts
 internal import Foundation
 internal import LedgerClient
-internal import NetworkLayout
 internal import SwiftProtobuf
 internal import Wording
 
 /// A record as other systems write it: one line of JSON.
 struct RecordLine<Kind: RecordDomain> {
   private let object: [String: Any]
+  /// The text of its member `content`.
+  private let content: [UInt8]?
+
+  /// The paths of the files that it names.
+  var files: [String] { object["files"] as? [String] ?? [] }
 
   init(_ line: [UInt8]) throws(RecordFault) {
     guard let object = try? JSONSerialization.jsonObject(with: Data(line)) as? [String: Any] else {
       throw RecordFault(reason: "the line is not a JSON object")
     }
-    let known: Set = ["name", "facts", "person", "unit", "applicant", "payee", "files"]
+    let known: Set = ["name", "facts", "person", "unit", "applicant", "payee", "files", "content"]
     if let other = object.keys.sorted().first(where: { !known.contains($0) }) {
       throw RecordFault(
         reason: "'\(other)' is unknown: use \(known.sorted().joined(separator: ", "))")
     }
+    for key in ["name", "person", "unit", "applicant", "payee"] {
+      guard let value = object[key], !(value is String || value is NSNull) else { continue }
+      // An identity number is not repeated.
+      throw RecordFault(reason: "'\(key)' is not a text: put its value in quotes")
+    }
+    if let files = object["files"], !(files is [String] || files is NSNull) {
+      throw RecordFault(reason: "'files' is \(shownJSON(files)): give a list of texts")
+    }
+    content = object["content"] is [String: Any] ? line.jsonMember(named: "content") : nil
+    guard content != nil || object["content"] == nil || object["content"] is NSNull else {
+      throw RecordFault(reason: "'content' is not a JSON object: give the data itself")
+    }
     self.object = object
   }
 
-  /// - Parameter folder: Where its files are; `nil` if it may name none.
-  func record(in folder: URL?) throws(RecordFault) -> NewRecord {
-    guard let name = Kind.isNamedByTag ? "" : object["name"] as? String, let facts = object["facts"]
+  /// - Parameter read: Gives a file that it names.
+  func record(reading read: (String) throws -> [UInt8]) throws -> NewRecord {
+    guard let name = Kind.isNamedByTag ? "" : object["name"] as? String, var facts = object["facts"]
     else {
       throw RecordFault(reason: "a record needs 'name' and 'facts'")
+    }
+    if let kind = Kind.self as? any RewritingFacts.Type, var fields = facts as? [String: Any] {
+      try kind.rewrite(&fields)
+      facts = fields
     }
     guard let type = Kind.beginning?.arguments as? any Recording.Type,
       let json = try? JSONSerialization.data(withJSONObject: ["facts": facts])
@@ -34,10 +54,7 @@ struct RecordLine<Kind: RecordDomain> {
     do {
       record = NewRecord(call: try type.init(jsonUTF8Data: json))
     } catch {
-      if case JSONDecodingError.unknownField(let field) = error {
-        throw RecordFault(reason: "'facts' has no field '\(field)'")
-      }
-      throw RecordFault(reason: "'facts' cannot be read: \(error)")
+      throw RecordFault(reason: type.fault(ofJSON: Array(json)))
     }
     record.call.draft.name = name
     for part in [RecordSubject.Part.person, .unit, .applicant, .payee] {
@@ -45,20 +62,11 @@ struct RecordLine<Kind: RecordDomain> {
         record.persons.append(NewRecord.Person(part: part, identifier: identifier))
       }
     }
-    for file in object["files"] as? [String] ?? [] {
-      guard let folder else {
-        throw RecordFault(
-          reason: "a line that was sent names no 'files': send the files themselves")
-      }
-      do {
-        record.contents.append(
-          PlainContent(
-            schema: Kind.contentSchema ?? SealedContent.furtherFile,
-            try Files.read(URL(filePath: file, relativeTo: folder))))
-      } catch {
-        throw RecordFault(reason: "\(file) cannot be read: \(error)")
-      }
+    let schema = Kind.contentSchema ?? SealedContent.furtherFile
+    record.contents = try ([content].compactMap(\.self) + files.map(read)).map {
+      PlainContent(schema: schema, $0)
     }
+    try Kind.complete(&record, content: content)
     return record
   }
 }

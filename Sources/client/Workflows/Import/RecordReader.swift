@@ -1,4 +1,5 @@
 internal import Documents
+internal import Foundation
 internal import LedgerClient
 internal import Wording
 
@@ -9,6 +10,10 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
     case records([NewRecord])
     /// Lines of JSON, which may be too many to keep.
     case lines(ByteSource)
+    /// One such line that stands in a file by itself, perhaps over several lines.
+    case line([UInt8])
+    case addition(RecordAddition, file: [UInt8])
+    case tables(RecordTable.File)
     case otherKind(Words)
     /// A scan or print beside a package, which is read as its document.
     case enclosure
@@ -41,18 +46,32 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
       if case .records(let records) = findings.last {
         bytes += records.reduce(0) { $0 + $1.byteCount }
       }
+      if case .addition(_, let file) = findings.last { bytes += file.count }
+      // A workbook is held in memory until its rows are submitted.
+      if case .tables = findings.last { break }
     }
     return findings
   }
 
   private func read(_ file: OriginalFile, of list: FileList) throws -> Finding {
+    var json: [UInt8]?
     do {
       if file.name.hasSuffix(".jsonl") { return .lines(try list.source(of: file)) }
       // Read once, so that what is sealed is what was parsed.
       let bytes = file.bytesCount <= SealedContent.bytesMax ? try list.bytes(of: file) : nil
       let source = try bytes.map { ByteSource($0) } ?? list.source(of: file)
+      json = bytes.flatMap { FileForm.ending(of: $0) == "json" ? $0 : nil }
+      if let json, let schema = Kind.contentSchema, var record = try reading.record(ofJSON: json) {
+        record.contents = [PlainContent(schema: schema, json)]
+        return .records([record])
+      }
+      if let tables = try Kind.table?.file(source) { return .tables(tables) }
       let folder = list.folder(of: file)
       let content = try parser.read(source, in: folder).content
+      if let addition = try reading.addition(in: content) {
+        guard let bytes else { throw RecordFault(reason: "the file exceeds 2 MiB: shrink it") }
+        return .addition(addition, file: bytes)
+      }
       guard var records = try reading.records(in: content, beside: folder) else {
         return .otherKind(Words(finished: content.kind.words))
       }
@@ -63,10 +82,31 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
       }
       return .records(records)
     } catch let fault as DocumentFault {
-      return reading.isEnclosure(file.name) ? .enclosure : .refused(FileFault(fault))
+      return finding(fault, in: file, json: json)
     } catch let fault as RecordFault {
       return .refused(FileFault(reason: fault.reason))
     }
+  }
+
+  /// The finding for a file that no reader took.
+  private func finding(_ fault: DocumentFault, in file: OriginalFile, json: [UInt8]?) -> Finding {
+    let isEnclosure = reading.isEnclosure(file.name)
+    let isJSON = json != nil || file.name.lowercased().hasSuffix(".json")
+    guard isJSON else { return isEnclosure ? .enclosure : .refused(FileFault(fault)) }
+    if let json, json.jsonMember(named: "facts") != nil {
+      guard (try? JSONSerialization.jsonObject(with: Data(json))) == nil else { return .line(json) }
+      let remedy: Words = "lines of JSON need a file whose name ends with .jsonl"
+      return .refused(FileFault(code: fault.code, place: "name", value: "", remedy: remedy))
+    }
+    if fault.isUnknownFile, let advice = reading.jsonAdvice {
+      let unknown = FileFault(code: fault.code, place: "file", value: "JSON", remedy: advice)
+      return isEnclosure ? .otherKind(advice) : .refused(unknown)
+    }
+    // A package may have any JSON among its documents.
+    let isBesidePackage = FileList(names).files.contains { file in
+      [".xml", ".eep"].contains(where: file.name.lowercased().hasSuffix)
+    }
+    return isEnclosure && isBesidePackage ? .enclosure : .refused(FileFault(fault))
   }
 }
 

@@ -3,6 +3,7 @@ internal import Cryptography
 package import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
+internal import SwiftProtobuf
 internal import Wire
 
 /// Seals a batch of records and submits it under one signature.
@@ -66,7 +67,11 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
       calls += [prepared.call] + record.further
       attachments += prepared.attachments
     }
-    if let index { calls += try await Kind.companions(of: records, index, on: ledger) }
+    if let index {
+      let companions = try await Kind.companions(of: records, index, with: self)
+      calls += companions.map(\.call)
+      attachments += companions.flatMap(\.attachments)
+    }
     return try await refusals(of: calls, attachments)
   }
 
@@ -83,6 +88,22 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
   func name(of record: NewRecord) -> String {
     guard Kind.isNamedByTag else { return record.call.draft.name }
     return index.map(record.subjects)?.subjects.first?.tag.octets.hex ?? ""
+  }
+
+  /// Whether the ledger has what a record says, although the contract saw a conflict.
+  func agrees(_ record: NewRecord) async throws -> Bool {
+    guard let known = try await ledger.record(Kind.asset(name(of: record))).record else {
+      return false
+    }
+    if let entry = record.entry { return entry.isIn(known) }
+    if Kind.agrees(record.call, with: known) { return true }
+    if record.hasDerivedContents, record.call.facts.encoded == known.facts.encoded { return true }
+    guard Kind.isLaterState(known, of: record.call) else { return false }
+    guard !record.hasDerivedContents else { return true }
+    let sealed = try await prepare([record], updating: [nil]).map(\.call.arguments)
+    let call = try type(of: record.call).init(serializedBytes: sealed.first ?? [])
+    // Commitments are equal for equal contents of one submitter.
+    return call.draft.contents.map(\.commitment) == known.head.contents.map(\.commitment)
   }
 
   /// For each record, whether the ledger says that it concerns somebody else. The contract calls a
@@ -114,6 +135,7 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
       if let subjects = index.map(record.subjects), version == nil, !Kind.isPublic {
         if Kind.isNamedByTag {
           call.draft.name = name(of: record)
+          if let index { call.draft.tag(name: record.persons.first?.name, with: index) }
         } else {
           call.draft.subjects = subjects
         }
@@ -127,7 +149,7 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
   }
 
   /// Why each call is refused; `nil` for one that is carried out.
-  private func refusals(
+  func refusals(
     of calls: [Transaction.Call], _ attachments: [[UInt8]]
   ) async throws -> [Receipt.Refused?] {
     guard !calls.isEmpty else { return [] }

@@ -85,7 +85,12 @@ package struct ImportRow: Encodable {
 
   /// A line for each refused file.
   package static func report(_ rows: [ImportRow]) -> [UInt8] {
-    var lines = [["file", "invoice", "code", "place", "value", "reason"]]
+    CSV.file([["file", "invoice", "code", "place", "value", "reason"]] + refusals(rows))
+  }
+
+  /// The cells of those lines.
+  package static func refusals(_ rows: [ImportRow]) -> [[String]] {
+    var lines: [[String]] = []
     for row in rows where row.outcome == .refused {
       let fault = row.fault
       lines.append([
@@ -94,6 +99,6 @@ package struct ImportRow: Encodable {
         fault.map { "\($0.reason)" } ?? "",
       ])
     }
-    return CSV.file(lines)
+    return lines
   }
 }

@@ -70,7 +70,7 @@ extension Session {
     guard own == .unknown else { return own == .agrees }
     guard state.head.contents(readableBy: identity.member).isEmpty else {
       let use = try await open([state.asset], for: purpose, by: person)
-      return try await InvoiceParser().parse(content(of: state.asset, under: use)).checkCode
+      return try await invoice(state.asset, under: use, readBy: InvoiceParser()).checkCode
         == checkCode
     }
     let keeper = keeper ?? state.head.owner

@@ -131,7 +131,8 @@ package struct InvoiceRecorder: Sendable {
 
   /// Records invoices; one that is there with another file is for the last round.
   private func submit(_ batch: [Sealed], _ done: inout Done) async throws {
-    let calls = batch.map(\.call)
+    let completed = try await complete(batch)
+    let calls = completed.puts + completed.forms
     let links = ledger.mayHaveUnreserved ? await ledger.links(of: batch.map(\.invoice)) : []
     let receipts = try await ledger.submit(
       calls.map(\.call) + links, attachments: calls.flatMap(\.attachments), by: identity)
@@ -140,6 +141,8 @@ package struct InvoiceRecorder: Sendable {
       await note(outcomes[start...].prefix(Self.openedCount), &done)
     }
     await noteDifferences(of: outcomes.filter(\.1.done).map(\.0.invoice), &done)
+    let recorded = outcomes.indices.filter { outcomes[$0].1.done && !outcomes[$0].1.already }
+    try await finish(batch, completed, recorded: recorded, &done)
   }
 
   /// Notes where invoices differ from the settlements whose numbers they state.
@@ -281,6 +284,7 @@ package struct InvoiceRecorder: Sendable {
         row.invoice = "\(named.reference.code) \(named.reference.number)"
         row.yuan = named.totalAmount.map { "\($0)" }
         row.issueDate = named.issueDate.map { "\($0)" }
+        row.notes += named.omissions.map(\.description)
         return row
       }
     }

@@ -30,12 +30,15 @@ extension Session {
           guard let use else {
             return try await packet("invoice.status", ledger.status(of: invoice), over: crossing)
           }
-          var (share, file) = try await ledger.share(
+          var (share, files) = try await ledger.shareWithFiles(
             of: invoice, under: use.get(), by: identity, timeMs: clock.nowMs())
           if sharing == .fileAgain {
             share.again = try await ledger.shares(share, over: crossing.channel)
           }
-          return try await self.plan(address(RemoteLedger.packet(share), crossing), content: file)
+          var packet = try await address(RemoteLedger.packet(share), crossing)
+          let way = try await ledger.way(over: crossing.channel)
+          let file = ledger.pack(files, into: &packet, over: way)
+          return Plan(try ledger.prepareSend(packet, content: file, over: way, by: identity))
         }
         try await submit(invoice, plan)
       }

@@ -21,10 +21,27 @@ extension Session {
     crossing.purpose = "入账反馈"
     let postings = try ledger.invoiceState(invoice.value).postings
       .filter { $0.member == identity.member && $0.chain.isEmpty }
+      // The invoice's origin may yet refuse one that is under way.
+      .filter { !$0.hasPassage || $0.passage.ending }
     let plan = try await self.document(
       document(postings), Self.feedback, key: keyPrefix + invoice.asset.key,
       version: invoice.leaf.sequence, over: crossing)
     if let plan { try await submit(plan) }
+  }
+
+  /// The invoice of the member's posting over a channel, or of its revocation, that has effect.
+  package func postedInvoice(_ value: ProvenValue) -> AssetID? {
+    guard let sent = try? RelaySentPacket(strict: value.value, limit: Limits.valueBytes),
+      sent.state == .acknowledged, sent.packet.sender == identity.member
+    else { return nil }
+    let body = sent.packet.body.octets
+    let invoice: (any AboutInvoice)? =
+      switch sent.packet.messageType {
+      case "invoice.post": try? InvoiceRemotePost(strict: body, limit: Limits.valueBytes)
+      case "invoice.unpost": try? InvoiceRemoteUnpost(strict: body, limit: Limits.valueBytes)
+      default: nil
+      }
+    return invoice.map { InvoiceContract.asset(code: $0.code, number: $0.number) }
   }
 
   /// The invoice of a feedback that was not delivered in time: it is sent again.

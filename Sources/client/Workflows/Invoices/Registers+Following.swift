@@ -9,7 +9,9 @@ internal import Wording
 package enum RecordKinds {
   package static var invoice: String { InvoiceContract.name }
   /// The kinds that routers forward by themselves.
-  package static var forwarded: [String] { RecordRoute.namespaces.keys.sorted() }
+  package static var forwarded: [String] {
+    RecordRoute.namespaces.keys.sorted() + PassedDocument.allCases.map(\.rawValue)
+  }
 }
 
 extension Registers {
@@ -17,11 +19,12 @@ extension Registers {
   /// - Parameters:
   ///   - other: The other chain's registers.
   ///   - genesis: Of the other chain.
+  ///   - hub: The channel to the hub that passes them on; `nil` for a direct link, which wins.
   /// - Throws: `Objection` if both record the same invoices: they would be reimbursed on each.
   package func following(
-    _ other: Registers, of genesis: Genesis, on own: Genesis
+    _ other: Registers, of genesis: Genesis, on own: Genesis, through hub: WireChannelRecord? = nil
   ) throws -> [WireRegister] {
-    var missing: [WireRegister] = []
+    var missing = rerouting(genesis.chainID.bytes, through: hub)
     for range in other.recorded {
       let known = register(range.kind, for: range.prefix)
       guard known?.chain.octets != genesis.chainID.bytes else { continue }
@@ -48,9 +51,33 @@ extension Registers {
           $0.prefix = range.prefix
           $0.chain = genesis.chainID.bytes.data
           $0.place = range.place
+          $0.lead(through: hub)
         })
     }
     return missing
+  }
+
+  /// Whether this chain takes records from another one without a hub.
+  package func followsDirectly(_ chain: [UInt8]) -> Bool {
+    records.contains { $0.chain.octets == chain && !$0.namesHub }
+  }
+
+  /// The registers of a chain that name another path than this one, and the one that names its hub.
+  private func rerouting(_ chain: [UInt8], through hub: WireChannelRecord?) -> [WireRegister] {
+    var known = records.filter { $0.chain.octets == chain && $0.namesHub }
+    if hub != nil, path(to: chain) == nil {
+      known.append(
+        WireRegister.with {
+          $0.kind = Self.chain
+          $0.prefix = chain.hex
+          $0.chain = chain.data
+        })
+    }
+    return known.compactMap { before in
+      var register = before
+      register.lead(through: hub)
+      return register == before ? nil : register
+    }
   }
 
   /// Ranges that this chain records itself and can pass on. Names of other records than invoices
@@ -60,5 +87,12 @@ extension Registers {
       let isForwarded = RecordRoute.namespaces[range.kind] != nil && !range.prefix.isEmpty
       return range.chain.isEmpty && (range.kind == InvoiceContract.name || isForwarded)
     }
+  }
+}
+
+extension WireRegister {
+  fileprivate mutating func lead(through hub: WireChannelRecord?) {
+    through = hub?.id ?? ""
+    self.hub = hub?.remoteChain ?? [UInt8]().data
   }
 }

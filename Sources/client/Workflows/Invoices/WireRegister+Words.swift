@@ -1,12 +1,23 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import LedgerModel
 package import Wire
 package import Wording
 
 extension WireRegister {
   /// Who speaks for which names, and which place has a say.
   package var words: Words {
-    place.isEmpty ? holder : "\(holder); \(place) must acknowledge postings"
+    place.isEmpty ? path : "\(path); \(place) must acknowledge postings"
+  }
+
+  private var path: Words {
+    guard kind != Registers.hub else { return "make this chain a hub, run by \(organisation)" }
+    guard kind != Registers.chain || chain.isEmpty else {
+      return namesHub
+        ? "let the hub on channel \(through) speak for chain \(prefix)"
+        : "let no hub speak for chain \(prefix)"
+    }
+    return namesHub ? "\(holder), through channel \(through)" : holder
   }
 
   private var holder: Words {

@@ -1,6 +1,7 @@
 package import BuiltinContracts
 package import Documents
 internal import LedgerClient
+internal import LedgerModel
 internal import Wording
 
 extension ClaimAssess: StepArguments {}
@@ -30,6 +31,8 @@ package struct AssessClaim: Sendable {
   /// Parts of the grant, by item of the budget.
   package var items: [(item: String, fen: Int64)] = []
   package var decision = Decision()
+  /// The use under which the member has opened the invoices already.
+  var use: AssetID?
 
   package init(_ claim: String) { self.claim = claim }
 
@@ -70,12 +73,16 @@ package struct AssessClaim: Sendable {
     // First: the contract refuses the assessment if the catalogue has changed since.
     assessment.version = try await ledger.existingRecord(Publications.asset(catalogue)).record.head
       .version
-    let use = try await session.open(
-      invoices.map(\.asset), for: "claim/\(claim)", by: decision.person)
+    let use =
+      if let use {
+        use
+      } else {
+        try await session.open(invoices.map(\.asset), for: "claim/\(claim)", by: decision.person)
+      }
     var sum = Deduction()
     for invoice in invoices {
-      let file = try await session.content(of: invoice.asset, under: use)
-      sum = try await sum + ledger.divide(parser.parse(file), by: catalogue, codes: codes).sum
+      let file = try await session.invoice(invoice.asset, under: use, readBy: parser)
+      sum = try await sum + ledger.divide(file, by: catalogue, codes: codes).sum
     }
     assessment.overLimitFen = sum.overLimitFen
     assessment.classBFen = sum.firstSelfPaidFen
@@ -99,7 +106,7 @@ package struct AssessClaim: Sendable {
     case .policy(let policy):
       guard let firstDay else { throw Objection.usage("\(claim) names no invoices") }
       let benefit = try await ledger.benefit(policy, on: firstDay).paid(of: assessment.eligibleFen)
-      let due = benefit - invoices.reduce(0) { $0 + $1.fundFen }
+      let due = try await benefit - ledger.fundFen(of: invoices, settledBy: state.facts.settlements)
       let left = invoices.reduce(0) { $0 + $1.postableFen + $1.postedFen(for: claim) }
       return max(0, min(due, left))
     }

@@ -59,12 +59,16 @@ extension Session {
     }
     let table = try await batch.table(for: "fund receive", by: decision.person, in: self)
     let (order, payer) = (try batch.order(by: table, today: today), batch.state.account)
-    let format = BankOrder.Format.allCases.first { (try? order.file($0, from: payer)) == file }
+    let profile = BankProfile(inOrder: file)
+    let format = BankOrder.Format.allCases.first {
+      (try? order.file($0, from: payer, profile: profile)) == file
+    }
     guard let format, !payer.isEmpty else {
       throw Objection(
         "fund.other_file: the file is not the order of \(name) that was reviewed: pay nothing, and "
           + "ask for the file that 'fund order' writes")
     }
+    if let profile { notify("the treasurer chose the bank profile \(profile.text)") }
     if batch.state.accountUnreviewed { notify("no reviewer has seen the paying account \(payer)") }
     return FundMethods.receive {
       $0 = batch.describe(file, format, from: payer, table, decision, suite: ledger.suite)
@@ -117,7 +121,9 @@ extension Session {
   private func newResults(
     in file: [UInt8], named fileName: String, of name: String, needsNumber: Bool
   ) async throws -> [FundResult] {
-    let content = try FileReader().read(ByteSource(file)).content
+    let reading = try FileReader().read(ByteSource(file))
+    for note in reading.notes { notify("note: \(Words(note: note))") }
+    let content = reading.content
     guard case .payments(let answer) = content else {
       throw Objection("\(fileName) is a \(Words(finished: content.kind.words))")
     }
@@ -129,9 +135,13 @@ extension Session {
     let order = try batch.order(by: table, today: today)
     let ordered = batch.ordered
     var results: [FundResult] = []
-    var failures: [Words] = []
-    for line in try order.answers(in: answer, needsNumber: needsNumber)
-    where line.status != .pending {
+    var notes: [Words] = []
+    let payer = batch.state.account
+    // A text file has no headings, so the number that was found may be another one.
+    if let found = answer.account, !payer.isEmpty, found != payer {
+      notes.append("the answer names the paying account \(found), not \(payer): ask the bank")
+    }
+    for line in try order.answers(in: answer, needsNumber: needsNumber) {
       let (payment, known) = (ordered[line.index].value.asset.key, ordered[line.index].state)
       guard known.status == .waiting else {
         guard line.status.agrees(with: known.status) else {
@@ -140,15 +150,21 @@ extension Session {
         continue
       }
       let code = line.code ?? ""
+      guard line.status != .pending else {
+        let reason = line.reason == line.code ? "" : line.reason ?? ""
+        notes.append(
+          "\(payment) waits, since the answer has no result: \(code) \(reason)")
+        continue
+      }
       var result = FundResult()
       result.payment = payment
       result.amountFen = known.facts.amountFen
       result.status = line.status == .paid ? .paid : .failed
       if Records.isNumber(code), code.utf8.count <= Records.Limit.codeBytes { result.code = code }
       results.append(result)
-      if line.status != .paid { failures.append("\(payment) failed: \(code) \(line.reason ?? "")") }
+      if line.status != .paid { notes.append("\(payment) failed: \(code) \(line.reason ?? "")") }
     }
-    for failure in failures { notify(failure) }
+    for note in notes { notify(note) }
     return results
   }
 }

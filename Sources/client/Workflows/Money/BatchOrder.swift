@@ -1,4 +1,5 @@
 package import BuiltinContracts
+internal import Clocks
 internal import Cryptography
 package import Documents
 internal import LedgerClient
@@ -9,14 +10,16 @@ internal import Wording
 
 extension Session {
   /// Orders an approved batch (下达), and makes the bank's file. Until the bank answers, repeating it
-  /// makes the same file.
+  /// makes the same file, but for the time that a profile adds.
   /// - Parameters:
+  ///   - profile: The bank's fixed elements. Without it the file lacks them, and the payees' banks.
   ///   - payer: The fund's account.
   ///   - crossing: The bank's channel, if the file is sent as a packet.
   ///   - write: Receives the file once the batch is ordered, unless it has no payment.
   package func order(
-    batch name: String, as format: BankOrder.Format, from payer: String, over crossing: Crossing?,
-    _ decision: Decision, checksPayees: Bool, write: ([UInt8], BankOrder) throws -> Void
+    batch name: String, as format: BankOrder.Format, profile: BankProfile? = nil,
+    from payer: String, over crossing: Crossing?, _ decision: Decision, checksPayees: Bool,
+    write: ([UInt8], BankOrder) throws -> Void
   ) async throws {
     let batch = try await WholeBatch(name, on: ledger)
     // A second file of a batch that the bank works on could be paid a second time.
@@ -28,12 +31,13 @@ extension Session {
     let isTied = try await ledger.standing().settings.rulesVersion > 1
     let table = try await batch.table(for: "fund order", by: decision.person, in: self)
     let order = try batch.order(by: table, today: today)
-    let file = try order.file(format, from: payer)
+    let profile = profile?.stamped(atMs: clock.nowMs())
+    let file = try order.file(format, from: payer, profile: profile)
     guard batch.state.account.isEmpty || batch.state.account == payer else {
       throw LedgerClientFault.foreseen(
         "fund.other_account", "account", "\(payer), the batch has \(batch.state.account)")
     }
-    let content = isTied ? try batch.parcel(table, format).encoded : file
+    let content = isTied ? try batch.parcel(table, format, profile).encoded : file
     guard crossing == nil || max(file.count, content.count) <= SealedContent.bytesMax else {
       throw Objection.usage("the order is too large for a packet: use --format text")
     }
@@ -49,6 +53,7 @@ extension Session {
     if let first = plans.first { try await submit(plans.dropFirst().reduce(first, +)) }
     if !order.payees.isEmpty {
       try write(file, order)
+      if profile == nil { notify(format.warningWithoutProfile) }
       if let crossing { try await send(order: content, of: name, isTied: isTied, over: crossing) }
     }
     for (value, payment) in batch.payments
@@ -190,13 +195,32 @@ extension Session {
   }
 }
 
+extension BankOrder.Format {
+  fileprivate var warningWithoutProfile: Words {
+    let names = lackingWithoutProfile.joined(separator: " ")
+    return switch self {
+    case .icbc:
+      "warning: without a bank profile the order lacks \(names), and the bank may refuse it: "
+        + "use --profile"
+    case .cmb:
+      "warning: without a bank profile the order lacks \(names), so it means salaries (代发工资) "
+        + "to accounts at 招商银行, and the bank may refuse it: use --profile"
+    case .text:
+      "warning: the format text has no bank profile, and lacks \(names): ask the bank whether it "
+        + "takes this file, or use icbc or cmb with --profile"
+    }
+  }
+}
+
 extension WholeBatch {
   /// The parcel from which a bank on another chain makes the file itself.
-  func parcel(_ table: Table, _ format: BankOrder.Format) throws -> FundOrderParcel {
+  func parcel(_ table: Table, _ format: BankOrder.Format, _ profile: BankProfile? = nil) throws
+    -> FundOrderParcel
+  {
     var parcel = FundOrderParcel()
     parcel.table = table.file.data
     parcel.blinding = table.blinding.data
-    parcel.format = "\(format)"
+    parcel.format = profile?.text ?? "\(format)"
     parcel.rows = try rows(of: ordered, in: table).map { UInt32($0) }
     parcel.stopped = payments.filter { $0.state.stopNumber > 0 }
       .sorted { $0.state.stopNumber < $1.state.stopNumber }.map(\.value.asset.key)

@@ -14,7 +14,7 @@ internal import Wording
 package struct BatchReview: Sendable {
   /// Why a payment needs a second look.
   package enum Mark: String, Sendable {
-    case unconfirmed, sharedAccount, overridden, suspended, outOfRange
+    case unconfirmed, sharedAccount, overridden, suspended, outOfRange, overclaimed
   }
 
   package struct Line: Sendable {
@@ -87,6 +87,7 @@ extension Session {
       let tag = payment.value.subjects?.subjects.first?.tag.octets.hex ?? ""
       holders[row.account, default: []].insert(tag + payment.state.facts.institution + row.name)
     }
+    let overclaimed = try await ledger.overclaimed(among: claims)
     let lines = live.map { row, payment in
       let state = payment.state
       let marks: KeyValuePairs<BatchReview.Mark, Bool> = [
@@ -94,6 +95,7 @@ extension Session {
         .sharedAccount: holders[row.account, default: []].count > 1,
         .overridden: !state.overrideBy.isEmpty || !state.overrideReviewer.isEmpty,
         .suspended: state.suspended, .outOfRange: state.outOfRange,
+        .overclaimed: state.facts.claims.contains(where: overclaimed.contains),
       ]
       return BatchReview.Line(payee: row, marks: marks.filter(\.value).map(\.key))
     }
@@ -155,12 +157,31 @@ extension Session {
     let marked = review.lines.count { !$0.marks.isEmpty }
     for line in review.lines.prefix(marked + Self.linesShown) {
       let payee = line.payee
-      let cells = [payee.payment, payee.name, payee.account, payee.bank, "\(payee.amount)"]
+      let cells = [payee.payment, payee.name, payee.account, payee.routing, "\(payee.amount)"]
       let marks = line.marks.map { "  [\($0.words)]" }.joined()
       notify(Words(finished: cells.compactMap(\.self).joined(separator: "  ") + marks))
     }
     let rest = review.lines.count - marked - Self.linesShown
     if rest > 0 { notify("\(rest) more confirmed payees: 'fund show' lists all") }
+    showBanks(of: review.lines.dropFirst(marked + Self.linesShown).map(\.payee))
+  }
+
+  /// A claim commits to a name and an account. Only the reviewers see to which bank they go.
+  private func showBanks(of payees: [Payee]) {
+    let banks = Dictionary(grouping: payees, by: \.routing).compactMap { bank, payees in
+      bank.map { (name: $0, count: payees.count, first: payees[0].payment) }
+    }
+    for bank in banks.sorted(by: { ($0.count, $0.name) < ($1.count, $1.name) }) {
+      notify("\(bank.count) of them at \(bank.name), the first is \(bank.first)")
+    }
+  }
+}
+
+extension Payee {
+  /// The payee's bank and its city.
+  fileprivate var routing: String? {
+    let parts = [bank, city].compactMap(\.self)
+    return parts.isEmpty ? nil : parts.joined(separator: " ")
   }
 }
 
@@ -172,6 +193,7 @@ extension BatchReview.Mark {
     case .overridden: "suspension overridden"
     case .suspended: "payee suspended"
     case .outOfRange: "amount out of range"
+    case .overclaimed: "settlements revoked or held back since the approval"
     }
   }
 }
@@ -201,10 +223,17 @@ extension Outline {
   /// The fields of a sealed file. A payee table is read by the reader that makes the bank's
   /// file, and by no other.
   package init?(of file: [UInt8], in record: AssetID, reader: FileReader) {
+    if record.namespace == Accounts.name, let profile = AccountProfile(files: [file]) {
+      self = profile.outline
+      return
+    }
     let outline =
       record.namespace == Funds.name
       ? try? PayeeTable(file).outline : try? reader.read(ByteSource(file)).content.outline
-    guard let outline else { return nil }
+    // A voucher in an archive would pass for the form of an insured person, so forms come last.
+    let form =
+      outline == nil && record.namespace == Archives.name ? ArchiveForm(recorded: file) : nil
+    guard let outline = outline ?? form?.outline else { return nil }
     self = outline
   }
 }

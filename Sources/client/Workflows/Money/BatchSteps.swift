@@ -12,17 +12,23 @@ extension FundSetBudget: Explained {}
 // A batch before its order.
 extension Session {
   /// Makes a batch of payments from a payee table (生成). Repeating it resumes it.
-  /// - Parameters:
-  ///   - file: The table as it was handed in. Claims that have a payee need no name and account.
-  ///   - date: The batch's day; `nil` for today.
-  ///   - payer: The fund's account, if the reviewers are to see it.
-  package func generate(
-    batch name: String, from file: [UInt8], bank: String, date: UInt32?, summary: String,
-    payer: String? = nil
-  ) async throws {
-    let standing = try await payer == nil ? ledger.standing() : standingOfSecondRules()
+  /// - Parameter file: The table as it was handed in. Claims that have a payee need no name and
+  ///   account.
+  package func generate(batch name: String, from file: [UInt8], _ terms: BatchTerms) async throws {
+    let standing = try await terms.payer == nil ? ledger.standing() : standingOfSecondRules()
     let isTied = standing.settings.rulesVersion > 1
     let table = try PayeeTable(file, for: isTied ? .draft : .batch)
+    for note in table.notes { notify("note: \(Words(note: note))") }
+    try await generate(batch: name, of: table, file: file, terms, standing)
+  }
+
+  /// - Parameter file: Sealed as it is under version 1 of the rules, if it reads as the table.
+  func generate(
+    batch name: String, of table: PayeeTable, file: [UInt8], _ terms: BatchTerms,
+    _ standing: Standing
+  ) async throws {
+    let (bank, payer) = (terms.bank, terms.payer)
+    let isTied = standing.settings.rulesVersion > 1
     let entries = table.payees.map { payee in
       FundAdd.Entry.with {
         $0.name = payee.payment.inPlace(of: name)
@@ -32,6 +38,7 @@ extension Session {
       }
     }
     var call = FundGenerate.with { $0.draft.name = name }
+    call.draft.operator = terms.person
     let claims = try await Dictionary(
       uniqueKeysWithValues: ledger.read(
         ClaimState.self, entries.flatMap(\.claims).map(Claims.asset)))
@@ -50,15 +57,22 @@ extension Session {
       call.facts.date = today.number
     }
     call.facts.bank = bank
-    call.facts.summary = summary
-    call.facts.date = date ?? call.facts.date
+    call.facts.summary = terms.summary
+    call.facts.date = terms.date ?? call.facts.date
     call.facts.count = UInt64(entries.count)
     call.facts.totalFen = table.total.rawValue
     var content = file
     if known?.custody.tied ?? isTied {
       content = try await PayeeTable.file(of: complete(table.payees, of: name, claims: claims))
+    } else if table.isWorkbook || (try? PayeeTable(file))?.payees != table.payees {
+      content = try PayeeTable.file(of: table.payees)
     }
     if known == nil { try PayeeTable(content).checkNames() }
+    if let profile = terms.profile {
+      let payees = try PayeeTable(content).payees.filter { $0.amount > .zero }
+      _ = try BankOrder(batch: name, date: today, payees: payees)
+        .file(profile.format, from: payer ?? "", profile: profile)
+    }
     guard content.count <= SealedContent.bytesMax else {
       throw Objection.usage("the table has \(content.count) bytes when sealed: divide the batch")
     }
@@ -80,6 +94,23 @@ extension Session {
       notify("\(name) lacks payments: repeat this command, or revoke the batch")
       throw error
     }
+  }
+
+  /// Takes the steps of the member's batch that decide nothing: it accepts one that has all its
+  /// payments, and frees the claims of one that has ended.
+  package func carry(batch name: String, _ batch: FundState) async throws {
+    guard batch.status == .generated else { return try await releasePayments(of: name, Decision()) }
+    try await Funds.share([name], on: ledger, by: identity)
+    let head = try await ledger.existing(FundState.self, Funds.asset(name)).head
+    try await submit(step("accept", with: Funds.asset(name), head, Decision()))
+  }
+
+  /// Whether `carry` has something to do.
+  package func needsCarrying(_ batch: FundState) -> Bool {
+    guard batch.head.owner == identity.member, !batch.head.hasOrigin else { return false }
+    return batch.status == .generated
+      ? batch.added.count == batch.facts.count
+      : [.returned, .revoked].contains(batch.status) && batch.waiting.count > 0
   }
 
   /// Takes payments out of a batch that is not ordered (抽单止付).

@@ -88,7 +88,7 @@ package struct InstitutionMonth: Sendable {
   /// The lists of the days that have any.
   let days: [(list: AssetID, totals: RecordTotals)]
   /// What approved monthly claims have asked for.
-  let claimedFen: Int64
+  var claimedFen: Int64
   /// The list of the settlements that are held back; `nil` if none ever was.
   let held: (list: AssetID, totals: RecordTotals)?
 
@@ -137,6 +137,14 @@ package struct InstitutionMonth: Sendable {
 extension InvoiceState {
   /// What units of this chain have posted under a claim's name.
   package func postedFen(for claim: String) -> Int64 {
-    postings.filter { $0.postingID == claim && $0.chain.isEmpty }.reduce(0) { $0 + $1.amountFen }
+    postings(for: claim).reduce(0) { $0 + $1.amountFen }
+  }
+
+  /// The postings of this chain's units for a claim.
+  package func postings(for claim: String) -> [InvoicePosting] {
+    postings.filter {
+      $0.chain.isEmpty
+        && [$0.postingID, ClaimContract.claim(ofPosting: $0.postingID)].contains(claim)
+    }
   }
 }

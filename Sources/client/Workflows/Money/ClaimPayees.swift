@@ -31,8 +31,12 @@ package struct PayeeEntry: Sendable {
 
   /// The entries of a table with the columns claims, name and account.
   /// - Parameter region: The region code of claims whose names lack one.
-  package static func all(in file: [UInt8], region: String?) throws -> [PayeeEntry] {
+  /// - Parameter noted: Told which columns are read as what.
+  package static func all(
+    in file: [UInt8], region: String?, noted: (Words) -> Void = { _ in }
+  ) throws -> [PayeeEntry] {
     let table = try PayeeTable(file, for: .holders)
+    for note in table.notes { noted(Words(note: note)) }
     try table.checkNames()
     return try table.payees.flatMap { payee in
       try payee.claims.map { claim in

@@ -17,6 +17,9 @@ package struct ClaimShare: Sendable {
 }
 
 extension Session {
+  /// Postings of one claim on an invoice of another chain, one after the other.
+  private static let postingRoundsMax: Int = 32
+
   /// Posts what is granted and not posted yet (入账).
   /// - Parameter submit: Submits the posting of one share, and reports it.
   /// - Returns: Whether anything was left to post.
@@ -35,7 +38,7 @@ extension Session {
     var others: [String] = []
     for share in shares {
       let head = share.invoice.head
-      if head.hasOrigin, head.origin.chain != chain {
+      if head.hasOrigin, head.origin.source != chain?.octets {
         others.append(share.invoiceName)
       } else {
         try await submit(post(share, of: name, over: head.hasOrigin ? crossing : nil), share)
@@ -54,6 +57,7 @@ extension Session {
   package func approve(claim name: String, _ decision: Decision) async throws -> Plan {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     show(claim, named: name, decision)
+    try await checkMonth(of: claim, before: "approve")
     var plan = ClaimMethods.approve {
       decision.fill(&$0, name, claim.head, isTaken: claim.status == .approved)
     }
@@ -66,11 +70,41 @@ extension Session {
     return plan
   }
 
-  private func post(_ share: ClaimShare, of claim: String, over crossing: Crossing?) async throws
-    -> Plan
-  {
+  /// Decides that a reviewed claim is approved once it is posted (终审决定). Repeating it after
+  /// the approval is the same call.
+  package func decide(claim name: String, _ decision: Decision) async throws -> Plan {
+    _ = try await standingOfSecondRules()
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    show(claim, named: name, decision)
+    try await checkMonth(of: claim, before: "decide")
+    return ClaimMethods.decide {
+      decision.fill(&$0, name, claim.head)
+      if claim.isGranted { $0.version = decision.basedOn ?? claim.decision.version }
+    }
+  }
+
+  func post(_ share: ClaimShare, of claim: String, over crossing: Crossing?) async throws -> Plan {
     let invoice = (share.invoice.facts.code, share.invoice.facts.number)
-    return try await act(.post(fen: share.fen, posting: claim), on: invoice, over: crossing)
+    var id = claim
+    if let crossing, try await ledger.standing().settings.rulesVersion > 1 {
+      id = try await postingID(of: claim, on: invoice, over: crossing)
+    }
+    return try await act(.post(fen: share.fen, posting: id), on: invoice, over: crossing)
+  }
+
+  /// CL15. The first id under which no posting was revoked at the origin. Two desks find the same
+  /// one, so the chain lets one of their packets through.
+  private func postingID(of claim: String, on invoice: InvoiceNumber, over crossing: Crossing)
+    async throws -> String
+  {
+    for round in 1...Self.postingRoundsMax {
+      let id = ClaimContract.postingID(of: claim, round: round)
+      let end = try await act(.unpost(posting: id), on: invoice, over: crossing).packet
+      guard let end, try await ledger.isSent(end) else { return id }
+    }
+    throw Objection(
+      "\(claim) was posted and revoked \(Self.postingRoundsMax) times: refuse it, and submit a "
+        + "new claim")
   }
 }
 
@@ -87,14 +121,20 @@ extension RemoteLedger {
 
   /// Divides what is granted and not posted among the invoices that have no posting of the claim.
   fileprivate func unposted(_ claim: ClaimState, named name: String) async throws -> [ClaimShare] {
-    let invoices = try await invoices(of: claim)
+    try await claim.shares(named: name, among: invoices(of: claim))
+  }
+}
+
+extension ClaimState {
+  /// The same for invoices that were read before.
+  func shares(named name: String, among invoices: [InvoiceState]) throws -> [ClaimShare] {
     guard !invoices.isEmpty else { return [] }
     let open = invoices.filter { $0.postedFen(for: name) == 0 }
     let posted = invoices.reduce(0) { $0 + $1.postedFen(for: name) }
-    var (left, room) = (claim.grantedFen - posted, open.reduce(0) { $0 + $1.postableFen })
+    var (left, room) = (grantedFen - posted, open.reduce(0) { $0 + $1.postableFen })
     guard Int64(open.count) <= left, left <= room, open.allSatisfy({ $0.postableFen > 0 }) else {
       throw Objection(
-        "claim.not_posted: \(Fen(rawValue: claim.grantedFen)) yuan are granted, "
+        "claim.not_posted: \(Fen(rawValue: grantedFen)) yuan are granted, "
           + "\(Fen(rawValue: posted)) posted and \(Fen(rawValue: room)) left, and each invoice "
           + "needs a share: assess the claim again, or revoke a posting with 'invoice unpost'")
     }

@@ -7,8 +7,8 @@ internal import Wire
 internal import Wording
 
 extension Session {
-  /// Calls under one signature.
-  private static let claimsAtOnce = 1_024
+  /// Calls under one signature: those of monthly claims fit an organisation's share of a block.
+  private static let claimsAtOnce = WholeMonth.claimsAtOnce
 
   /// Claims what an institution has settled in a month and not claimed yet (月结).
   /// - Parameters:
@@ -24,20 +24,29 @@ extension Session {
       throw Objection("\(institution) has nothing left to claim for \(period)")
     }
     let agency = try await member().organisation
+    return (
+      plan(claiming: month, as: name, of: agency, known, updates: updates), month.unclaimedFen
+    )
+  }
+
+  /// - Parameter known: The claim that the ledger has under this name.
+  func plan(
+    claiming month: InstitutionMonth, as name: String, of agency: String, _ known: ClaimState?,
+    updates: Bool
+  ) -> Plan {
     let method = updates ? ClaimMethods.update : ClaimMethods.submit
-    let plan = method {
+    return method {
       $0.draft.name = name
       $0.draft.version = updates ? known?.head.version ?? 0 : 0
       $0.facts.business = .month
       $0.facts.agency = agency
-      $0.facts.insurance = insurance
-      $0.facts.institution = institution
-      $0.facts.period = period
+      $0.facts.insurance = month.insurance
+      $0.facts.institution = month.institution
+      $0.facts.period = month.period
       $0.facts.totalFen = month.claimableFen("totalFen")
       $0.facts.askedFen = month.unclaimedFen
       $0.facts.date = known?.facts.date ?? today.number
     }
-    return (plan, month.unclaimedFen)
   }
 
   /// Takes one step with each claim. `assess` grants what a claim asks; `approve` posts nothing.
@@ -49,13 +58,19 @@ extension Session {
     var refusals = 0
     for names in names.chunks(of: Self.claimsAtOnce) {
       let claims = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
-      if ["review", "approve"].contains(step) {
+      if ["review", "approve", "decide"].contains(step) {
         let fen = Fen(rawValue: claims.reduce(0) { $0 + ($1?.grantedFen ?? 0) })
         notify("\(names.count) claims are granted \(fen) yuan")
       }
-      let calls = zip(names, claims).flatMap { name, claim in
+      var ready: [(name: String, claim: ClaimState?)] = []
+      for (named, reason) in zip(zip(names, claims), try await objections(to: step, with: claims)) {
+        if let reason { notify("\(named.0) is left: \(reason)") } else { ready.append(named) }
+      }
+      refusals += names.count - ready.count
+      guard !ready.isEmpty else { continue }
+      let calls = ready.flatMap { name, claim in
         let claim = claim ?? ClaimState()
-        let isTaken = claim.statusName == Claims.contract.method(step)?.transition?.to
+        let isTaken = claim.statusName == Claims.contract.method(step)?.newStatus
         guard step == "assess" else {
           return self.step(step, with: Claims.asset(name), claim.head, decision, isTaken: isTaken)
             .calls
@@ -66,7 +81,7 @@ extension Session {
         }.calls
       }
       let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
-      for (name, outcome) in zip(names, outcomes) where !outcome.done {
+      for (name, outcome) in zip(ready.map(\.name), outcomes) where !outcome.done {
         refusals += 1
         refused(name, outcome)
       }
@@ -81,7 +96,7 @@ extension Session {
     let payment = try await ledger.existing(FundPaymentState.self, Payments.asset(claim.payment))
     let chain = try await ledger.existingTerms(crossing.channel).remoteChain
     let postings = try await ledger.invoices(of: claim)
-      .filter { !$0.head.hasOrigin || $0.head.origin.chain == chain }
+      .filter { !$0.head.hasOrigin || $0.head.origin.source == chain.octets }
       .map { Feedback.Posting(invoice: $0.asset.key, amountFen: $0.postedFen(for: name)) }
     let encoder = JSONEncoder()
     encoder.outputFormatting = .sortedKeys

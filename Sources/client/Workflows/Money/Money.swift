@@ -22,6 +22,14 @@ package enum Claims: RecordDomain {
     PartyLists(party: "agency", isByInsurance: true, period: .day),
     PartyLists(party: "institution", isByInsurance: true, period: .year),
   ]
+  package static let table: RecordTable? = ClaimTable.form
+  package typealias Reading = LinesAndTables
+
+  package static func isLaterState(_ record: any Recorded, of call: any Recording) -> Bool {
+    var facts = (record as? ClaimState)?.facts
+    facts?.clearAssessment()
+    return facts != nil && facts == (call as? ClaimSubmit)?.facts
+  }
 
   package static func plan(
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
@@ -29,6 +37,8 @@ package enum Claims: RecordDomain {
   ) async throws -> Plan? {
     guard let claim = record as? ClaimState else { return nil }
     if step == "accept" { try await share([name], on: session.ledger, by: session.identity) }
+    if step == "decide" { return try await session.decide(claim: name, decision) }
+    try await session.checkMonth(of: claim, before: step)
     if ["review", "approve"].contains(step) { session.show(claim, named: name, decision) }
     return nil
   }

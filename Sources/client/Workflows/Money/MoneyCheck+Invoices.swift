@@ -97,7 +97,7 @@ extension MoneyCheck {
   /// Names the claim's postings that their invoice's origin does not have.
   mutating func checkTransfers(of invoices: [InvoiceState], for claim: String) {
     for invoice in invoices {
-      for posting in invoice.postings where posting.postingID == claim && posting.chain.isEmpty {
+      for posting in invoice.postings(for: claim) {
         let (record, yuan) = ("claim/\(claim)", Fen(rawValue: posting.amountFen))
         if posting.transfer == .overpaid {
           note(

@@ -33,8 +33,11 @@ extension Session {
     ).filter { _, state in
       state.isInForce && (!state.hasPair || state.invoice.isEmpty)
     }
+    try await compareAgain(ledger.pairs(of: settlements).filter(\.isComparedAgain))
+  }
+
+  func compareAgain(_ pairs: [SettlementPairing]) async throws {
     // Pairs that agreed come first, so that they keep their numbers.
-    let pairs = try await ledger.pairs(of: settlements).filter(\.needsReservation)
     let sorted = pairs.filter(\.isLinked) + pairs.filter { !$0.isLinked }
     try await reserve(sorted.map { ($0.name, $0.invoice?.facts.asset.key ?? "") })
   }
@@ -43,7 +46,8 @@ extension Session {
 extension SettlementPairing {
   fileprivate var isLinked: Bool { !settlement.invoice.isEmpty }
 
-  fileprivate var needsReservation: Bool {
-    !settlement.hasPair || settlement.isHeld || invoice != nil
+  /// Whether a reservation may change how it stands.
+  var isComparedAgain: Bool {
+    !settlement.hasPair || !isLinked && (settlement.isHeld || invoice != nil)
   }
 }

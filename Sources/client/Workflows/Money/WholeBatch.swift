@@ -15,7 +15,7 @@ struct WholeBatch {
   /// The sealed payee table, opened.
   struct Table {
     let file: [UInt8]
-    /// Of the batch's commitment to it.
+    /// The blinding of the batch's commitment to it.
     let blinding: [UInt8]
     let payees: [Payee]
   }

@@ -2,7 +2,7 @@ internal import BuiltinContracts
 package import Documents
 package import LedgerClient
 internal import SwiftProtobuf
-internal import Wording
+package import Wording
 
 /// Sets what the codes of a publication mean, from catalogues of any size. Repeating is safe.
 package struct CatalogueImport {
@@ -11,6 +11,11 @@ package struct CatalogueImport {
 
   /// Told how many entries were sent.
   package var progress: (Int) -> Void = { _ in }
+
+  /// Told how a file is read, and what is assumed for it.
+  package var noted: (Words) -> Void = { _ in }
+  /// The class of entries that state none, as catalogues write it.
+  package var grade: String?
 
   private let publication: String
   private let first: CalendarDate
@@ -36,6 +41,9 @@ package struct CatalogueImport {
   /// - Returns: The number of entries.
   /// - Throws: At the first file or batch that is refused; batches before it stay on the ledger.
   package mutating func run(_ list: FileList) async throws -> Int {
+    if let grade, ChargeClass(grade) == nil {
+      throw Objection.usage("the class '\(grade)' is unknown: use A, B or C")
+    }
     for file in list.files where file.name.hasSuffix(".jsonl") {
       var lines = try TextLines(list.source(of: file))
       var number = 0
@@ -46,17 +54,11 @@ package struct CatalogueImport {
       try await send()
     }
     for file in list.files where !file.name.hasSuffix(".jsonl") {
-      switch try FileReader().read(list.source(of: file)).content {
+      let reading = try FileReader().read(list.source(of: file))
+      switch reading.content {
       case .catalogue(let catalogue):
-        let index = try CatalogueIndex(catalogue)
-        var entries = try catalogue.entries()
-        var place = 0
-        while let entry = try entries.next() {
-          if index.isNewest(entry, at: place) { try await add(entry) }
-          place += 1
-        }
-      case .cataloguePage(let entries):
-        for entry in entries { try await add(entry) }
+        try await add(catalogue, of: file.name, notes: reading.headings + reading.notes)
+      case .cataloguePage(let entries): try await add(page: entries, of: file.name)
       case let other:
         throw Objection("\(file.name) is a \(Words(finished: other.kind.words))")
       }
@@ -72,15 +74,61 @@ package struct CatalogueImport {
       item.code = RecordNumber.of(item.code)
       return item
     } catch {
-      throw Objection("\(place) cannot be read: \(error)")
+      throw Objection("\(place) cannot be read: \(PublicationItem.fault(ofJSON: line))")
     }
   }
 
-  private mutating func add(_ entry: CatalogueEntry) async throws {
-    guard let item = PublicationItem(entry, from: first, classB: classBPercent * 100) else {
-      return
+  private mutating func add(_ catalogue: CatalogueFile, of file: String, notes: [Note]) async throws
+  {
+    try catalogue.checkHeadings()
+    var survey = CatalogueSurvey(isHeaded: catalogue.call == nil)
+    var entries = try catalogue.entries()
+    while let entry = try entries.next() {
+      try survey.add(entry.classed(as: grade), at: entries.place)
     }
-    try await add(item)
+    let assumed = try survey.assumptions(of: file, classBPercent: classBPercent)
+    for note in (notes + entries.notes).map(Words.init(note:)) + assumed {
+      noted("\(file): \(note)")
+    }
+    entries = try catalogue.entries()
+    var position = 0
+    while let entry = try entries.next() {
+      if survey.counts(entry, at: position), let item = item(entry) { try await add(item) }
+      position += 1
+    }
+  }
+
+  /// A page of limits (1318) or shares (1319) states no class: the code keeps what else it has.
+  private mutating func add(page: [CatalogueEntry], of file: String) async throws {
+    var survey = CatalogueSurvey(isHeaded: false)
+    var found: [PublicationItem] = []
+    for (entry, number) in zip(page, 1...) {
+      let known = entry.isCharge && entry.statedGrade == nil ? try await charge(of: entry) : nil
+      let classed = entry.classed(as: known.map { "\($0.grade)" })
+      try survey.add(classed.classed(as: grade), at: "entry \(number)")
+      guard var item = item(classed) else { continue }
+      if let known {
+        if entry.name == nil { item.term.charge.name = known.name }
+        if entry.statedShare == nil { item.term.charge.firstSelfPaidBp = known.firstSelfPaidBp }
+        if entry.priceLimit == nil { item.term.charge.limit = known.limit }
+      }
+      found.append(item)
+    }
+    for note in try survey.assumptions(of: file, classBPercent: classBPercent) {
+      noted("\(file): \(note)")
+    }
+    for item in found { try await add(item) }
+  }
+
+  /// The ledger's charge for an entry's code on its first day, if that is of class A or B.
+  private mutating func charge(of entry: CatalogueEntry) async throws -> PublicationCharge? {
+    while !sent.isEmpty { try await sent.removeFirst().done.value }
+    let found = try await ledger.terms(of: [entry.key], in: publication, on: entry.from ?? first)
+    return found.terms.compactMap { $0?.charge }.first { $0.grade != PublicationCharge.Grade.none }
+  }
+
+  private func item(_ entry: CatalogueEntry) -> PublicationItem? {
+    PublicationItem(entry.classed(as: grade), from: first, classB: classBPercent * 100)
   }
 
   private mutating func add(_ item: PublicationItem) async throws {

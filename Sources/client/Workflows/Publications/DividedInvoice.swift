@@ -53,35 +53,23 @@ extension RemoteLedger {
     guard !items.isEmpty else {
       throw Objection("the invoice has no breakdown (收费明细)")
     }
-    var itemCodes = items.map { $0.code ?? $0.name }
-    if let codes {
-      let meanings = try await publishedTerms(
-        of: itemCodes, in: codes, on: invoice.issueDate
-      ).terms
-      itemCodes = zip(itemCodes, meanings).map { code, term in
-        (term?.mapping.code).flatMap { $0.isEmpty ? nil : $0 } ?? code
-      }
+    let charges = items.map { item in
+      HospitalCharge(
+        code: item.code ?? item.name, amount: item.amount.nearestFen ?? .zero,
+        quantity: item.quantity)
     }
-    let (terms, header) = try await publishedTerms(
-      of: itemCodes, in: catalogue, on: invoice.issueDate)
-    var (sum, lines) = (Deduction(), [DividedLine]())
-    for (index, (item, term)) in zip(items, terms).enumerated() {
-      let charge = term.flatMap { $0.what == nil ? nil : $0.charge }
-      let part = Deduction(
-        of: (item.amount.nearestFen ?? .zero).rawValue,
-        quantity: item.quantity.map { Int64(clamping: $0.millionths / 100) }, by: charge)
-      sum = sum + part
-      lines.append(
-        DividedLine(
-          code: itemCodes[index], name: item.name, yuan: item.amount.yuan,
-          grade: charge.map { "\($0.grade)" } ?? "none",
-          eligibleYuan: "\(Fen(rawValue: part.eligibleFen))"))
+    let divided = try await divide(charges, by: catalogue, codes: codes, on: invoice.issueDate)
+    let lines = zip(items, divided.lines).map { item, line in
+      DividedLine(
+        code: line.code, name: item.name, yuan: item.amount.yuan,
+        grade: line.meaning.map { "\($0.grade)" } ?? "none",
+        eligibleYuan: "\(Fen(rawValue: line.parts.eligibleFen))")
     }
-    return (lines, sum, header)
+    return (lines, divided.sum, divided.header)
   }
 
   /// - Parameter policy: PLACE:NUMBER/CODE
-  func benefit(_ policy: String, on day: CalendarDate) async throws -> PublicationBenefit {
+  package func benefit(_ policy: String, on day: CalendarDate) async throws -> PublicationBenefit {
     let parts = policy.split(separator: "/").map(String.init)
     guard parts.count == 2,
       let term = try await publishedTerms(of: [parts[1]], in: parts[0], on: day).terms.first ?? nil,

@@ -17,16 +17,26 @@ package protocol RecordDomain: Sendable {
   /// Reads files of the field as records of this kind.
   associatedtype Reading: RecordReading = LinesOnly
 
+  /// How a table gives records; `nil` if none does.
+  static var table: RecordTable? { get }
+
   /// What people should know of records that were just imported.
   static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws -> [Words]
 
   /// Calls that go with a batch of records and may be refused.
   static func companions(
-    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
-  ) async throws -> [Transaction.Call]
+    of records: [NewRecord], _ index: BlindIndex, with submitter: RecordSubmitter<Self>
+  ) async throws -> [PreparedCall]
+
+  /// Checks the record of a line of JSON, and adds what follows from it.
+  /// - Parameter content: The line's own content, which is the record's first.
+  static func complete(_ record: inout NewRecord, content: [UInt8]?) throws
 
   /// Whether a file is one more message about a record that is there, and agrees with it.
   static func agrees(_ call: any Recording, with record: any Recorded) -> Bool
+
+  /// Whether a record has the facts of a call, apart from those that its steps have set.
+  static func isLaterState(_ record: any Recorded, of call: any Recording) -> Bool
 
   /// Whether a record is named by the tag of its person or unit.
   static var isNamedByTag: Bool { get }
@@ -71,6 +81,8 @@ package struct PartyLists: Sendable {
 extension RecordDomain {
   package static var contentSchema: UInt32? { nil }
 
+  package static var table: RecordTable? { nil }
+
   package static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws
     -> [Words]
   {
@@ -78,10 +90,14 @@ extension RecordDomain {
   }
 
   package static func companions(
-    of records: [NewRecord], _ index: BlindIndex, on ledger: RemoteLedger
-  ) async throws -> [Transaction.Call] { [] }
+    of records: [NewRecord], _ index: BlindIndex, with submitter: RecordSubmitter<Self>
+  ) async throws -> [PreparedCall] { [] }
+
+  package static func complete(_ record: inout NewRecord, content: [UInt8]?) throws {}
 
   package static func agrees(_ call: any Recording, with record: any Recorded) -> Bool { false }
+
+  package static func isLaterState(_ record: any Recorded, of call: any Recording) -> Bool { false }
 
   package static var isNamedByTag: Bool { false }
 
@@ -145,12 +161,28 @@ package protocol RecordReading: Sendable {
   init()
   /// What a file says; `nil` if it is of another kind.
   func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
+  /// The record of a JSON file in a form of the kind's own; `nil` for any other file.
+  func record(ofJSON file: [UInt8]) throws -> NewRecord?
+  /// How JSON must look, for a file that is in no known form.
+  var jsonAdvice: Words? { get }
+  /// The record to which a file adds; `nil` if it adds to none.
+  func addition(in content: FileContent) throws -> RecordAddition?
   /// Whether a file of this name is only ever a part of a record, so that it need not be readable.
   func isEnclosure(_ file: String) -> Bool
+  /// The region code of a table's rows that have none.
+  var region: String? { get }
 }
 
 extension RecordReading {
+  package func record(ofJSON file: [UInt8]) throws -> NewRecord? { nil }
+
+  package var jsonAdvice: Words? { nil }
+
+  package func addition(in content: FileContent) throws -> RecordAddition? { nil }
+
   package func isEnclosure(_ file: String) -> Bool { false }
+
+  package var region: String? { nil }
 }
 
 /// For kinds that no file of the field is about.

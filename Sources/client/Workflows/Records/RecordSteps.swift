@@ -61,6 +61,9 @@ extension AssetID {
 }
 
 extension Method {
+  /// The status that it gives a record; `nil` if it leaves the status as it is.
+  var newStatus: String? { transition.flatMap { $0.from == [$0.to] ? nil : $0.to } }
+
   /// The fields of its arguments that name their record; several are the parts of its key.
   package var naming: [String]? {
     let names = Set(Schema.fields(of: arguments.protoMessageName).map(\.name))
@@ -101,8 +104,7 @@ extension Session {
 
   /// Whether the member's own step gave the record the status that this method gives.
   package func hasTaken(_ method: Method, with record: any Recorded) -> Bool {
-    record.statusName == method.transition?.to
-      && record.head.hands.last == identity.member
+    record.statusName == method.newStatus && record.head.hands.last == identity.member
   }
 
   /// Lets a member read a record's sealed contents.

@@ -8,7 +8,7 @@ internal import Wording
 
 /// The way of a packet to another chain.
 package struct Crossing: Sendable {
-  let channel: String
+  package let channel: String
   let recipient: String
   /// The other chain must receive the packet within this time.
   package var timeoutSeconds: UInt64 = 3_600

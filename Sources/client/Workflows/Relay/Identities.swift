@@ -85,8 +85,7 @@ extension Session {
     var call = RelayMemberCall()
     do { call.arguments = try type.init(jsonString: json).encoded.data } catch {
       throw Objection.usage(
-        "the arguments of \(method) are not the JSON of a \(type.protoMessageName) (\(error)): "
-          + "the contract's .proto file names its fields")
+        "the arguments of \(method) cannot be read: \(type.fault(ofJSON: Array(json.utf8)))")
     }
     call.id = id
     call.contract = parts[0]

@@ -35,7 +35,7 @@ extension RemoteLedger {
   }
 
   /// A place without a chain commits in this chain's suite.
-  private func sourceSuite(of packet: RelayPacket) async throws -> any CryptoSuite {
+  func sourceSuite(of packet: RelayPacket) async throws -> any CryptoSuite {
     let chain = try await trustedChain(Digest(packet.sourceChain.octets) ?? .zero).record
     return chain.flatMap { SuiteID(name: $0.suite) }?.suite ?? suite
   }

@@ -1,9 +1,9 @@
 internal import BuiltinContracts
 internal import Documents
-package import LedgerClient
+internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
-internal import Wording
+package import Wording
 
 /// The differences between an institution's figures and the ledger.
 package struct ReconciliationReport: Encodable {
@@ -12,6 +12,8 @@ package struct ReconciliationReport: Encodable {
     package var name: String
     package var stated: String
     package var ledger: String
+    /// The figure that differs, if the settlement's total agrees.
+    package var figure: String?
   }
 
   package var count: UInt64 = 0
@@ -26,22 +28,41 @@ package struct ReconciliationReport: Encodable {
   package var unstated: [String] = []
   /// Settlements in force that no file has a line for, and lines of another insurance.
   package var notCompared: [String] = []
+  /// How the tables were read.
+  package var notes: [Words] = []
+  /// Settlements whose funds' sum is known only within bounds: no message of theirs was opened.
+  package var unopened: [String] = []
+  /// Settlements of earlier days that the details reverse, and that have ended on the ledger.
+  package var reversedEarlier: [String] = []
   package var sumCounts: ComparisonCounts = ComparisonCounts()
   package var settlementCounts: ComparisonCounts = ComparisonCounts()
 
-  /// Compares sums. What the pooled fund and others paid is what funds paid (基金支付总额).
-  mutating func compare(_ stated: Reconciliation, with totals: RecordTotals) {
+  /// Compares sums.
+  /// - Parameter earlier: Those of `reversedEarlier`, which the stated sums count negatively.
+  mutating func compare(
+    _ stated: Reconciliation, with totals: RecordTotals, of inForce: [ListedSettlement],
+    less earlier: [ListedSettlement]
+  ) {
     count = totals.records
     let sums = Settlements.contract.assets.first { $0.namespace == "settlement.institution" }?.sums
     let fen = Dictionary(zip(sums ?? [], totals.fen)) { first, _ in first }
-    if stated.count.map(UInt64.init(clamping:)) != count + cancelled {
+    // Institutions count lines, or settlements less reversals.
+    let counts = [Int(clamping: count + cancelled), Int(clamping: count) - earlier.count]
+    if stated.count.map(counts.contains) != true {
       compare("结算笔数", stated.count.map { "\($0)" }, "\(totals.records)")
     } else {
       sumCounts.agree += 1
     }
-    compare("医疗费总额", stated.total, fen["totalFen"] ?? 0)
-    compare("基金支付总额", stated.fund, (fen["pooledFen"] ?? 0) + (fen["otherFen"] ?? 0))
-    compare("个人账户支付", stated.account, fen["accountFen"] ?? 0)
+    compare("医疗费总额", stated.total, (fen["totalFen"] ?? 0) - earlier.sum(\.state.facts.totalFen))
+    let least = inForce.sum(\.fund.lowerBound) - earlier.sum(\.fund.upperBound)
+    let most = inForce.sum(\.fund.upperBound) - earlier.sum(\.fund.lowerBound)
+    if let fund = stated.fund?.rawValue, least < most, least...most ~= fund {
+      sumCounts.notCompared += 1
+    } else {
+      compare("基金支付总额", stated.fund, most)
+    }
+    let account = (fen["accountFen"] ?? 0) - earlier.sum(\.state.facts.accountFen)
+    compare("个人账户支付", stated.account, account)
   }
 
   private mutating func compare(_ name: String, _ stated: Fen?, _ fen: Int64) {
@@ -62,83 +83,41 @@ package struct ReconciliationReport: Encodable {
   }
 
   /// Compares each settlement; one and its reversal cancel out.
-  mutating func compare(_ table: SettlementTable, with records: [ProvenValue]) throws {
-    var stated: [String: Int64] = [:]
-    var lines = try table.lines()
-    while let line = try lines.next() {
-      stated[RecordNumber.of(line.settlement ?? ""), default: 0] += line.total?.rawValue ?? 0
-      if line.total?.rawValue ?? 0 < 0 { cancelled += 2 }
-    }
-    var ledger: [String: Int64] = [:]
-    for value in records {
-      guard let number = value.asset.key.split(separator: ":").last,
-        let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
-          as? SettlementState
-      else { continue }
-      // Two regions may each have recorded the number.
-      ledger[String(number), default: 0] += record.isInForce ? record.facts.totalFen : 0
-    }
-    settlementCounts.agree = stated.count { $0.value == ledger[$0.key] ?? 0 }
-    for number in Set(stated.keys).union(ledger.keys).sorted()
-    where stated[number] ?? 0 != ledger[number] ?? 0 {
-      settlements.append(
-        Difference(
-          name: number, stated: stated[number].map { "\(Fen(rawValue: $0))" } ?? "-",
-          ledger: ledger[number].map { "\(Fen(rawValue: $0))" } ?? "-"))
+  mutating func compare(
+    _ stated: StatedSettlements, with listed: [ListedSettlement], less earlier: [ListedSettlement]
+  ) {
+    cancelled = 2 * stated.pairs + UInt64(stated.unpaired.count)
+    // Two regions may each have recorded the number.
+    let ledger = Dictionary(grouping: listed, by: \.number)
+    let reversed = Dictionary(grouping: earlier, by: \.number)
+    for number in Set(stated.amounts.keys).union(ledger.keys).sorted() {
+      let line = stated.amounts[number]
+      let plus = ledger[number]?.filter(\.state.isInForce) ?? []
+      let minus = reversed[number] ?? []
+      let total = plus.sum(\.state.facts.totalFen) - minus.sum(\.state.facts.totalFen)
+      let account = plus.sum(\.state.facts.accountFen) - minus.sum(\.state.facts.accountFen)
+      let least = plus.sum(\.fund.lowerBound) - minus.sum(\.fund.upperBound)
+      let most = plus.sum(\.fund.upperBound) - minus.sum(\.fund.lowerBound)
+      func differs(_ figure: String?, _ stated: Fen?, _ fen: Int64?) {
+        settlements.append(
+          Difference(
+            name: number, stated: stated?.description ?? "-",
+            ledger: fen.map { "\(Fen(rawValue: $0))" } ?? "-", figure: figure))
+      }
+      if line?.total.rawValue ?? 0 != total {
+        differs(nil, line?.total, ledger[number] == nil ? nil : total)
+      } else if let fund = line?.fund, fund.rawValue < least || fund.rawValue > most {
+        differs("基金支付总额", fund, most)
+      } else if let stated = line?.account, stated.rawValue != account {
+        differs("个人账户支出", stated, account)
+      } else if line != nil {
+        settlementCounts.agree += 1
+      }
     }
   }
 }
 
-extension RemoteLedger {
-  /// Compares an institution's sums (3201) and settlements (3202) with the ledger (对账).
-  package func reconcile(_ list: FileList, of institution: String) async throws
-    -> ReconciliationReport
-  {
-    var report = ReconciliationReport()
-    var (stated, lines): (Reconciliation?, SettlementTable?)
-    for file in list.files {
-      switch try FileReader().read(list.source(of: file)).content {
-      case .reconciliation(let sums): stated = sums
-      case .settlements(let table): lines = table
-      case let other:
-        throw Objection("\(file.name) is a \(Words(finished: other.kind.words))")
-      }
-    }
-    guard let stated, let insurance = stated.insurance, let from = stated.from else {
-      throw Objection.usage("name the file with the sums (3201), its insurance and its days")
-    }
-    let lists = Settlements.dailyLists(
-      of: "institution", institution, insurance: insurance, from: from, to: stated.until ?? from)
-    let listed = try await records(of: Settlements.name, in: lists)
-    guard let header = listed.header else {
-      throw Objection("the file's period has no day: it ends before it begins")
-    }
-    report.proven = ProvenState(header)
-    if let lines {
-      try report.compare(lines, with: listed.records)
-    } else {
-      report.notCompared = listed.records.filter { value in
-        let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
-        return (record as? SettlementState)?.isInForce == true
-      }.map(\.asset.key)
-    }
-    report.compare(stated, with: listed.totals)
-    // Details may have all insurances of the day.
-    for place in Set(listed.records.map { $0.asset.key.prefix(6) }) {
-      let missing = report.settlements.filter { $0.ledger == "-" }
-      let others = try? await messages(
-        SettlementState.self, of: missing.map { Settlements.asset("\(place):\($0.name)") })
-      for case (let line, let other?) in zip(missing, others ?? [])
-      where other.isInForce && other.facts.insurance != insurance
-        && other.facts.institution == institution
-        && "\(Fen(rawValue: other.facts.totalFen))" == line.stated
-      {
-        report.settlements.removeAll { $0.name == line.name }
-        report.notCompared.append("\(place):\(line.name)")
-      }
-    }
-    report.settlementCounts.differ = report.settlements.count
-    report.settlementCounts.notCompared = report.notCompared.count
-    return report
-  }
+extension [ListedSettlement] {
+  /// The contract bounds the amounts, and keeps such sums itself.
+  fileprivate func sum(_ fen: (ListedSettlement) -> Int64) -> Int64 { reduce(0) { $0 &+ fen($1) } }
 }

@@ -14,14 +14,23 @@ package enum InvoiceVerdict: String, CaseIterable, Sendable {
   /// `nil` for an invoice that is red, reversed or annulled.
   package init?(_ invoice: InvoiceState) {
     guard invoice.status == .recorded, !invoice.isRed else { return nil }
-    let agrees = invoice.link.differing.isEmpty && !invoice.link.ended
-    self = !invoice.hasLink ? .notCompared : agrees ? .agrees : .differs
+    let link = invoice.hasLink ? invoice.link : invoice.copyLink
+    let agrees = link.differing.isEmpty && !link.ended
+    self = link.settlement.isEmpty ? .notCompared : agrees ? .agrees : .differs
   }
 
   /// `nil` for a settlement that has ended.
   package init?(_ settlement: SettlementState) {
     guard settlement.isInForce else { return nil }
     self = settlement.isHeld ? .differs : settlement.invoice.isEmpty ? .notCompared : .agrees
+  }
+}
+
+extension ComparisonCounts {
+  package init(_ verdicts: [InvoiceVerdict]) {
+    self.init(
+      agree: verdicts.count { $0 == .agrees }, differ: verdicts.count { $0 == .differs },
+      notCompared: verdicts.count { $0 == .notCompared })
   }
 }
 
@@ -102,19 +111,32 @@ extension Session {
     guard settlement.isInForce != revokes else {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", settlement.statusName)
     }
+    // A settlement that has ended may have lost its invoice.
+    if revokes, let upload = try await uploaded(settlement: name, over: crossing) {
+      return try await packet("settlement.revoke", upload, over: crossing)
+    }
     let named = settlement.partner.isEmpty ? settlement.namedInvoice : settlement.partner
     let invoice = named.split(separator: ":").map(String.init)
     guard invoice.count == 2 else {
       throw Objection("\(name) has no invoice: name it with 'yilian settlement link'")
     }
     var upload = SettlementUpload()
-    upload.id = String(name.drop { $0 != ":" }.dropFirst())
+    upload.id = name.settlementNumber
     upload.unit = try await member().organisation
     upload.code = invoice[0]
     upload.number = invoice[1]
     upload.amountFen = settlement.facts.pooledFen
     let type = revokes ? "settlement.revoke" : "settlement.upload"
     return try await packet(type, upload, over: crossing)
+  }
+
+  /// Revokes the upload of a settlement that has ended.
+  /// - Returns: `nil` if it is in force, or the other chain has no upload of it.
+  package func revokeUpload(of name: String, over crossing: Crossing) async throws -> PacketName? {
+    guard try await !ledger.existing(SettlementState.self, Settlements.asset(name)).isInForce,
+      let upload = try await uploaded(settlement: name, over: crossing)
+    else { return nil }
+    return try await send(packet("settlement.revoke", upload, over: crossing)).name
   }
 }
 

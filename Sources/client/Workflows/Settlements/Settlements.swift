@@ -29,6 +29,8 @@ package enum Settlements: RecordDomain {
     package var institutionName = ""
     /// The kind of insurance (险种), if the files do not say.
     package var insurance = ""
+    /// Whether a reversal revokes its settlement.
+    package var revokes: Bool = false
 
     package init() {}
 
@@ -42,9 +44,12 @@ package enum Settlements: RecordDomain {
       }
     }
 
-    private func record(
+    func record(
       _ settlement: Settlement, _ voucher: SettlementVoucher? = nil
     ) throws(RecordFault) -> NewRecord {
+      guard !settlement.reverses else {
+        throw RecordFault(reason: "\(advice(for: settlement)). Or import it with \("--revoke")")
+      }
       var known = SettlementFacts()
       known.carePlace = carePlace
       known.enrolmentPlace = enrolmentPlace
@@ -70,12 +75,10 @@ package enum Settlements: RecordDomain {
         throw RecordFault(reason: "the file does not say 结算ID")
       }
       let name = "\(put.facts.carePlace):\(RecordNumber.of(number))"
-      guard !(settlement.isReversal ?? false), put.facts.totalFen >= 0 else {
-        throw RecordFault(
-          reason: "it reverses a settlement: use 'yilian settlement refund \(name)'")
-      }
       put.draft.name = name
       var record = NewRecord(call: put)
+      record.notes += settlement.feeNotes
+      record.clues = PersonClues(settlement.person, put.facts)
       if let identifier = settlement.person.documentNumber {
         record.persons = [NewRecord.Person(part: .person, identifier: identifier)]
       }
@@ -86,6 +89,18 @@ package enum Settlements: RecordDomain {
         ]
       }
       return record
+    }
+
+    private func advice(for reversal: Settlement) -> Words {
+      let place = reversal.carePlace ?? (carePlace.isEmpty ? "REGION" : carePlace)
+      if let number = reversal.reversed {
+        let name = "\(place):\(RecordNumber.of(number))"
+        return "it reverses a settlement: use 'yilian settlement refund \(name)'"
+      }
+      let name = "\(place):\(RecordNumber.of(reversal.id ?? "NUMBER"))"
+      return "it reverses a settlement, and has no 原结算ID: use 'yilian settlement refund' with "
+        + "the settlement of treatment \(reversal.visit ?? "-"); that is \(name) only if your "
+        + "platform gives a reversal the same number"
     }
   }
 

@@ -94,6 +94,24 @@ function showFiles(record, reason, files) {
     files.map(({ fields }) => tree(fields))).classList.add('contents');
 }
 
+/** Opens the document that a packet brought. Only its recipient's openers get the button. */
+export function documentButton({ key, recipient }) {
+  const title = t('打开内容', 'Open document');
+  async function open(reason) {
+    const { files } = await call('POST', `/packets/${encodeURIComponent(key)}/open`, reason);
+    const [{ type, content, fields }] = files;
+    const bytes = fromBase64(content);
+    const text = ['json', 'xml'].includes(type) && recorded(new TextDecoder().decode(bytes));
+    dialog(key, note(badge('reported'), ' ', t('内容由工作台解密并核对，本浏览器没有核对。',
+      'The desk decrypted and checked the contents; this browser did not.')),
+    h('div.actions', button(t('原件 ', 'Original ') + type.toUpperCase(),
+      () => download(`${key.replaceAll(':', '-')}.${type}`, bytes))),
+    tree(fields) || h('p', text)).classList.add('contents');
+  }
+  return recipient === desk.member && hasRole('opener') && button(title, () => dialog(title,
+    form([textControl('purpose', word('purpose'))], t('打开', 'Open'), open)));
+}
+
 function tree(value) {
   if (!Array.isArray(value)) return recorded(value);
   if (!value.every((entry) => entry.key)) return value.map((entry) => h('div', tree(entry)));

@@ -31,7 +31,7 @@ extension Step {
         return try await desk.session(for: call).receive(
           order: Array(file), of: asset.key, call.decision())
       }
-    // The desk writes no file.
+    // `orderFile` calls it, with the file that it describes.
     case "write": return nil
     default: break
     }
@@ -78,12 +78,15 @@ extension Desk {
     roles: [[AccountContract.reviewer, FundContract.treasurer]], body: .fields([:]),
     answer: .shape(["version": .whole, "account": .string, "payees": .array(payee)])
   ) { desk, call in
-    try await desk.readers.use(by: call.user) { try await desk.payees(call) }
+    try await desk.readers.use(by: call.user) {
+      // It parses the claims' records, which may be pictures.
+      try await offThePool { try await desk.payees(call) }
+    }
   }
 
   private static let payee: JSON = .shape([
-    "payment": .string, "name": .string, "account": .string, "bank": .string, "amountFen": .whole,
-    "marks": .array(.string),
+    "payment": .string, "name": .string, "account": .string, "bank": .string, "city": .string,
+    "amountFen": .whole, "marks": .array(.string),
   ])
 
   private func payees(_ call: Call) async throws -> WebResponse {
@@ -93,7 +96,7 @@ extension Desk {
       [
         "payment": .text(line.payee.payment), "name": .text(line.payee.name),
         "account": .text(line.payee.account), "bank": .text(line.payee.bank ?? ""),
-        "amountFen": .number(line.payee.amount.rawValue),
+        "city": .text(line.payee.city ?? ""), "amountFen": .number(line.payee.amount.rawValue),
         "marks": .list(line.marks.map { .text($0.rawValue) }),
       ]
     }

@@ -1,9 +1,12 @@
 internal import BuiltinContracts
 internal import Documents
+internal import Foundation
 internal import HTTPServer
+internal import Layout
 internal import LedgerClient
 internal import NetworkLayout
 internal import SwiftProtobuf
+internal import Wording
 internal import Workflows
 
 extension Desk {
@@ -12,8 +15,11 @@ extension Desk {
     name: "\(Publications.name)Items",
     summary: "Sets the codes of a publication from catalogues (1301 to 1319). Repeating is safe.",
     roles: [Publications.contract.method("setItems")?.roles ?? []],
-    parameters: ["name": .string, "fromDate": .whole, "classBPercent": .whole], body: .file,
-    answer: .shape(["entries": .whole, "receipts": .array(.shape(receiptFields))]), once: .answer
+    parameters: ["name": .string, "fromDate": .whole, "classBPercent": .whole, "class": .string],
+    body: .file,
+    answer: .shape([
+      "entries": .whole, "notes": .array(.string), "receipts": .array(.shape(receiptFields)),
+    ]), once: .answer
   ) { try await $0.importCatalogue($1) }
 
   static let publishingRoute = Route(
@@ -38,6 +44,11 @@ extension Desk {
     for fact in Publications.contract.facts where fact.isInteger {
       facts[fact.name] = try call.number(fact.name).map { .number($0) }
     }
+    if facts["sort"]?.text?.uppercased() == "STYLE", Publications.styledKind(of: call.key) != nil {
+      do { try LayoutRenderer.check(published: (call.key, call.body)) } catch {
+        throw Problem.invalid("body", "", remedy: "\(error)")
+      }
+    }
     let given = try facts.encoded(as: PublicationFacts.protoMessageName)
     let plan = try await session.publish(
       call.key, .init(serializedBytes: given), documents: [call.body], by: call.user.person)
@@ -52,11 +63,16 @@ extension Desk {
       throw Problem.invalid("fromDate", .number(day), remedy: "give a day as yyyymmdd")
     }
     let classB = UInt32(try call.number("classBPercent", in: 0...100) ?? 0)
-    let (count, receipts) = try await importing(call) { list, ledger, _ in
+    var notes: [String] = []
+    let (count, receipts) = try await importing(call) { list, ledger, folder in
       var catalogue = CatalogueImport(
         into: call.key, from: first, classBPercent: classB, on: ledger, by: identity)
+      catalogue.grade = call.query["class"]?.text
+      catalogue.noted = { notes.append("\($0)".replacing(folder.path + "/", with: "")) }
       return try await offThePool { try await catalogue.run(list) }
     }
-    return WebResponse(["entries": .number(count), "receipts": .list(receipts)])
+    return WebResponse([
+      "entries": .number(count), "notes": .texts(notes), "receipts": .list(receipts),
+    ])
   }
 }

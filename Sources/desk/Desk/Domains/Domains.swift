@@ -14,25 +14,33 @@ extension Kind {
   var withDomain: Kind {
     var kind = self
     switch name {
-    case Accounts.name: (kind.importer, kind.roles) = (Importer(Accounts.self), .only(.keeper))
+    case Accounts.name:
+      (kind.importer, kind.roles) = (Importer(withTables: Accounts.self), .only(.keeper))
+      kind.furtherRoutes += Desk.accountRoutes
     case Archives.name: (kind.importer, kind.hasLayout) = (.archives, true)
     case Publications.name:
       kind.importer = Importer(Publications.self)
-      kind.furtherRoutes = [Desk.publishingRoute, Desk.catalogueRoute]
-    case Settlements.name: (kind.importer, kind.hasLayout) = (.settlements, true)
+      kind.furtherRoutes = [Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute]
+    case Settlements.name:
+      (kind.importer, kind.hasLayout) = (.settlements, true)
+      kind.steps = steps.map(\.revokingUpload)
+      kind.furtherRoutes += [Desk.uploadRoute]
     case Claims.name:
-      (kind.importer, kind.roles) = (Importer(Claims.self), Self.money)
+      (kind.importer, kind.roles) = (Importer(withTables: Claims.self), Self.money)
       kind.steps = steps.map(\.ofClaim)
     case Funds.name:
       (kind.importer, kind.roles) = (Importer(Funds.self), Self.money)
       kind.steps = steps.compactMap(\.ofBatch)
-      kind.furtherRoutes = [Desk.payeesRoute]
-    case Statements.name: (kind.importer, kind.roles) = (Importer(Statements.self), Self.money)
+      kind.furtherRoutes = [Desk.payeesRoute] + Desk.batchFileRoutes
+    case Statements.name:
+      (kind.importer, kind.roles) = (Importer(Statements.self), Self.money)
+      kind.furtherRoutes = [Desk.gapRoute]
     case Payments.name, Budgets.name: kind.roles = Self.money
     case InvoiceContract.name:
       (kind.importer, kind.hasLayout) = (.invoices, true)
       // These are about questions to a keeper, not about an invoice.
       kind.steps = steps.filter { !["ask", "reply"].contains($0.method.name) }.map(\.crossing)
+        .map(\.tellingGrants)
     case AuthorisationContract.name:
       kind.steps = steps.compactMap(\.ofConsent)
       // Their purposes say something of persons.
@@ -44,10 +52,15 @@ extension Kind {
 }
 
 extension Desk {
-  static let domainRoutes = [personRoute, codeRoute, fileRoute]
+  static let domainRoutes =
+    identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute] + monthRoutes
+    + applicationRoutes
 
   /// What rules follow beside records and packets.
-  static let domainNamespaces = [AuthorisationContract.asset(ofUse: "").namespace]
+  static let domainNamespaces = [
+    AuthorisationContract.asset(ofUse: "").namespace, Arrival.documents, Arrival.notices,
+    SettledShare.uploads,
+  ]
 
   /// Texts for examples, by the name of a field that means different things in the stories.
   static let examples: JSON = [
@@ -110,5 +123,9 @@ extension Importer {
       ) { $0.institutionName = $1 },
       .init(name: "insurance", description: "The kind of insurance (险种), if the files do not say.")
       { $0.insurance = $1 },
+      .init(
+        name: "revoke",
+        description: "Revoke the settlements that reversals (2103, 2208, 2305) name.", isFlag: true
+      ) { reading, _ in reading.revokes = true },
     ])
 }

@@ -7,7 +7,6 @@ internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
 internal import Projection
-internal import Synchronization
 internal import Workflows
 
 extension Importer {
@@ -33,7 +32,7 @@ extension Desk {
     body: .file,
     answer: .shape(["kind": .string, "key": .string, "facts": .shape([:]), "blinding": .digits])
   ) { desk, call in
-    var found = try await blocking { try desk.recognise(call.body) }
+    var found = try await parsing([call.body]) { try desk.recognise(call.body) }
     // It confirms a guess at what is sealed.
     if call.user.has(.only(.opener)) {
       found["blinding"] = try await desk.blinding(of: call.body, as: found).map { .text($0.hex) }
@@ -82,10 +81,11 @@ extension Desk {
       let arrived = events.filter { ["put", "putBlue"].contains($0.event.operation) }
       guard let last = arrived.last, ledger.mayHaveUnreserved, try await !ledger.hasReservations()
       else { return }
-      while health.withLock({ $0.projected }) <= last.position {
+      while followers[Self.projector()].position <= last.position {
         try await Task.sleep(for: .milliseconds(200))
       }
-      let links = try await blocking { try self.links(of: arrived.assets) }
+      let links = try await projection.reading { _ in try self.links(of: arrived.assets) }
+      guard try await checkedPosition() > last.position else { throw ProjectionFault.wentBack }
       let invoices = try await visible(
         links.map { AssetID(namespace: InvoiceContract.name, key: $0.invoice) })
       for (settlement, invoice) in try await session.link(links, among: invoices.values) {

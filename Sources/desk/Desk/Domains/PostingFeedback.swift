@@ -11,9 +11,9 @@ extension Rule {
   /// postings in force, so a newer one makes up for any before it.
   static let feedback = Rule(
     name: "feedback", role: .clerk, retries: true, isAutomatic: { _ in true },
-    isDue: { desk, _ in desk.rules.current.feedback != nil },
+    isDue: { desk, _ in desk.feedbackRecipient != nil },
     perform: { desk, job in
-      guard let recipient = desk.rules.current.feedback else { return }
+      guard let recipient = desk.feedbackRecipient else { return }
       for invoice in try await desk.visible(job.assets).values {
         try await desk.session.feedBack(
           postingsOf: invoice, over: recipient.channel, to: recipient.member
@@ -30,6 +30,12 @@ extension Rule {
 }
 
 extension Desk {
+  /// The recipient of the rule, or the finance partner where the flow runs.
+  fileprivate var feedbackRecipient: DeskConfiguration.Recipient? {
+    let current = rules.current
+    return current.feedback ?? (current.runs("feedback") ? current[.finance] : nil)
+  }
+
   /// Follows the member's postings, and feedback that was not delivered.
   var feedingBack: Follower {
     let sent = Packets.sent.namespace
@@ -37,8 +43,10 @@ extension Desk {
       let posted = events.filter {
         ["post", "unpost"].contains($0.event.operation) && $0.event.actor == identity.member
       }
-      let packets = try await visible(events.assets.filter { $0.namespace == sent }).values
-      for invoice in posted.assets + packets.compactMap(session.lostInvoice)
+      let ended = events.filter { $0.event.asset.namespace == sent && $0.event.sequence > 0 }
+      let packets = try await visible(ended.assets).values
+      let crossed = packets.compactMap { session.lostInvoice($0) ?? session.postedInvoice($0) }
+      for invoice in posted.assets + crossed
       where invoice.namespace == InvoiceContract.name {
         try await follow(Job(.feedback, [invoice]))
       }

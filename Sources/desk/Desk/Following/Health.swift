@@ -14,6 +14,7 @@ struct Health {
 
   /// Up to which position of the log the projection has come.
   var projected: UInt64 = 0
+  var isProjectionStopped: Bool = false
   private var nodes: [JSON] = []
   private var history: [JSON] = []
   private var minute: UInt64 = 0
@@ -23,7 +24,7 @@ struct Health {
   var json: JSON {
     [
       "nodes": .list(nodes), "history": .list(history),
-      "projection": ["position": .number(projected)],
+      "projection": ["position": .number(projected), "stopped": .flag(isProjectionStopped)],
     ]
   }
 
@@ -72,11 +73,17 @@ extension Desk {
       tasks.cancelAll()
     }
     let now = nowMs()
+    let projector = followers[Self.projector()]
+    let isStopped =
+      (projector.isConfirmed || projector.failures > 0)
+      && !projector.follows(ledger.provenLogSize, at: .now)
     let json = health.withLock { health in
+      health.projected = projector.position
+      health.isProjectionStopped = isStopped
       health.note(Array(zip(urls, statuses)), atMs: now)
       return health.json
     }
-    let response = await onThread { WebResponse(json + ["nowMs": .number(now)]) }
+    let response = await ThreadLane.home.run { WebResponse(json + ["nowMs": .number(now)]) }
     health.withLock { $0.response = response }
   }
 }

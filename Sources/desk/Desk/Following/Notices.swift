@@ -1,18 +1,14 @@
-internal import AsyncHTTPClient
 internal import BuiltinContracts
-internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
-internal import NIOCore
-internal import NIOHTTP1
 internal import NetworkLayout
 internal import ServiceLifecycle
 internal import Wire
 
 /// Which events a system of the member is told of. A notice is a node's word that something
 /// happened: who acts on it asks for the record, which is proven.
-private struct Notices: Sendable {
+struct Notices: Sendable {
   let kinds: [Kind]
   /// All without them.
   let operations: [String]?
@@ -31,35 +27,6 @@ private struct Notices: Sendable {
 }
 
 extension Desk {
-  private struct Unaccepted: Error { let status: UInt }
-
-  /// Follows no redirect: notices go only to the address that the member configured.
-  private static let webhookClient: HTTPClient = {
-    var configuration = HTTPClient.Configuration.singletonConfiguration
-    configuration.redirectConfiguration = .disallow
-    return HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
-  }()
-
-  /// Posts notices until the system has answered with success.
-  func follower(for hook: DeskConfiguration.Webhook) -> Follower {
-    let notices = Notices(
-      kinds: Kind.all.filter { hook.kinds?.contains($0.name) ?? true }, operations: hook.operations)
-    let digest = DeskOperator.digest(of: "\(hook.url)\(hook.kinds ?? [])\(hook.operations ?? [])")
-    return follower("webhook-\(digest.prefix(8))", of: notices.namespaces) { events in
-      let told = notices.of(events).map(\.json)
-      guard !told.isEmpty else { return }
-      var request = HTTPClientRequest(url: hook.url)
-      request.method = .POST
-      request.headers = ["content-type": "application/json"]
-      if let token = hook.token {
-        request.headers.add(name: "authorization", value: "Bearer \(token)")
-      }
-      request.body = .bytes((["events": .list(told)] as JSON).encoded)
-      let status = try await Self.webhookClient.execute(request, timeout: .seconds(30)).status.code
-      guard 200..<300 ~= status else { throw Unaccepted(status: status) }
-    }
-  }
-
   /// Notices as server-sent events. The stream ends with a problem, and with the session.
   func events(_ call: Call) async throws -> WebResponse {
     let (names, operations) = (call.list("kind"), call.list("operation"))
@@ -70,10 +37,11 @@ extension Desk {
     let notices = Notices(
       kinds: kinds.filter { names?.contains($0.name) ?? true }, operations: operations)
     let size = try await ledger.status().logSize
-    let last = call.request.header("last-event-id").flatMap { UInt64($0) }
-    let start =
-      try last.map { min($0, .max - 1) + 1 } ?? call.number("from").map { UInt64($0) } ?? size
-    guard start <= size else {
+    let proven = try await watch.look()
+    let restores = watch.restores
+    let resumed = call.request.header("last-event-id").flatMap(restores.position(after:))
+    let start = try resumed ?? call.number("from").map { UInt64($0) } ?? proven
+    guard start <= max(size, proven) else {
       throw Problem.invalid(
         "from", .number(start), remedy: "give a whole number from \(0) to \(size)")
     }
@@ -81,7 +49,7 @@ extension Desk {
     response.stream = { [self] write in
       do {
         try await streams.use(by: call.user) {
-          try await stream(notices, from: start, to: call, write)
+          try await stream(notices, from: start, after: restores, to: call, write)
         }
       } catch {
         guard let problem = Problem(error) else { return }
@@ -92,25 +60,37 @@ extension Desk {
   }
 
   private func stream(
-    _ notices: Notices, from start: UInt64, to call: Call, _ write: ([UInt8]) async throws -> Void
+    _ notices: Notices, from start: UInt64, after known: [Restore], to call: Call,
+    _ write: ([UInt8]) async throws -> Void
   ) async throws {
-    var (position, written) = (start, ContinuousClock.now)
-    try await write(Array(":\n\n".utf8))
+    var (position, restores, written) = (start, known, ContinuousClock.now)
+    // With an id, so that a client that has had no event yet resumes where it was.
+    func heartbeat() -> [UInt8] {
+      Array((position > 0 ? ":\nid: \(restores.eventID(at: position - 1))\n\n" : ":\n\n").utf8)
+    }
+    try await write(heartbeat())
     while !Task.isShuttingDownGracefully {
       _ = try admit(call.request, isActivity: false)
-      var frames: [UInt8] = []
+      var page: Feed.Page = ([], position)
       // Asked only when there is more, so that it does not wait.
       if try await ledger.status().logSize > position {
-        let (events, next) = try await ledger.events(
-          from: position, in: notices.namespaces, most: 1_024)
-        frames = notices.of(events).flatMap {
-          Array("id: \($0)\ndata: ".utf8) + $1.encoded + [10, 10]
-        }
-        position = next
+        page = try await ledger.events(from: position, in: notices.namespaces, most: 1_024)
+        try await watch.look(unlessCovering: page.next)
+      }
+      let current = watch.restores
+      if current != restores {
+        page = ([], current.position(position, afterFirst: restores.count))
+        restores = current
+      }
+      position = page.next
+      var frames: [UInt8] = []
+      for (position, json) in notices.of(page.events) {
+        frames += Array("id: \(restores.eventID(at: position))\ndata: ".utf8)
+        frames += json.encoded + [10, 10]
       }
       // Only a write finds out that the client has left.
       if !frames.isEmpty || written.duration(to: .now) > .seconds(5) {
-        try await write(frames.isEmpty ? Array(":\n\n".utf8) : frames)
+        try await write(frames.isEmpty ? heartbeat() : frames)
         written = .now
       }
       try await Task.sleep(for: .milliseconds(200))
@@ -121,21 +101,5 @@ extension Desk {
 extension Call {
   fileprivate func list(_ name: String) -> [String]? {
     query[name]?.text?.split(separator: ",").map(String.init)
-  }
-}
-
-extension DeskConfiguration.Webhook {
-  /// Refuses what would never be told of anything.
-  func check(home: URL) throws(LayoutFault) {
-    let known = Kind.all.map(\.name)
-    guard ["http", "https"].contains(URL(string: url)?.scheme),
-      (kinds ?? []).allSatisfy(known.contains)
-    else {
-      throw .malformed(
-        path: home.resolving(DeskConfiguration.fileName).path,
-        reason:
-          "a webhook has an HTTP address, and kinds from \(known.joined(separator: ", "))"
-      )
-    }
   }
 }

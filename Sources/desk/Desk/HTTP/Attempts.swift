@@ -3,6 +3,7 @@ internal import Foundation
 internal import HTTPServer
 internal import NetworkLayout
 internal import Synchronization
+internal import Workflows
 
 /// Requests with an idempotency key: each happens once, and who repeats it gets the first outcome.
 ///
@@ -18,6 +19,19 @@ final class Attempts: Sendable {
     var use: String?
     var status: Int?
     var answer: Data?
+    /// The log that the answer rests on; 0.2.0 kept none.
+    var basis: Basis?
+  }
+
+  /// The log as the desk knew it at an answer.
+  struct Basis: Codable {
+    let logSize: UInt64
+    /// How many restores of the chain it had noticed.
+    let restores: Int
+
+    func mayBeLost(in all: [Restore]) -> Bool {
+      all.position(logSize, afterFirst: restores) < logSize
+    }
   }
 
   struct Attempt: Sendable {
@@ -25,7 +39,7 @@ final class Attempts: Sendable {
     var kept: Kept
 
     func save() async throws {
-      try await blocking {
+      try await blocking(on: .home) {
         try Files.replace(key: Array(try JSONEncoder().encode(kept)), at: file)
       }
     }
@@ -43,8 +57,11 @@ final class Attempts: Sendable {
   }
 
   /// Answers a call, unless that was done under its key. What `answer` throws is no outcome.
+  /// If a restore may have undone the answer, the call is made again, as after a crash.
+  /// - Parameter logSize: The proven length of the log.
   func once(
-    _ call: Call, keeping what: Route.Once, _ answer: (Call) async throws -> WebResponse
+    _ call: Call, keeping what: Route.Once, restores: [Restore], logSize: () -> UInt64,
+    _ answer: (Call) async throws -> WebResponse
   ) async throws -> WebResponse {
     guard let key = call.request.header("idempotency-key"), try !call.flag("rehearse") else {
       return try await answer(call)
@@ -57,7 +74,9 @@ final class Attempts: Sendable {
     defer { _ = running.withLock { $0.remove(name) } }
     let file = folder.appending(path: name)
     let kept = try await blocking { try Self.kept(of: call, in: file, key: key) }
-    if let status = kept.status, let first = kept.answer.flatMap(JSON.read) {
+    if let status = kept.status, let first = kept.answer.flatMap(JSON.read),
+      kept.basis?.mayBeLost(in: restores) != true
+    {
       var response = WebResponse(status: status, first)
       response.headers["idempotent-replayed"] = "true"
       return response
@@ -66,7 +85,11 @@ final class Attempts: Sendable {
     call.attempt = attempt
     let response = try await answer(call)
     guard what == .answer else { return response }
-    attempt.kept = Kept(request: kept.request, status: response.status, answer: Data(response.body))
+    // The route has stored its transaction through its own copy of the attempt.
+    let stored = try await blocking(on: .home) { try? Files.decode(Kept.self, from: file) }
+    attempt.kept = Kept(
+      request: kept.request, transaction: stored?.transaction, status: response.status,
+      answer: Data(response.body), basis: Basis(logSize: logSize(), restores: restores.count))
     try await attempt.save()
     return response
   }

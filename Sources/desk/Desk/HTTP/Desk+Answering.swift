@@ -12,7 +12,9 @@ internal import Wording
 // The way of a request: who asks, which route, whether they may, and only then the body.
 extension Desk {
   static let routes =
-    deskRoutes + ruleRoutes + todoRoutes + voteRoutes + [Packets.route, Changes.route]
+    deskRoutes + [metricsRoute] + ruleRoutes + todoRoutes + voteRoutes + [
+      Packets.route, Packets.openRoute, Changes.route,
+    ]
     + staffRoutes + domainRoutes + Kind.all.flatMap(\.routes)
 
   private static let bodyBytes = (login: 1 << 10, json: 128 << 10, file: OriginalFiles.bytesMax)
@@ -67,12 +69,13 @@ extension Desk {
       guard let key = route.key(in: segments) else { continue }
       try user.need(route.roles)
       if !key.isEmpty { try Problem.check(name: key, of: "key") }
-      guard case .file = route.body else {
+      let limit: Int? = if case .file = route.body { Self.bodyBytes.file } else { route.bodyBytes }
+      guard let limit else {
         return try await handle(request, by: route, key: key, limit: Self.bodyBytes.json)
       }
       // Before the body, whose memory one operator could otherwise take from all.
       return try await uploads.use(by: user) {
-        try await handle(request, by: route, key: key, limit: Self.bodyBytes.file)
+        try await handle(request, by: route, key: key, limit: limit)
       }
     }
     throw unknown
@@ -91,7 +94,11 @@ extension Desk {
       }
       let call = try Call(request, to: route, by: user, key: key, body: body)
       guard let once = route.once else { return try await route.handler(self, call) }
-      return try await attempts.once(call, keeping: once) { try await route.handler(self, $0) }
+      return try await attempts.once(
+        call, keeping: once, restores: watch.restores, logSize: { ledger.provenLogSize }
+      ) {
+        try await route.handler(self, $0)
+      }
     }
   }
 

@@ -9,10 +9,12 @@ struct RefusalCounts {
     /// `nil` for a stranger.
     let name: String?
     let code: String
+    /// A program with a stale token must not hide guessed passwords.
+    var isLogin: Bool = false
   }
 
   static let interval: Duration = .seconds(60)
-  /// Of one source in one interval.
+  /// Most lines for one source in one interval.
   static let linesMax: Int = 10
 
   private var counts: [Source: Int] = [:]
@@ -37,7 +39,7 @@ extension Desk {
   ///   - name: Of an operator that exists. What a stranger typed may be a password.
   ///   - route: Its name. The path may name a person's account.
   func log(refusal problem: Problem, of name: String?, route: String) {
-    let source = RefusalCounts.Source(name: name, code: problem.code)
+    let source = RefusalCounts.Source(name: name, code: problem.code, isLogin: route == "logIn")
     guard refusals.withLock({ $0.count(source) }) else { return }
     logger.warning("refused", metadata: source.metadata.merging(["route": "\(route)"]) { $1 })
   }

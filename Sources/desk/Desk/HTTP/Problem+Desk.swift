@@ -50,15 +50,27 @@ extension Problem {
     case let fault as LedgerClientFault: self.init(fault: fault)
     case let objection as Objection:
       self.init("desk.objection", status: 422, field: "body", value: "", remedy: "\(objection)")
+    case let fault as ProviderFault: self.init(fault: fault)
     case let fault as DocumentFault: self.init(fault: FileFault(fault))
     case let fault as ProjectionFault where fault == .searchTooCostly:
       self = .invalid("query", "", remedy: "\(fault)")
-    case let fault as ProjectionFault where fault == .unreachable:
-      self.init(
-        "desk.no_database", status: 503, field: "postgresql", value: "", remedy: "\(fault)",
-        retryAfter: 5)
+    case let fault as ProjectionFault: self.init(fault: fault)
     default: return nil
     }
+  }
+
+  /// The reason of a refused login and the path of a file are for the log only.
+  private init?(fault: ProjectionFault) {
+    let told: ProjectionFault
+    switch fault {
+    case .unreachable, .refused: told = .unreachable
+    case .silent, .readOnly, .wentBack: told = fault
+    case .damaged: told = .damaged(path: "projection.sqlite")
+    case .cannotOpen, .otherSource, .unfit, .positionTooLarge, .searchTooCostly, .failed: return nil
+    }
+    self.init(
+      "desk.no_database", status: 503, field: "postgresql", value: "", remedy: "\(told)",
+      retryAfter: 5)
   }
 
   init(fault: FileFault) {
@@ -120,6 +132,8 @@ extension WebResponse {
   init(problem: Problem, _ details: JSON = [:]) {
     self.init(status: problem.status, problem.json + details)
     headers["retry-after"] = problem.retryAfter.map { "\($0)" }
+    // A 401 must name its scheme (RFC 9110, 15.5.2).
+    if problem.status == 401 { headers["www-authenticate"] = #"Bearer realm="yilian-desk""# }
   }
 }
 

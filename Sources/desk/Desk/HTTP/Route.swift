@@ -39,6 +39,8 @@ struct Route: Sendable {
   var answer: JSON?
   /// `nil` if it takes no `Idempotency-Key`.
   var once: Once?
+  /// Most bytes of a body in JSON that carries a file.
+  var bodyBytes: Int?
   let handler: @Sendable (Desk, Call) async throws -> WebResponse
 
   /// - Returns: What stands for `{key}`, empty without one; `nil` if the path is another.

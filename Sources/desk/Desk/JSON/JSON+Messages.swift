@@ -67,6 +67,7 @@ extension JSON {
   /// Refuses other fields: one of a wrong name would have no effect, unseen.
   func allow(_ names: [String], at path: String = "") throws(Problem) {
     guard let other = fields.keys.sorted().first(where: { !names.contains($0) }) else { return }
+    guard !names.isEmpty else { throw .invalid(path + other, "", remedy: "leave it out") }
     throw .invalid(
       path + other, "", remedy: "leave it out; known here: \(names.joined(separator: ", "))")
   }
@@ -93,7 +94,7 @@ extension JSON {
     case (_, .object) where field.isMessage:
       return content(try encoded(as: field.type, at: name + "."))
     case _ where Schema.isEnumeration(field.type):
-      guard let value = field.parts.first(where: { $0.name == text }) else {
+      guard let value = field.parts.first(where: { $0.name == text?.uppercased() }) else {
         throw .invalid(name, self, oneOf: field.parts.map(\.name))
       }
       return number(value.number)

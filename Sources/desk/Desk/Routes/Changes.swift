@@ -49,9 +49,9 @@ enum Changes {
     let filters = try filters(of: call)
     let limit = Int(try call.number("limit", in: 1...100) ?? 50)
     let cursor = try call.number("cursor").map { UInt64($0) }
-    let hits = try await blocking {
-      try desk.projection.search(
-        table.name, filters: filters, text: nil, before: cursor, limit: limit)
+    let progress = try await desk.projectionProgress()
+    let hits = try await desk.projection.reading {
+      try $0.search(table.name, filters: filters, text: nil, before: cursor, limit: limit)
     }
     let showsPurposes = try await desk.showsPurposes(to: call.user)
     var events: [JSON] = []
@@ -77,7 +77,7 @@ enum Changes {
     return WebResponse([
       "events": .list(events),
       "cursor": hits.count == limit ? "\(hits[limit - 1].position)" : .null,
-    ])
+    ]).stating(progress)
   }
 
   private static func filters(of call: Call) throws -> [Projection.Filter] {

@@ -13,10 +13,7 @@ extension Kind {
   var contentRoutes: [Route] {
     guard assets.hasContents || assets.isPublic else { return [] }
     let ground: JSON = ["purpose": .string, "authorisation": .string]
-    let field = JSON.shape(["key": .string, "label": .string, "value": [:]])
-    let file = JSON.shape([
-      "type": .string, "content": .file, "blinding": .digits, "fields": .array(field),
-    ])
+    let file = JSON.shape(Desk.openedFileFields)
     let open = Route(
       method: "POST", path: "/v1/\(name)/{key}/open", name: "\(name)Open",
       summary: "Opens the record's files, by the member's own right or under an authorisation.",
@@ -37,6 +34,10 @@ extension Kind {
 
 extension Desk {
   fileprivate static let formats = LayoutRenderer.Format.allCases.map(\.rawValue)
+  static let openedFileFields: JSON = [
+    "type": .string, "content": .file, "blinding": .digits,
+    "fields": .array(.shape(["key": .string, "label": .string, "value": [:]])),
+  ]
 
   fileprivate func open(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let asset = kind.asset(call.key)
@@ -53,19 +54,25 @@ extension Desk {
       files = opened.files
       answer = ["use": .text(use.key), "proof": proof(opened.bundle, for: call)]
     }
-    answer["files"] = await onThread { [reader = FileReader(invoices: invoices)] in
+    answer["files"] = try await describe(files, of: asset)
+    return WebResponse(answer)
+  }
+
+  /// Opened files, each with its type and the fields that it has.
+  func describe(_ files: [OpenedRecord.File], of asset: AssetID) async throws -> JSON {
+    try await parsing(files.map(\.bytes)) {
+      [reader = FileReader(invoices: invoices)] in
       .list(
         files.map { bytes, blinding in
           let outline = Outline(of: bytes, in: asset, reader: reader) ?? Outline()
           var json: JSON = [
-            "type": .text(FileForm(bytes).nameExtension), "content": .base64(bytes),
+            "type": .text(FileForm.ending(of: bytes)), "content": .base64(bytes),
             "fields": outline.json,
           ]
           json["blinding"] = blinding.map { .text($0.hex) }
           return json
         })
     }
-    return WebResponse(answer)
   }
 
   fileprivate func layout(_ kind: Kind, _ call: Call) async throws -> WebResponse {
@@ -75,13 +82,12 @@ extension Desk {
     }
     let asset = kind.asset(call.key)
     let use = try await use(of: asset, call)
-    let opened = try await ledger.contents(of: asset, under: use, by: identity, timeMs: nowMs())
-    let (value, files) = (opened.value, opened.files.map(\.bytes))
-    let status = Schema.label(
-      of: kind.json(value)["value"]?["status"]?.text ?? "", in: "\(kind.message).Status")
+    let source = try await session.layoutSource(of: asset, under: use)
     do {
       let file = try await blocking { [renderer] in
-        try renderer.render(files, kind: kind.name, key: call.key, status: status, as: format)
+        try renderer.render(
+          source.files, kind: kind.name, key: call.key, status: source.status,
+          published: source.style, as: format)
       }
       return WebResponse(contentType: "application/\(format)", file)
     } catch let fault as RenderingFault {

@@ -37,7 +37,7 @@ extension Desk {
       summary: "The status that the nodes report, now and each minute of the last day. Not proven.",
       answer: .shape([
         "nowMs": .whole, "nodes": .array(.shape([:])), "history": .array(.shape([:])),
-        "projection": .shape(["position": .whole]),
+        "projection": .shape(["position": .whole, "stopped": .boolean]),
       ])
     ) { desk, _ in desk.health.withLock { $0.response } },
     Route(

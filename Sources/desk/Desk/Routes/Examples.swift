@@ -1,7 +1,7 @@
 internal import HTTPServer
 
 /// Examples for the OpenAPI document: what real desks were asked in `Tests/desk/DeskStories`, and
-/// what they answered. `YILIAN_WRITE_FIXTURES=1 scripts/test-desk` renews them.
+/// what they answered. With `YILIAN_WRITE_FIXTURES=1`, `test-desk` and `test-flows` renew them.
 enum Examples {
   /// For each operation its `key`, `request`, `answer` and `refusal`, as far as a story had them.
   static let recorded = Workbench.embedded("/examples.json").flatMap(JSON.read) ?? [:]

@@ -25,6 +25,7 @@ struct Importer: Sendable {
   let roles: [String]
   /// For what files leave out, each with its JSON Schema.
   var parameters: JSON = [:]
+  var table: RecordTable?
   let record: @Sendable (FileList, RemoteLedger, Desk, Call) async throws -> [Row]
 
   func route(of kind: Kind) -> Route {
@@ -53,7 +54,7 @@ struct Importer: Sendable {
     let records = rows.map { row in
       var json: JSON = [
         "file": "\(row.file.trimmingPrefix(folder.path + "/"))", "outcome": .text(row.outcome),
-        "notes": .texts(row.notes),
+        "notes": .texts(row.notes.map { $0.replacing(folder.path + "/", with: "") }),
       ]
       json["key"] = row.key.map(JSON.text)
       json["fault"] = row.fault.map { Problem(fault: $0).json }
@@ -71,7 +72,7 @@ struct Importer: Sendable {
 
 extension Desk {
   /// Of what a ZIP archive holds: the answer has a receipt for each record.
-  private static let most = (files: 1_024, bytes: 64 << 20)
+  fileprivate static let most = (files: 1_024, bytes: 64 << 20)
 
   /// Runs an import on the files in a request's body.
   /// - Returns: Also the proven receipts of what `work` submitted through the ledger that it got.
@@ -80,18 +81,13 @@ extension Desk {
   ) async throws -> (Value, receipts: [JSON]) {
     // A folder of its own: a package reaches what lies beside it.
     let folder = incoming.appending(path: randomBytes(16).hex)
-    let submitted = Mutex<[Digest]>([])
-    var ledger = ledger
-    ledger.submitting = { [self] (transaction, submit) async throws(LedgerClientFault) in
-      log(transaction, by: call)
-      let receipts = try await submit()
-      submitted.withLock { $0.append(transaction.id) }
-      return receipts
-    }
-    let outcome: Result<Value, any Error>
+    let outcome: Result<(Value, receipts: [JSON]), any Error>
     do {
-      let list = FileList(try await blocking { try Self.unpack(call, in: folder) })
-      outcome = .success(try await work(list, ledger, folder))
+      // The folder has only a link to the body, so that a crash leaves no patient's file there.
+      let body = try await blocking { try MemoryFile(call.body) }
+      defer { withExtendedLifetime(body) {} }
+      let list = FileList(try await blocking { try Self.unpack(call, body, in: folder) })
+      outcome = .success(try await recording(call) { try await work(list, $0, folder) })
     } catch let objection as Objection {
       // The caller knows its files by their names in the body, and need not know the desk's home.
       let reason = "\(objection)".replacing(folder.path + "/", with: "")
@@ -100,13 +96,31 @@ extension Desk {
       outcome = .failure(error)
     }
     try? await blocking { try FileManager.default.removeItem(at: folder) }
-    let value = try outcome.get()
+    return try outcome.get()
+  }
+
+  /// Runs work that may submit several transactions.
+  /// - Returns: Also the proven receipts of what `work` submitted through the ledger that it got.
+  func recording<Value>(
+    _ call: Call, _ work: (RemoteLedger) async throws -> Value
+  ) async throws -> (Value, receipts: [JSON]) {
+    let submitted = Mutex<[Digest]>([])
+    var ledger = ledger
+    ledger.submitting = { [self] (transaction, submit) async throws(LedgerClientFault) in
+      log(transaction, by: call)
+      let receipts = try await submit()
+      submitted.withLock { $0.append(transaction.id) }
+      return receipts
+    }
+    let value = try await work(ledger)
     var receipts: [JSON] = []
     for id in submitted.withLock({ $0 }) { receipts.append(try await receipt(of: id, on: ledger)) }
     return (value, receipts)
   }
 
-  private static func unpack(_ call: Call, in folder: URL) throws -> FileList.Names {
+  private static func unpack(
+    _ call: Call, _ body: MemoryFile, in folder: URL
+  ) throws -> FileList.Names {
     // Only this much of a name matters, and no path is the caller's to choose.
     let isLines =
       call.query["name"]?.text?.hasSuffix(".jsonl") ?? false
@@ -114,7 +128,7 @@ extension Desk {
     let file = folder.appending(path: isLines ? "body.jsonl" : "body")
     try FileManager.default.createDirectory(
       at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-    try Data(call.body).write(to: file)
+    try FileManager.default.createSymbolicLink(atPath: file.path, withDestinationPath: body.path)
     let list = try FileList([file.path])
     var (count, bytes) = (0, 0)
     for file in list.files {
@@ -162,6 +176,10 @@ extension Importer {
         try await RecordSubmitter<Domain>(
           ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.person,
           updates: call.flag("update")))
+      records.rowsLeft = Desk.most.files
+      // Notes on a table go with the next verdict.
+      var tableNotes: [String] = []
+      records.tableNoted = { tableNotes.append("\($1)") }
       records.judged = { file, key, verdict in
         switch verdict {
         case .recorded, .known, .other:
@@ -169,6 +187,8 @@ extension Importer {
         case .refused(let fault):
           rows.append(Row(file: file, key: key, outcome: "refused", fault: fault))
         }
+        rows[rows.count - 1].notes = tableNotes
+        tableNotes = []
       }
       // Notes follow the verdict on their record.
       records.show = { subject, note in

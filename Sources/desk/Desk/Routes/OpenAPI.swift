@@ -3,6 +3,11 @@ internal import HTTPServer
 internal import LedgerModel
 internal import SwiftProtobuf
 
+extension Desk {
+  /// The answer to `GET /v1/openapi.json`, which depends on no home.
+  package static var openAPI: [UInt8] { OpenAPI.document.encoded }
+}
+
 /// The OpenAPI 3.1 document of the routes. No schema is closed: answers may get further fields.
 enum OpenAPI {
   static let response = WebResponse(document)
@@ -44,7 +49,7 @@ enum OpenAPI {
     "responses": responses(.shape(["token": .string, "idleSeconds": .whole]), of: "logIn"),
   ]
 
-  private static var document: JSON {
+  fileprivate static var document: JSON {
     var paths: [String: JSON] = ["/v1/sessions": ["post": logIn]]
     for route in Desk.routes {
       paths[route.path, default: [:]][route.method.lowercased()] = operation(route)

@@ -46,9 +46,10 @@ struct Packets: Sendable {
 
   private static func answer(_ desk: Desk, _ call: Call) async throws -> WebResponse {
     var (answer, proofs, others): (JSON, [JSON], Set<String>) = ([:], [], [])
+    let progress = try await desk.projectionProgress()
     for packets in both {
       let (values, bundles) = try await desk.visible(
-        blocking { try packets.newest(in: desk.projection) })
+        desk.projection.reading { try packets.newest(in: $0) })
       let described = values.map { value -> JSON in
         let json = JSON(value.value[...], as: packets.message)
         others.formUnion(
@@ -64,7 +65,7 @@ struct Packets: Sendable {
     var chains = JSON(
       zip(ids, records).compactMap { id, record in record.map { (id.hex, .text($0.name)) } })
     chains[desk.ledger.genesis.chainID.hex] = .text(desk.ledger.genesis.name)
-    return WebResponse(answer + ["proofs": .list(proofs), "chains": chains])
+    return WebResponse(answer + ["proofs": .list(proofs), "chains": chains]).stating(progress)
   }
 
   private func newest(in projection: Projection) throws -> [AssetID] {

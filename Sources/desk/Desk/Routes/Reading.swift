@@ -36,15 +36,12 @@ extension Kind {
         method: "GET", path: "/v1/\(name)", name: "\(name)Search",
         summary:
           "Searches by facts, the newest change first. Each hit is proven; some may be missing.",
-        parameters: filters, answer: .shape(many + ["cursor": ["type": ["string", "null"]]])
+        parameters: filters,
+        answer: .shape(
+          many + ["cursor": ["type": ["string", "null"]], "projection": ProjectionProgress.schema]
+            + (hasComparison ? ["pairs": Self.pairsSchema] : [:]))
       ) { try await $0.search(self, $1) },
-      Route(
-        method: "GET", path: "/v1/exports/\(name)", name: "\(name)Export",
-        summary: "The same search as CSV. The header `Yilian-Cursor` names the next page.",
-        parameters: filters
-      ) { desk, call in
-        try await desk.readers.use(by: call.user) { try await desk.export(self, call) }
-      },
+      exportRoute(filters: filters),
       Route(
         method: "GET", path: "/v1/\(name)/{key}", name: "\(name)Show",
         summary: "The record, proven. A 404 has the proof of its absence.", answer: .shape(proven)
@@ -117,44 +114,21 @@ extension Desk {
 
   fileprivate func search(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let found = try await find(kind, call, limit: Int(call.number("limit", in: 1...1_000) ?? 50))
-    return WebResponse([
+    let answer: JSON = [
       "records": .list(found.records.map(kind.json)), "complete": false,
       "proofs": .list(found.bundles.map { proof($0, for: call) }),
-      "cursor": found.cursor.map(JSON.text) ?? .null,
-    ])
+      "cursor": found.cursor.map(JSON.text) ?? .null, "projection": found.progress.json,
+    ]
+    return WebResponse(answer + (kind.hasComparison ? ["pairs": found.records.pairs] : [:]))
+      .stating(found.progress)
   }
 
-  fileprivate func export(_ kind: Kind, _ call: Call) async throws -> WebResponse {
-    let found = try await find(
-      kind, call, limit: Int(call.number("limit", in: 1...10_000) ?? 10_000))
-    logger.info(
-      "exports",
-      metadata: [
-        "operator": "\(call.user.name)", "kind": "\(kind.name)",
-        "records": "\(found.records.count)",
-      ])
-    let file = try await blocking {
-      let names = kind.columns.map(\.name)
-      let rows = found.records.map(kind.row).map { row in
-        [row.key]
-          + names.map { name in
-            switch row.values[name] {
-            case .text(let text): text
-            case .integer(let number): "\(number)"
-            case nil: ""
-            }
-          }
-      }
-      return CSV.file([["key"] + names] + rows)
-    }
-    var response = WebResponse(contentType: "text/csv;charset=utf-8", file)
-    response.headers["yilian-cursor"] = found.cursor
-    return response
-  }
-
-  private func find(
+  func find(
     _ kind: Kind, _ call: Call, limit: Int
-  ) async throws -> (records: [ProvenValue], bundles: [WireProofBundle], cursor: String?) {
+  ) async throws -> (
+    records: [ProvenValue], bundles: [WireProofBundle], cursor: String?,
+    progress: ProjectionProgress
+  ) {
     let (filters, text) = (try kind.filters(of: call), call.query["text"])
     let cursor = try call.number("cursor").map { UInt64($0) }
     if text != nil {
@@ -168,14 +142,19 @@ extension Desk {
     let wanted = try kind.comparison(of: call)
     let standing = try await ledger.standing()
     if standing.settings.safeguards.contains(.listing), let asset = kind.asset(namedIn: call) {
+      // The ledger answers this itself.
+      let size = ledger.provenLogSize
       let (values, bundles) = try await visible([asset])
       let records = values.filter { filters.allSatisfy(kind.row($0).passes) }
-      return (records.filter { wanted == nil || $0.comparison == wanted }, bundles, nil)
+      return (
+        records.filter { wanted == nil || $0.comparison == wanted }, bundles, nil,
+        ProjectionProgress(position: size, logSize: size)
+      )
     }
     let most = wanted == nil ? limit : Self.comparedMax
-    var hits = try await blocking { [projection] in
-      try projection.search(
-        kind.name, filters: filters, text: text?.text, before: cursor, limit: most)
+    let progress = try await projectionProgress(withTextsOf: text == nil ? nil : kind.name)
+    var hits = try await projection.reading {
+      try $0.search(kind.name, filters: filters, text: text?.text, before: cursor, limit: most)
     }
     var next = hits.count == most ? hits.last?.position : nil
     if let wanted {
@@ -197,7 +176,7 @@ extension Desk {
         hits: values.filter { !readableContents(of: $0).isEmpty }.map(\.asset),
         because: AuthorisationReason("search", by: call.user.name), by: identity, timeMs: nowMs())
     }
-    return (records, bundles, next.map { "\($0)" })
+    return (records, bundles, next.map { "\($0)" }, progress)
   }
 
   /// The projection has no column for a comparison, so the proven values decide.
@@ -219,18 +198,25 @@ extension Desk {
     if list.isOfPersons {
       logger.info("reads a person's list", metadata: ["operator": "\(call.user.name)"])
     }
-    let answer = try await ledger.trail(
-      of: AssetID(namespace: list.namespace, key: call.key), most: Self.eventsMax)
-    guard answer.fact?.earlierPosition == nil else {
-      throw Problem.invalid(
-        "key", .text(call.key),
-        remedy: "this list is too long for one answer: use 'yilian KIND list'")
+    let parts = try await self.parts(of: AssetID(namespace: list.namespace, key: call.key))
+    var (totals, events, trails) = (RecordTotals(), [AssetEvent](), [WireProofBundle]())
+    for part in parts {
+      let answer = try await ledger.trail(of: part, most: Self.eventsMax)
+      events += answer.fact?.events ?? []
+      guard answer.fact?.earlierPosition == nil, events.count <= Self.eventsMax else {
+        throw Problem.invalid(
+          "key", .text(call.key),
+          remedy: "this list is too long for one answer: use 'yilian KIND list'")
+      }
+      // Only lists without sums have several parts.
+      let own = try RecordTotals(strict: answer.fact?.current.value ?? [], limit: Limits.valueBytes)
+      totals.records += own.records
+      totals.fen = own.fen
+      trails.append(answer.bundle)
     }
-    let totals = try RecordTotals(
-      strict: answer.fact?.current.value ?? [], limit: Limits.valueBytes)
     // Each change of its sums lists a record again.
     var known: Set<String> = []
-    let names = try (answer.fact?.events ?? []).map {
+    let names = try events.map {
       try RecordListed(strict: $0.details, limit: Limits.valueBytes).record
     }.filter { known.insert($0).inserted }
     let (values, bundles) = try await visible(names.map(kind.asset))
@@ -243,7 +229,7 @@ extension Desk {
       "records": .list(records.map(kind.json)), "complete": .flag(values.count == names.count),
       "inForce": .number(totals.records),
       "sums": JSON(zip(list.sums, totals.fen + list.sums.map { _ in 0 }).map { ($0, .number($1)) }),
-      "proofs": .list(([answer.bundle] + bundles).map { proof($0, for: call) }),
+      "proofs": .list((trails + bundles).map { proof($0, for: call) }),
     ])
   }
 
@@ -343,7 +329,7 @@ extension AssetKind {
 extension AssetEvent {
   static let schema = JSON.shape([
     "sequence": .whole, "operation": .string, "actor": .string, "height": .whole, "timeMs": .whole,
-    "transaction": .string,
+    "transaction": .string, "outcome": .string,
   ])
 
   /// Whether its details have the purpose of an access.
@@ -353,6 +339,6 @@ extension AssetEvent {
     [
       "sequence": .number(sequence), "operation": .text(operation), "actor": .text(actor),
       "height": .number(height), "timeMs": .number(timeMs), "transaction": .text(transactionID.hex),
-    ]
+    ] + (bankOutcome.map { ["outcome": .text($0)] } ?? [:])
   }
 }

@@ -3,11 +3,12 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
+internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 internal import Workflows
 
-// Joint decisions. The desk votes only if it was given a governor's key.
+// Joint decisions. The desk proposes and votes only if it was given a governor's key.
 extension Desk {
   static let voteRoutes = [
     Route(
@@ -28,7 +29,17 @@ extension Desk {
       roles: [["governor"]], body: .fields(["approve": .boolean, "opinion": .string]),
       answer: .shape(receiptFields + ["already": .boolean])
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.vote(call) } },
+    Route(
+      method: "POST", path: "/v1/proposals/{key}", name: "propose",
+      summary: "Proposes changes, in the JSON of `yilian governance propose --changes`.",
+      roles: [["governor"]],
+      body: .fields(["changes": .array(.shape([:])), "reason": .string, "hours": .whole]),
+      answer: .shape(receiptFields + ["already": .boolean]), once: .answer
+    ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.propose(call) } },
   ]
+
+  /// A week, as on the command line.
+  private static let votingHours: Int = 168
 
   /// Whether the desk has a key that votes.
   func votes(as member: Member) -> Bool {
@@ -71,6 +82,27 @@ extension Desk {
     ) { identity }
     let voter = Session(ledger, as: try await governor(), clock: clock)
     return try await answer(call, submitting: voter.sign(plan), as: voter.identity)
+  }
+
+  private func propose(_ call: Call) async throws -> WebResponse {
+    let given = (["changes": call.fields["changes"] ?? .null] as JSON).encoded
+    guard let changes = try? WirePropose(jsonUTF8Bytes: given).changes else {
+      throw Problem.invalid("changes", "", remedy: "\(WirePropose.fault(ofJSON: given))")
+    }
+    guard !changes.isEmpty else {
+      throw Problem.invalid("changes", "", remedy: "give a list of at least one change")
+    }
+    guard case .integer(let hours) = call.fields["hours"] ?? .number(Self.votingHours), hours > 0
+    else {
+      throw Problem.invalid(
+        "hours", call.fields["hours"] ?? "", remedy: "give a whole number above 0")
+    }
+    let reason = try call.text("reason")
+    let proposer = Session(ledger, as: try await governor(), clock: clock)
+    let plan = try await session.propose(
+      call.key, changes, because: reason, hours: UInt64(hours), onStandstill: .refuse
+    ) { _ in }
+    return try await answer(call, submitting: proposer.sign(plan), as: proposer.identity)
   }
 
   /// Opened for each vote: the key may be on a medium that is there only then.

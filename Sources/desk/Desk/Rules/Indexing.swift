@@ -29,32 +29,49 @@ extension Desk {
   /// Their positions are in the projection, so a rebuild brings the texts back too.
   func indexing(_ rules: Rules) -> [Follower] {
     Kind.all.filter { rules.index.contains($0.name) }.map { kind in
-      Follower(name: "index-\(kind.name)", namespaces: [kind.assets.namespace]) { [self] in
-        try await blocking { try self.projection.textPosition(kind.name) }
-      } handle: { [self] events, next in
+      let name = Self.projector(ofTexts: kind.name)
+      return Follower(name: name, namespaces: [kind.assets.namespace]) { [self] in
+        try await storedPlace(ofTexts: kind.name)
+      } rewind: { [projection] _ in
+        try await projection.writing { try $0.deleteTexts(kind.name) }
+        return LogPlace()
+      } handle: { [self] events, stride in
+        var versions: [String: String] = [:]
         var rest = try await outdatedTexts(among: events.withoutOpenings.assets)[...]
         while !rest.isEmpty {
           let texts = Array(rest.prefix(Self.openedAtOnce))
           rest = rest.dropFirst(texts.count)
-          do { try await index(texts) } catch let fault as LedgerClientFault where fault.isOfOneJob
-          {
+          do {
+            try await index(texts)
+            for text in texts { versions[text.asset.key] = text.version }
+          } catch let fault as LedgerClientFault where fault.isOfOneJob {
             for text in texts { try await follow(Job(.index, [text.asset])) }
           }
+          followers.update(name) { $0.behindSince = nil }
         }
-        try await blocking { try self.projection.setTextPosition(kind.name, to: next) }
+        let place = try await stride.place(knowing: events.isEmpty ? 0 : ledger.provenLogSize)
+        try await projection.writing { [versions] in
+          try $0.setTextPosition(
+            kind.name, from: stride.start.position, to: stride.next, history: place.history,
+            after: versions)
+        }
+        return place
       }
     }
   }
 
   /// Texts lie unsealed, so none stays that the rules no longer ask for.
   func deleteTexts(except kinds: [String]) async {
-    do {
-      try await blocking { [projection] in
-        for kind in Rules.indexable where !kinds.contains(kind) { try projection.deleteTexts(kind) }
+    repeat {
+      do {
+        return try await projection.writing {
+          for kind in Rules.indexable where !kinds.contains(kind) { try $0.deleteTexts(kind) }
+        }
+      } catch {
+        guard !Task.isCancelled else { return }
+        logger.error("deleting texts failed", metadata: ["reason": "\(error)"])
       }
-    } catch {
-      logger.error("deleting texts failed", metadata: ["reason": "\(error)"])
-    }
+    } while (try? await Task.sleep(for: .seconds(30))) != nil
   }
 
   /// What the member can open of a record by its own right, the main content first.
@@ -71,9 +88,7 @@ extension Desk {
       wanted[value.asset] = readableContents(of: value).map(\.content.attachment.octets.hex)
         .joined()
     }
-    let kept = try await blocking {
-      try self.projection.textVersions(kind, keys: assets.map(\.key))
-    }
+    let kept = try await projection.reading { try $0.textVersions(kind, keys: assets.map(\.key)) }
     return assets.map { (kind: kind, asset: $0, version: wanted[$0] ?? "") }
       .filter { $0.version != kept[$0.asset.key] ?? "" }
   }
@@ -86,10 +101,11 @@ extension Desk {
       if let use, !version.isEmpty {
         files = try await ledger.files(of: asset, under: use, by: identity, timeMs: nowMs())
       }
-      try await blocking { [self, files] in
-        try projection.index(
-          text: files.flatMap(words).joined(separator: "\n"), table: kind, key: asset.key,
-          version: version)
+      let text = try await parsing(files) { [self, files] in
+        files.flatMap(words).joined(separator: "\n")
+      }
+      try await projection.writing {
+        try $0.index(text: text, table: kind, key: asset.key, version: version)
       }
     }
   }

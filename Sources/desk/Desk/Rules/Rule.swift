@@ -26,7 +26,7 @@ struct Job: Codable, Hashable, Sendable {
 
 /// Work that the desk does for its member. What it may not or cannot do waits for a person.
 struct Rule: Sendable {
-  static let all = [adopt, index] + ofDomains
+  static let all = [adopt, index] + ofDomains + Flow.all.flatMap(\.rules)
 
   /// Its field in `rules`.
   let name: String
@@ -39,8 +39,11 @@ struct Rule: Sendable {
   /// Whether a job still needs doing.
   let isDue: @Sendable (Desk, Job) async throws -> Bool
   let perform: @Sendable (Desk, Job) async throws -> Void
-  /// Tells the member who waits for a job that it is declined; `nil` if nobody waits.
+  /// Tells the member who waits for a job that it is declined; `nil` if nobody waits. It throws if
+  /// the job must stay on the list.
   var decline: (@Sendable (Desk, Job) async throws -> Void)?
+  /// Takes the place of `perform` when a person asks for another try.
+  var insist: (@Sendable (Desk, Job) async throws -> Void)?
 
   static func of(_ job: Job) -> Rule? { all.first { $0.name == job.rule } }
 }
@@ -50,18 +53,18 @@ extension Desk {
   /// and holds up no other.
   /// - Throws: What is no fault of this job, such as a node that does not answer.
   func follow(_ job: Job) async throws {
-    guard let rule = Rule.of(job), try await isDue(job, by: rule) else {
-      return try await todos.remove(job)
-    }
+    guard let rule = Rule.of(job) else { return try await todos.remove(job) }
     var problem: Problem?
-    if rule.isAutomatic(rules.current) {
-      do {
+    do {
+      guard try await isDue(job, by: rule) else { return try await todos.remove(job) }
+      if rule.isAutomatic(rules.current) {
         try await rule.perform(self, job)
         logger.info("followed a rule", metadata: ["rule": "\(job.rule)", "for": "\(job.records)"])
         return try await todos.remove(job)
-      } catch let fault as LedgerClientFault where fault.isOfOneJob {
-        problem = Problem(fault: fault)
       }
+    } catch {
+      guard let cause = Problem(ofOneJob: error) else { throw error }
+      problem = cause
     }
     if let decline = rule.decline, todos.exceedsShare(job) { return try await decline(self, job) }
     guard try await !todos.add(job, problem) else { return }
@@ -79,15 +82,27 @@ extension Desk {
   }
 
   /// Retries what failed, and drops what was done elsewhere or is too late.
-  func reviewTodos() async {
-    for job in todos.takeReviews() {
-      guard let rule = Rule.of(job) else { continue }
+  func reviewTodos(of rule: Rule) async {
+    for job in todos.takeReviews(of: rule) {
       // After a failure here the job has its next review.
       if rule.retries {
         try? await follow(job)
       } else if (try? await isDue(job, by: rule)) == false {
         try? await todos.remove(job)
       }
+    }
+  }
+}
+
+extension Problem {
+  /// - Returns: `nil` if the error would meet other jobs too, or passes by itself.
+  fileprivate init?(ofOneJob error: any Error) {
+    if let fault = error as? LedgerClientFault {
+      guard fault.isOfOneJob else { return nil }
+      self.init(fault: fault)
+    } else {
+      guard let problem = Problem(error), problem.retryAfter == nil else { return nil }
+      self = problem
     }
   }
 }

@@ -6,6 +6,7 @@ internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
 internal import Synchronization
+internal import Workflows
 
 typealias Rules = DeskConfiguration.Rules
 
@@ -15,7 +16,7 @@ final class Rulebook: Sendable {
   private let rules: Mutex<Rules>
   /// Held while the file is written, so that nobody who only reads waits for the disk.
   private let writing = Mutex(())
-  private let signal = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+  private let changes: Atomic<Int> = Atomic(0)
 
   init(_ rules: Rules, home: URL) {
     self.rules = Mutex(rules)
@@ -24,8 +25,8 @@ final class Rulebook: Sendable {
 
   var current: Rules { rules.withLock { $0 } }
 
-  /// Yields after changes, for one reader.
-  var changes: AsyncStream<Void> { signal.stream }
+  /// Rises with each change.
+  var revision: Int { changes.load(ordering: .acquiring) }
 
   /// Replaces the rules that `fields` names. Blocks.
   func change(_ fields: JSON) throws {
@@ -37,7 +38,7 @@ final class Rulebook: Sendable {
       try configuration.write(home: home)
       rules.withLock { $0 = changed }
     }
-    signal.continuation.yield()
+    changes.add(1, ordering: .releasing)
   }
 }
 
@@ -48,18 +49,29 @@ extension Rules {
     "feedback": [
       "type": ["object", "null"], "properties": ["channel": .string, "member": .string],
     ],
+    "flows": .array(.choice(Flow.all.map(\.name))),
+    "partners": .shape(
+      .object(
+        Dictionary(
+          uniqueKeysWithValues: Partner.allCases.map {
+            ($0.rawValue, JSON.shape(["channel": .string, "member": .string]))
+          }))),
   ]
 
   static let adoptable = Kind.all.filter { $0.contract.method("adopt") != nil }.map(\.name)
   static let indexable = Kind.all.filter(\.assets.hasContents).map(\.name)
 
   var json: JSON {
-    ["feedback": .null] + ((try? JSONEncoder().encode(self)).flatMap(JSON.read) ?? [:])
+    ["feedback": .null, "flows": .list([]), "partners": .object([:])]
+      + ((try? JSONEncoder().encode(self)).flatMap(JSON.read) ?? [:])
   }
 
   func check() throws(Problem) {
+    let named = (partners ?? [:]).keys.filter { !$0.hasPrefix(Self.linkPrefix) }.sorted()
     for (field, names, known) in [
       ("adopt", adopt, Self.adoptable), ("index", index, Self.indexable),
+      ("flows", flows ?? [], Flow.all.map(\.name)),
+      ("partners", named, Partner.allCases.map(\.rawValue) + ["\(Self.linkPrefix)NAME"]),
     ] where !names.allSatisfy(known.contains) {
       throw .invalid(field, .texts(names), oneOf: known)
     }
@@ -109,7 +121,13 @@ extension Desk {
       try Problem.check(name: feedback.member, of: "feedback.member")
       _ = try await ledger.way(over: feedback.channel)
     }
-    try await blocking { try self.rules.change(fields) }
+    if fields["partners"] != nil {
+      for (name, partner) in (wanted.partners ?? [:]).sorted(by: { $0.key < $1.key }) {
+        try Problem.check(name: partner.member, of: "partners.\(name).member")
+        _ = try await ledger.way(over: partner.channel)
+      }
+    }
+    try await blocking(on: .home) { try self.rules.change(fields) }
     logger.notice(
       "rules changed",
       metadata: [
@@ -120,16 +138,18 @@ extension Desk {
 
   /// Runs the followers that the rules ask for. After a change they all end, and resume from their
   /// positions under the new rules.
-  func followRules() async {
+  func followRules(in run: Follower.Run) async {
     while !Task.isCancelled {
+      let revision = rules.revision
       let current = rules.current
-      await deleteTexts(except: current.index)
       todos.reviewAllSoon()
       await withTaskGroup { tasks in
-        for follower in adopting(current) + indexing(current) + domainFollowers(current) {
-          tasks.addTask { await follower.run(on: self) }
+        tasks.addTask { await self.deleteTexts(except: current.index) }
+        let followers = adopting(current) + indexing(current) + domainFollowers(current)
+        for follower in followers + flowFollowers(current) {
+          tasks.addTask { await follower.run(on: self, in: run) }
         }
-        for await _ in rules.changes { break }
+        await wait { rules.revision != revision }
         tasks.cancelAll()
       }
     }

@@ -81,7 +81,7 @@ final class TodoList: Sendable {
     }
     guard known == nil || known?.failure != failure else { return true }
     let todo = Todo(job: job, sinceMs: known?.sinceMs ?? nowMs(), failure: failure)
-    try await blocking { [folder] in
+    try await blocking(on: .home) { [folder] in
       try Files.replace(key: Array(try JSONEncoder().encode(todo)), at: folder.appending(path: id))
     }
     entries.withLock { $0[id, default: Entry(todo: todo)].todo = todo }
@@ -91,16 +91,16 @@ final class TodoList: Sendable {
   func remove(_ job: Job) async throws {
     let id = job.id
     guard entries.withLock({ $0.removeValue(forKey: id) }) != nil else { return }
-    try await blocking { [folder] in
+    try await blocking(on: .home) { [folder] in
       try FileManager.default.removeItem(at: folder.appending(path: id))
     }
   }
 
   /// The jobs whose review is due. Each waits twice as long for its next one.
-  func takeReviews() -> [Job] {
+  func takeReviews(of rule: Rule) -> [Job] {
     let now = ContinuousClock.now
     return entries.withLock { entries in
-      entries.filter { $1.review <= now }.map { id, entry in
+      entries.filter { $1.review <= now && $1.todo.job.rule == rule.name }.map { id, entry in
         let pause = min(entry.pause * 2, Self.pauses.upperBound)
         entries[id] = Entry(todo: entry.todo, pause: pause, review: now + pause)
         return entry.todo.job
@@ -158,7 +158,7 @@ extension Desk {
       let shown = desk.todos.all.filter { $0.job.isShown(to: call.user) }
       return WebResponse(["todos": .list(shown.map(\.json))])
     },
-    decision("perform", "Performs a to-do entry, or retries it.") { $0.perform },
+    decision("perform", "Performs a to-do entry, or retries it.") { $0.insist ?? $0.perform },
     decision("decline", "Drops it from the list. A use is denied.") { $0.decline ?? { _, _ in } },
   ]
 

@@ -22,6 +22,8 @@ public struct ChainSettings: Hashable, Sendable {
   public var rulesVersion: UInt64
   /// The stricter rules that the chain has chosen. Version 1 has none.
   public var safeguards = Safeguards()
+  /// The services that check identities. Version 1 has none.
+  public var providers = Providers()
 
   /// What a chain has whose genesis document says nothing.
   public static let standard = ChainSettings(
@@ -61,6 +63,7 @@ public struct ChainSettings: Hashable, Sendable {
     wire.poolBytesPerMember = poolBytesPerMember
     wire.rulesVersion = rulesVersion
     safeguards.write(to: &wire)
+    providers.write(to: &wire)
     return wire
   }
 
@@ -76,6 +79,7 @@ public struct ChainSettings: Hashable, Sendable {
       next[keyPath: field] = change[keyPath: field]
     }
     try safeguards.changed(by: change).write(to: &next)
+    try providers.changed(by: change).write(to: &next)
     return try ChainSettings(next)
   }
 
@@ -101,6 +105,7 @@ public struct ChainSettings: Hashable, Sendable {
         remedy: "use \(bounds.lowerBound) to \(bounds.upperBound)")
     }
     safeguards = try Safeguards(wire)
+    providers = try Providers(wire)
   }
 
   public init(decoding bytes: [UInt8]) throws(ModelFault) {

@@ -1,5 +1,5 @@
 internal import Cryptography
-internal import Wire
+package import Wire
 
 /// What this chain and another send each other under one name.
 ///
@@ -27,7 +27,7 @@ public enum Channel {
 
   /// Checks the terms by themselves.
   /// - Throws: `ModelFault.invalid` for the first field that is not as it must be.
-  static func check(_ terms: WireChannelRecord) throws(ModelFault) {
+  package static func check(_ terms: WireChannelRecord) throws(ModelFault) {
     _ = try terms.id.checkedName(field: "channel.id")
     for (name, chain) in [
       ("local_chain", terms.localChain), ("remote_chain", terms.remoteChain),

@@ -119,7 +119,11 @@ extension WireChange {
         + (terms.leadsToPlace ? [Member.asset(terms.gateway)] : [])
     case .trustCertificate, .distrustCertificate: [TrustedCertificates.asset]
     case .setRegister(let record):
-      record.chain.isEmpty ? [] : [TrustedChain.asset(record.chain.octets)]
+      if record.namesHub {
+        [Channel.asset(record.through)]
+      } else {
+        record.chain.isEmpty ? [] : [TrustedChain.asset(record.chain.octets)]
+      }
     case .annulRecord(let name):
       AssetID(named: name).map { [Annulment.asset(of: $0)] } ?? []
     case .addValidator, .removeValidator, .replaceValidatorKey, .addObserver, .removeObserver,

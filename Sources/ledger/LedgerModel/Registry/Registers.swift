@@ -44,7 +44,7 @@ public struct Registers: Hashable, Sendable {
   }
 
   /// Replaces the register of the same prefix, or adds one.
-  mutating func set(_ record: WireRegister) {
+  package mutating func set(_ record: WireRegister) {
     let key = Self.key(record.kind, record.prefix)
     if let place = places[key] {
       records[place] = record
@@ -102,6 +102,7 @@ public struct Registers: Hashable, Sendable {
         field: "register.chain", value: record.chain.octets.prefix(40).hex,
         remedy: "leave it out: an organisation has a successor on its own chain")
     }
+    if record.namesHub { try record.checkPath() }
     if !record.place.isEmpty { try Channel.checkPlaceName(record.place, field: "register.place") }
   }
 
@@ -133,13 +134,12 @@ extension Registry {
     try checked(field, "register") { () throws(ModelFault) in
       try Registers.check(record, isOrganisation: roster.contains)
     }
-    if record.kind != Registers.organisation,
-      let known = registers.register(record.kind, for: record.prefix), known.chain != record.chain,
-      known.prefix == record.prefix || !known.prefix.isEmpty
-    {
+    if let known = registers.rival(of: record) {
       throw Refusal(.otherOrigin, field: "\(field).chain", value: "\(known.prefix) has another")
     }
-    if !record.chain.isEmpty,
+    if record.namesHub {
+      try checkHub(of: record, field)
+    } else if !record.chain.isEmpty,
       record.chain.count != Digest.byteCount
         || chains[TrustedChain.asset(record.chain.octets).key] == nil
     {

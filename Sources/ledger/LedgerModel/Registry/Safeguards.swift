@@ -51,7 +51,7 @@ public struct Safeguards: Hashable, Sendable {
     guard wire.rulesVersion > 1 || !wire.namesSafeguards else {
       throw .invalid(
         field: "settings.rules_version", value: "\(wire.rulesVersion)",
-        remedy: "safeguards need version 2 of the rules")
+        remedy: "safeguards, providers and trials need version 2 of the rules")
     }
     self = try Safeguards().changed(by: wire)
   }
@@ -117,6 +117,6 @@ public struct Safeguards: Hashable, Sendable {
 extension WireSettings {
   /// Whether it has a field that version 1 of the rules does not know.
   public var namesSafeguards: Bool {
-    !safeguards.isEmpty || !lifted.isEmpty || !custodians.isEmpty
+    !safeguards.isEmpty || !lifted.isEmpty || !custodians.isEmpty || trial || !providers.isEmpty
   }
 }

@@ -84,9 +84,9 @@ extension LocalChain {
     for (index, invoice) in invoices.enumerated() {
       outcomes.append(.later(reason: "not submitted"))
       do throws(LedgerClientFault) {
-        let (share, file) = try await timed(timeMs, on: ledger) {
+        let (share, files) = try await timed(timeMs, on: ledger) {
           (timeMs) async throws(LedgerClientFault) in
-          try await ledger.share(of: invoice, under: use, by: identity, timeMs: timeMs)
+          try await ledger.shareWithFiles(of: invoice, under: use, by: identity, timeMs: timeMs)
         }
         var packet = RemoteLedger.packet(share)
         packet.channel = channel
@@ -94,6 +94,7 @@ extension LocalChain {
         packet.timeoutMs = view.timeoutMs(wallMs: timeMs)
         packet.policy = policy
         packet.purpose = "answer to request \(view.request.request.number)"
+        let file = ledger.pack(files, into: &packet, over: way)
         prepared.append(
           (index, try ledger.prepareSend(packet, content: file, over: way, by: identity)))
       } catch {

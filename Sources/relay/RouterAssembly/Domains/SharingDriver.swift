@@ -13,6 +13,12 @@ actor SharingDriver {
     let chain: LocalChain
     /// The policy under which invoices are released.
     let policy: String
+    /// Whether each invoice that a ground covers is shared unasked.
+    var hasSubscription: Bool = false
+
+    func lanes(of forwarder: Forwarder) -> [Forwarder.Lane] {
+      forwarder.lanes + (hasSubscription ? forwarder.subscription : [])
+    }
   }
 
   private var core: SharingCore

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
+internal import LedgerClient
 internal import LedgerModel
 internal import Wording
 internal import Workflows
@@ -13,11 +14,14 @@ struct AccountCommand: ParsableCommand {
       OpenAccount.self, ImportRecords<Accounts>.self, ShowAccount.self, ShowAccountTrail.self,
       CheckIdentity.self, TagAccount.self, SetStanding.self, ConfirmStanding.self,
       EndStanding.self, MoveEnrolment.self, ShareStanding.self, CloseAccount.self,
-      ListStandings.self, AnnulRecord<Accounts>.self,
+      ListStandings.self, AnnulRecord<Accounts>.self, WriteTemplate<Accounts>.self, CheckAid.self,
+      NameAccount.self,
     ])
 }
 
-extension Accounts: ImportedDomain {}
+extension Accounts: ImportedDomain {
+  typealias Options = TableImportOptions
+}
 
 /// A command about a person. By default, the registrar of accounts acts.
 protocol RegistrarCommand: SessionCommand {}
@@ -64,11 +68,29 @@ struct OpenAccount: AsyncParsableCommand {
   var place: String
   @Option(help: "The kind of insurance (险种), such as 310.")
   var insurance = ""
+  @Option(help: "The name of the person or unit. It is sealed.")
+  var name: String?
 
   func run() async throws {
     if let note = account.owner.person?.checkDigitNote { Terminal.error(note) }
-    try await account.run(.open(region: place, insurance: insurance), done: "opened the account")
+    try await account.run(
+      .open(region: place, insurance: insurance, name: name), done: "opened the account")
   }
+}
+
+struct NameAccount: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "name", abstract: "Seals the name of an account's person or unit, or a new one.")
+
+  @Argument(help: "The name of the person or unit. It is sealed.")
+  var name: String
+  @OptionGroup var account: AccountOptions
+
+  func validate() throws {
+    guard !name.isEmpty else { throw ValidationError("NAME is empty: give the name.") }
+  }
+
+  func run() async throws { try await account.run(.name(name), done: "sealed the name") }
 }
 
 struct CloseAccount: AsyncParsableCommand {
@@ -94,6 +116,12 @@ struct ShowAccount: RegistrarCommand {
   @OptionGroup var owner: OwnerOptions
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
+  @Flag(name: .customLong("name"), help: "Also open the owner's sealed name. That is an event.")
+  var showsName = false
+
+  func validate() throws {
+    guard !json || !showsName else { throw ValidationError("Give either --json or --name.") }
+  }
 
   func run(in session: Session) async throws {
     let name = try await session.account(of: owner.value)
@@ -101,7 +129,15 @@ struct ShowAccount: RegistrarCommand {
     let outline = try Outline(record, json ? .json : .people, without: ["head"])
     if json { return try Terminal.json(outline) }
     Terminal.print("account", "\(name)")
+    if showsName {
+      let reason = AuthorisationReason("account show", by: session.identity.member)
+      let holder = try await session.profiles(of: [name], because: reason)[name]?.name
+      Terminal.print("name", holder.map { "\($0)" } ?? "none that this member can open")
+    }
     for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
+    if let account = record as? AccountState, account.hasCheck {
+      Terminal.print("checked", account.checkOrigin)
+    }
     Terminal.print("proven", ProvenState(header).words)
   }
 }
@@ -122,30 +158,6 @@ struct ShowAccountTrail: RegistrarCommand {
   }
 }
 
-/// Records what came of checking who somebody is.
-struct CheckIdentity: AsyncParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "check", abstract: "Records an identity check with its outcome (身份核验).")
-
-  @OptionGroup var account: AccountOptions
-  @Option(help: "The method: face, carrier, sms, idCard or insuranceCode.")
-  var means: String
-  @Option(help: "The result: failed, recognised or verified.")
-  var outcome: String
-  @Option(help: "The organisation that checked.")
-  var provider: String
-  @Option(name: .customLong("for"), help: "The authorisation that it is for.")
-  var purpose = ""
-
-  func run() async throws {
-    let means = try choice(means, "--means", of: AccountIdentityCheck.Means.allCases)
-    let outcome = try choice(outcome, "--outcome", of: AccountIdentityCheck.Outcome.allCases)
-    try await account.run(
-      .checkIdentity(means, outcome, provider: provider, purpose: purpose),
-      done: "recorded the check: \(self.outcome)")
-  }
-}
-
 struct TagAccount: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "tag",
@@ -161,7 +173,7 @@ struct TagAccount: AsyncParsableCommand {
 
   func validate() throws {
     guard (phone == nil) != (insuredCode == nil) else {
-      throw ValidationError("Name one with --phone or --insured-code.")
+      throw ValidationError("Give either --phone or --insured-code.")
     }
   }
 

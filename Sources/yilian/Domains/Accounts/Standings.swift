@@ -1,9 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import LedgerClient
-internal import LedgerModel
-internal import LightVerifier
-internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -19,7 +16,7 @@ struct StandingName: ParsableArguments {
   var number: String
 
   func entry() throws -> AccountChange.Entry {
-    (try choice(kind, "KIND", of: AccountStanding.Kind.allCases), number)
+    (try choice(kind.lowercased(), "KIND", of: AccountStanding.Kind.allCases), number)
   }
 }
 
@@ -30,7 +27,8 @@ struct SetStanding: AsyncParsableCommand {
       "Sets a status entry of a person or unit: an enrolment, a filing, a list entry (登记).",
     discussion: """
       Enrolments, benefits and entries of the black and the white list wait for another member: \
-      'yilian account confirm'.
+      'yilian account confirm'. Setting a benefit or list entry that is in force changes it (修改) \
+      in the same way: it holds as it was until the change is confirmed.
       """)
 
   @OptionGroup var standing: StandingName
@@ -41,7 +39,7 @@ struct SetStanding: AsyncParsableCommand {
   var from: UInt32
   @Option(help: "The last day, yyyymmdd. (default: no end)")
   var to: UInt32 = 0
-  @Option(help: "The entry's scope: an insurance, a right, a list.")
+  @Option(help: "The entry's scope: an insurance, a right, a list; a filing's region code of care.")
   var scope = ""
   @Option(help: "The institution that it is about.")
   var institution = ""
@@ -64,7 +62,7 @@ struct SetStanding: AsyncParsableCommand {
 struct ConfirmStanding: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "confirm",
-    abstract: "Confirms an entry that another member proposed (复核).")
+    abstract: "Confirms an entry or a change that another member proposed (复核).")
 
   @OptionGroup var standing: StandingName
   @OptionGroup var account: AccountOptions
@@ -113,8 +111,10 @@ struct ShareStanding: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "share",
     abstract: "Reports a status entry to another chain, such as a filing for treatment elsewhere.",
-    discussion: "Its recipient reads it with 'yilian packet open', and sets the status entry there."
-  )
+    discussion: """
+      Its recipient reads it with 'yilian packet open'. Desks with the flow 'filings' send and \
+      enter filings by themselves.
+      """)
 
   @OptionGroup var standing: StandingName
   @OptionGroup var owner: OwnerOptions
@@ -128,41 +128,5 @@ struct ShareStanding: AsyncParsableCommand {
       let (key, plan) = try await session.share(entry, of: owner.value, over: crossing.needed())
       try await perform(plan, in: session, done: "forwarded \(key)", json: json)
     }
-  }
-}
-
-/// Who is on a list of a place.
-struct ListStandings: LedgerCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "listed",
-    abstract: "Counts the entries of a region's black or white list, proven to be complete.")
-
-  @Argument(help: "The list: black or white.")
-  var list: String
-  @Argument(help: "The region code: six digits.")
-  var place: String
-  @OptionGroup var connection: ConnectionOptions
-  @Flag(help: .json) var json = false
-
-  struct Answer: Encodable {
-    var accounts: [String]
-    var proven: ProvenState
-  }
-
-  func run(on ledger: RemoteLedger) async throws {
-    let list = try choice(list, "LIST", of: ["black", "white"])
-    let asset = AssetID(namespace: AccountContract.listed, key: "\(list):\(place)")
-    let answer = try await ledger.trail(of: asset)
-    var entries: [String: Int] = [:]
-    for event in answer.fact?.events ?? [] {
-      let account = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
-      entries[account, default: 0] += event.operation == "list" ? 1 : -1
-    }
-    // A person with two entries stays on the list when one ends.
-    let accounts = entries.filter { $0.value > 0 }.keys.sorted()
-    let result = Answer(accounts: accounts, proven: ProvenState(answer.header))
-    if json { return try Terminal.json(result) }
-    for account in accounts { Terminal.print("\(account)") }
-    Terminal.print("accounts on the list: \(accounts.count), complete, \(result.proven.words)")
   }
 }

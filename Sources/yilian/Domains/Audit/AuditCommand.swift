@@ -140,12 +140,15 @@ struct VerifyAudit: ParsableCommand {
 
 /// How findings are shown.
 struct AuditOutput: ParsableArguments {
-  @Option(help: "Also write the report here: as PDF if the name ends with .pdf, else as Markdown.")
+  @Option(help: "Also write the report here: FILE.pdf, FILE.xlsx, or else as Markdown.")
   var report: String?
   @Flag(help: .json) var json = false
 
   func show(_ view: AuditView) throws {
-    if let report { try view.report.write(to: report, isSecret: true) }
+    if let report {
+      let written = URL(filePath: report).namesWorkbook ? view.longReport : view.report
+      try written.write(to: report, isSecret: true)
+    }
     if json { try Terminal.json(view) } else { view.report.show() }
   }
 }

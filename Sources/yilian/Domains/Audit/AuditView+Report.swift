@@ -4,8 +4,15 @@ internal import Workflows
 extension AuditView {
   /// Entries that a report lists, and characters of each reason: they fit the pages of a PDF file.
   private static let (entriesMax, reasonMax) = (1_000, 200)
+  /// Entries that a workbook lists: with the longest reasons they fit its limit.
+  private static let workbookEntriesMax: Int = 40_000
 
-  var report: Report {
+  var report: Report { report(listing: Self.entriesMax) }
+
+  /// The report with the longer time line that a workbook holds.
+  var longReport: Report { report(listing: Self.workbookEntriesMax) }
+
+  private func report(listing most: Int) -> Report {
     var sections = [
       Report.Section(heading: "Export", rows: facts),
       Report.Section(heading: "Scope", rows: question),
@@ -32,7 +39,7 @@ extension AuditView {
       table(
         heading: "Records by kind", of: kinds, firstHead: "KIND",
         [.read, .export, .access, .change]),
-      timeLine, Report.Section(heading: "Limits of this proof", sentences: caveats),
+      timeLine(listing: most), Report.Section(heading: "Limits of this proof", sentences: caveats),
     ]
     return Report(
       heading: incident == nil ? "Audit report" : "Incident report",
@@ -72,11 +79,13 @@ extension AuditView {
     let rows = tallies.map { tally -> [Words] in
       ["\(tally.name)"] + actions.map { "\(tally.counts[$0.rawValue] ?? 0)" }
     }
-    return Report.Section(heading: heading, heads: [firstHead] + actions.map(\.words), rows: rows)
+    return Report.Section(
+      heading: heading, heads: [firstHead] + actions.map(\.words), rows: rows,
+      figures: 1..<actions.count + 1)
   }
 
-  private var timeLine: Report.Section {
-    let rows = entries.prefix(Self.entriesMax).map { line -> [Words] in
+  private func timeLine(listing most: Int) -> Report.Section {
+    let rows = entries.prefix(most).map { line -> [Words] in
       let who = line.operator.map { "\(line.member) (\($0))" } ?? line.member
       let stated = line.reason ?? ""
       let cut = stated.unicodeScalars.count > Self.reasonMax

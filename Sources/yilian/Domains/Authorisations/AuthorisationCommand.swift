@@ -85,6 +85,7 @@ struct ShowAuthorisation: LedgerCommand {
     let outline = try Outline(state, json ? .json : .people)
     if json { return try Terminal.json(outline) }
     for line in OutlineText.lines(outline, indent: 0) { Terminal.print("\(line)") }
+    if let origin = state.checkOrigin { Terminal.print("checked", origin) }
     Terminal.print("proven", ProvenState(header).words)
   }
 }
@@ -126,14 +127,14 @@ struct ListAuthorisations: RegistrarCommand {
         Dictionary(uniqueKeysWithValues: consents.map { ($0, try Outline($1, .json)) }))
     }
     var rows: [[Words]] = [
-      ["AUTHORISATION", "STATUS", "ORGANISATION", "PURPOSE", "USES", "UNTIL"]
+      ["AUTHORISATION", "STATUS", "ORGANISATION", "PURPOSE", "USES", "UNTIL", "CHECKED"]
     ]
     for (number, state) in consents {
       rows.append([
         "\(number)",
         "\(Schema.inWords("\(state.status)", of: AuthorisationState.protoMessageName))",
         "\(state.facts.grantee)", "\(state.facts.purpose)",
-        "\(state.used)", "\(isoTime(state.facts.expiresMs))",
+        "\(state.used)", "\(isoTime(state.facts.expiresMs))", state.checkOrigin ?? "-",
       ])
     }
     Terminal.print(table: rows)

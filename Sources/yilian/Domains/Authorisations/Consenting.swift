@@ -127,7 +127,11 @@ struct AcceptAuthorisation: RegistrarCommand {
 struct GrantAuthorisation: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "grant",
-    abstract: "Registers a verified identity check and a consent without a request (授权).")
+    abstract: "Registers a verified identity check and a consent without a request (授权).",
+    discussion: """
+      With --name a provider checks the person, as in 'yilian account check'. With --provider the \
+      check is your own word, at the counter.
+      """)
 
   @OptionGroup var owner: OwnerOptions
   @Option(help: "The organisation that may read (授权单位).")
@@ -136,12 +140,21 @@ struct GrantAuthorisation: AsyncParsableCommand {
   @OptionGroup var naming: NamingOption
   @Option(help: "The method: face, carrier, sms, idCard or insuranceCode.")
   var means: String
-  @Option(help: "The organisation that checked.")
-  var provider: String
+  @Option(help: "At the counter, the organisation that checked.")
+  var provider: String?
+  @OptionGroup var service: ProviderOptions
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
 
+  func validate() throws {
+    guard (provider == nil) == service.isGiven else {
+      throw ValidationError(
+        "Give either --name for a provider's check, or --provider for a check at the counter.")
+    }
+  }
+
   func run() async throws {
+    guard let provider else { return try await askProvider() }
     let means = try choice(means, "--means", of: AccountIdentityCheck.Means.allCases)
     try await connection.act(as: Accounts.recorder) { session in
       let number = randomBytes(16).hex
@@ -150,6 +163,21 @@ struct GrantAuthorisation: AsyncParsableCommand {
           number, scope.facts(), of: owner.value, to: grantee, naming: $0, checkedBy: means,
           provider: provider)
       }
+      try await begin(number, plan, in: session, done: "granted \(number)", json: json)
+    }
+  }
+
+  private func askProvider() async throws {
+    let evidence = try service.evidence(by: means, of: owner)
+    try await connection.act(as: Accounts.recorder) { session in
+      let number = randomBytes(16).hex
+      let (plan, outcome) = try await service.use(connection, session) { provider in
+        try await naming.explained {
+          try await session.grantConsent(
+            number, scope.facts(), to: grantee, naming: $0, on: evidence, at: provider)
+        }
+      }
+      Terminal.error("recorded the check: verified \(outcome.signed.origin), proven")
       try await begin(number, plan, in: session, done: "granted \(number)", json: json)
     }
   }

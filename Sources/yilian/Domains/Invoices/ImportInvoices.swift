@@ -30,7 +30,7 @@ struct ImportInvoices: AsyncParsableCommand {
   @Option(help: "Certificates that lead from signers to those that the chain trusts: PEM or DER.")
   var certificate: [String] = []
 
-  @Option(help: "Write a line for each refused file here, as CSV for a spreadsheet.")
+  @Option(help: "Write a line for each refused file here: FILE.xlsx, or else as CSV.")
   var report: String?
 
   @Flag(help: .json) var json = false
@@ -70,7 +70,7 @@ struct ImportInvoices: AsyncParsableCommand {
   }
 
   private func finish(_ rows: [ImportRow], saysSubjects: Bool) throws {
-    if let report { try Files.write(ImportRow.report(rows), to: URL(filePath: report)) }
+    if let report { try ImportRow.writeReport(rows, to: URL(filePath: report)) }
     if json { try Terminal.json(rows) }
     let summary = ImportRow.summary(rows)
     json ? Terminal.error(summary) : Terminal.print(summary)

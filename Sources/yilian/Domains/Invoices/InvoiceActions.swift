@@ -134,11 +134,16 @@ struct AuthoriseInvoice: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The member who may read.")
   var grantee: String
+  @OptionGroup var crossing: CrossingOptions
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await options.run(connection, done: "\(grantee) may read \(invoice.text)") {
-      try await $0.addReader(grantee, to: invoice.asset)
+    try await connection.act { session in
+      try await options.run(
+        session.addReader(grantee, to: invoice.asset), in: session,
+        done: "\(grantee) may read \(invoice.text)", telling: "invoice.authorise",
+        over: crossing.value
+      ) { try await session.tellGrants(of: grantee, for: invoice.asset, over: $0) }
     }
   }
 }
@@ -150,11 +155,16 @@ struct RevokeInvoice: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The member who may no longer read.")
   var grantee: String
+  @OptionGroup var crossing: CrossingOptions
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await options.run(connection, done: "\(grantee) may no longer read \(invoice.text)") {
-      $0.removeReader(grantee, from: invoice.asset)
+    try await connection.act { session in
+      try await options.run(
+        session.removeReader(grantee, from: invoice.asset), in: session,
+        done: "\(grantee) may no longer read \(invoice.text)", telling: "invoice.revoke",
+        over: crossing.value
+      ) { try await session.tellGrants(of: grantee, for: invoice.asset, over: $0) }
     }
   }
 }

@@ -10,11 +10,11 @@ struct InvoiceCommand: ParsableCommand {
     commandName: "invoice", abstract: "Records, shows, proves and uses e-invoices.",
     subcommands: [
       ImportInvoices.self, ShowInvoice.self, ListInvoices.self, InvoiceTrail.self,
-      AuthenticateInvoice.self, VoucherForInvoice.self,
+      AuthenticateInvoice.self, VoucherForInvoice.self, WriteInvoiceLayout.self,
       LockInvoice.self, UnlockInvoice.self, PostInvoice.self, UnpostInvoice.self,
       ReportPayment.self, CheckInvoice.self, CompareInvoices.self, TransferPostings.self,
       PrintInvoice.self, ExchangePaper.self, AnnulInvoice.self, AuthoriseInvoice.self,
-      RevokeInvoice.self, AttributeInvoice.self,
+      RevokeInvoice.self, AttributeInvoice.self, ConfirmPayer.self,
       ShareInvoices.self, RefuseInvoice.self, RequestInvoices.self, DialectCommand.self,
     ])
 }

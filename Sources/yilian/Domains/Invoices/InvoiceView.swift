@@ -60,6 +60,8 @@ struct InvoiceView: Encodable {
   var proven: ProvenState
   /// The packet in which another chain shared it.
   var origin: String?
+  /// For a copy that came through a hub: the chain ids of its origin and of the hub.
+  var path: [String]?
   /// What its origin told last, for an invoice of another chain.
   var postedAtOriginYuan: String?
   var lockedAtOriginUntil: String?
@@ -94,6 +96,9 @@ struct InvoiceView: Encodable {
       differs = state.link.labels
       isSettlementEnded = state.link.ended
       if !state.link.accepted.isEmpty { accepted = SettlementFacts.labels(of: state.link.accepted) }
+    } else if state.hasCopyLink {
+      settlement = state.copyLink.settlement
+      differs = state.copyLink.labels
     }
     postings = state.postings.map { posting in
       let payment = posting.payment
@@ -109,6 +114,9 @@ struct InvoiceView: Encodable {
     readers = state.head.readers.map { $0.member + Self.foreign($0.chain.octets) }
     if state.head.hasOrigin {
       origin = "\(state.head.origin.channel):\(state.head.origin.sequence)"
+      if !state.head.origin.through.isEmpty {
+        path = [state.head.origin.chain.octets.hex, state.head.origin.through.octets.hex]
+      }
       let use = state.use
       postedAtOriginYuan = "\(Fen(rawValue: use.postedFen))"
       if use.lockedUntilMs > header.timeMs {
@@ -133,6 +141,9 @@ struct InvoiceView: Encodable {
       ["owner", origin.map { "\(owner), shared in packet \($0)" } ?? "\(owner)"],
       ["red-flushed", redFlushed ? "yes, by \(related ?? "")" : "no"],
     ]
+    if let origin = path?.first, let hub = path?.last {
+      rows.append(["path", "from chain \(origin.prefix(8)) through the hub \(hub.prefix(8))"])
+    }
     if isRed, let related { rows.append(["reverses", "\(related)"]) }
     rows.append(["printed", prints == 0 ? "no" : "\(prints) times"])
     if let paper { rows.append(["paper", "\(paper)"]) }
@@ -198,9 +209,9 @@ struct SealedView: Encodable {
   var furtherFiles: Int
 
   /// Reads the original file that was sealed.
-  init(_ file: [UInt8], _ parser: InvoiceParser, furtherFiles: Int) throws {
+  init(_ file: [UInt8], _ parser: InvoiceParser, standard: [UInt8]?, furtherFiles: Int) throws {
     let invoice: Invoice
-    switch try parser.read(file) {
+    switch try standard.map(InvoiceParser().read) ?? parser.read(file) {
     case .invoice(let read, _): invoice = read
     case .named(let named):
       guard let bare = named.bareInvoice else {

@@ -7,7 +7,7 @@ internal import Wording
 internal import Workflows
 
 /// Lists the invoices of a person or unit, for members who have the chain's index key.
-struct ListInvoices: LedgerCommand {
+struct ListInvoices: SessionCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "Lists the invoices of a person or unit, proven to be complete.",
@@ -18,18 +18,26 @@ struct ListInvoices: LedgerCommand {
       """)
 
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The person's identity number.")
+  @Option(help: "The person's identity number, or a phone number or code that their account has.")
   var person: String?
   @Option(help: "The unit's code.")
   var unit: String?
   @Option(help: "The year in which they were issued.")
   var year: UInt32
+  @Option(help: "Only those whose comparison with a settlement is: agrees, differs or notCompared.")
+  var comparison: String?
   @Flag(help: .json) var json = false
 
   struct Answer: Encodable {
     var inForce: UInt64
     var yuan: String
     var invoices: [InvoiceView]
+    /// The blue invoices that other chains recorded and have not reversed.
+    var copies: Int
+    var copiesYuan: String
+    var pairs: ComparisonCounts
+    /// Invoices that are matched by phone, and count for nothing yet.
+    var unconfirmed: [InvoiceView]
     var proven: ProvenState?
   }
 
@@ -39,30 +47,64 @@ struct ListInvoices: LedgerCommand {
     }
   }
 
-  func run(on ledger: RemoteLedger) async throws {
-    let tags = try await ledger.blindIndexes(for: connection.identity()).map { index in
-      person.map(index.person) ?? index.unit(unit ?? "")
-    }
-    let listed = try await ledger.records(of: InvoiceContract.name, in: year, concerning: tags)
+  func run(in session: Session) async throws {
+    let wanted = try comparison.map { try choice($0, "--comparison", of: InvoiceVerdict.allCases) }
+    let tags = try await session.tags(of: person.map(AccountOwner.person) ?? .unit(unit ?? ""))
+    let listed = try await session.ledger.records(
+      of: InvoiceContract.name, in: year, concerning: tags)
     guard let header = listed.header else { return }
-    let fen = listed.totals.fen.first ?? 0
+    let all = try listed.records.map { try session.ledger.invoiceState($0.value) }
+    let shown = all.filter { wanted == nil || InvoiceVerdict($0) == wanted }
+    let copies = all.filter { $0.head.hasOrigin && $0.status == .recorded && !$0.isRed }
     let answer = Answer(
-      inForce: listed.totals.records, yuan: "\(Fen(rawValue: fen))",
-      invoices: try listed.records.map {
-        InvoiceView(try ledger.invoiceState($0.value), at: header)
-      },
-      proven: ProvenState(header))
+      inForce: listed.totals.records, yuan: "\(Fen(rawValue: listed.totals.fen.first ?? 0))",
+      invoices: shown.map { InvoiceView($0, at: header) }, copies: copies.count,
+      copiesYuan: "\(Fen(rawValue: copies.reduce(0) { $0 + $1.facts.amountFen }))",
+      pairs: ComparisonCounts(all.compactMap(InvoiceVerdict.init)),
+      unconfirmed: try await session.unconfirmedInvoices(of: tags, in: year).map {
+        InvoiceView($0, at: header)
+      }, proven: ProvenState(header))
     if json { return try Terminal.json(answer) }
-    var rows: [[Words]] = [["CODE", "NUMBER", "DATE", "YUAN", "POSTED", "REVERSED"]]
-    for invoice in answer.invoices {
+    var rows: [[Words]] = [["CODE", "NUMBER", "DATE", "YUAN", "POSTED", "REVERSED", "SETTLEMENT"]]
+    for (invoice, state) in zip(answer.invoices, shown) {
       rows.append([
         "\(invoice.code)", "\(invoice.number)", "\(invoice.issueDate)", "\(invoice.amountYuan)",
         "\(invoice.postedYuan)", invoice.redFlushed ? "yes" : "no",
+        Self.words(InvoiceVerdict(state)),
       ])
     }
     Terminal.print(table: rows)
+    showNotes(answer)
     Terminal.print(
       "\(answer.inForce) in force with \(answer.yuan) yuan: complete, proven at "
         + "\(header.stateInWords)")
+  }
+
+  private func showNotes(_ answer: Answer) {
+    for invoice in answer.unconfirmed {
+      Terminal.print(
+        """
+        \(invoice.code) \(invoice.number) with \(invoice.amountYuan) yuan is matched by phone: it \
+        counts once another member runs 'yilian invoice confirm-payer'
+        """)
+    }
+    if answer.pairs != ComparisonCounts() {
+      Terminal.print("with their settlements: \(answer.pairs.words)")
+    }
+    guard answer.copies > 0 else { return }
+    Terminal.print(
+      """
+      \(answer.copies) with \(answer.copiesYuan) yuan are in force on the chain that recorded \
+      them; the next line counts only this chain's own
+      """)
+  }
+
+  private static func words(_ verdict: InvoiceVerdict?) -> Words {
+    switch verdict {
+    case .agrees: "agrees"
+    case .differs: "differs"
+    case .notCompared: "not compared"
+    case nil: "-"
+    }
   }
 }

@@ -3,6 +3,7 @@ internal import BuiltinContracts
 internal import Documents
 internal import Foundation
 internal import LedgerClient
+internal import LightVerifier
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -25,6 +26,9 @@ struct ShowInvoice: LedgerCommand {
 
   @Option(help: "Write the original file here (with --as).")
   var original: String?
+
+  @Option(help: "Write the invoice here in the standard form: XML with the national names.")
+  var standard: String?
 
   @Option(help: "Write its further files, such as prints, to this folder (with --as).")
   var files: String?
@@ -56,15 +60,21 @@ struct ShowInvoice: LedgerCommand {
         let identity = try connection.identity()
         let use = try await ledger.open(
           [invoice.asset], because: opening.reason("invoice show", by: identity), by: identity)
-        let (sealed, file) = try await ledger.read(
-          code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
+        let main = try await ledger.mainFile(
+          of: invoice.asset, under: use, by: identity, timeMs: nowMs())
+        let (sealed, file) = (try ledger.invoiceState(main.value.value), main.original)
         if let original { try Files.write(file, to: URL(filePath: original), isSecret: true) }
+        if let standard {
+          let form = try main.standard ?? InvoiceFiles(main).invoice(readBy: parser).standardForm
+          try Files.write(form, to: URL(filePath: standard), isSecret: true)
+        }
         if let files {
           let further = try await ledger.furtherFiles(
             of: sealed, under: use, by: identity, timeMs: nowMs())
           try save(further, to: URL(filePath: files))
         }
-        view.sealed = try SealedView(file, parser, furtherFiles: sealed.head.contents.count - 1)
+        let further = sealed.head.contents.count { $0.schema != SealedContent.standardForm } - 1
+        view.sealed = try SealedView(file, parser, standard: main.standard, furtherFiles: further)
       } catch {
         refusal = error
       }

@@ -12,7 +12,8 @@ struct ClaimMonth: RecordCommand {
     discussion:
       """
       It requests the pooled fund's share, less the amounts that approved claims requested. \
-      Settlements that differ from their invoices are held back.
+      Settlements that differ from their invoices are held back. 'yilian month claim' does \
+      this for all institutions.
       """)
 
   @OptionGroup var name: RecordName<Claims>

@@ -15,11 +15,12 @@ struct GenerateBatch: AsyncParsableCommand {
       The table has a row of names: 进账单号, 受理单号, 收款人, 收款账号, 金额 and perhaps 原进账单号, or \
       payment, claims, name, account, amount, replaces. Claims that have a payee need no name and \
       account. The table is compared with the claims first, and sealed into the batch for its \
-      reviewers. Repeat the command to resume it.
+      reviewers. An order with a bank profile also needs 开户行 (bank) and 开户地 (city). Repeat the \
+      command to resume it.
       """)
 
   @OptionGroup var name: RecordName<Funds>
-  @Argument(help: "The payee table: CSV in GB18030 or UTF-8, at most 10,000 payments.")
+  @Argument(help: "The payee table: a workbook or CSV, with at most 10,000 payments.")
   var file: String
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The bank's organisation.")
@@ -30,6 +31,8 @@ struct GenerateBatch: AsyncParsableCommand {
   var summary = ""
   @Option(help: "The fund's account, which pays (付款账号). The reviewers see it.")
   var account: String?
+  @Option(help: "Refuse the table unless it makes an order with this bank profile.")
+  var profile: String?
   @Flag(help: .json) var json = false
 
   func run() async throws {
@@ -39,9 +42,10 @@ struct GenerateBatch: AsyncParsableCommand {
         "\(file) has \(bytes.count) bytes: send at most \(SealedContent.bytesMax)")
     }
     let payer = try account.map(payingAccount)
+    let profile = try profile.map(bankProfile)
+    let terms = BatchTerms(bank: bank, date: date, summary: summary, payer: payer, profile: profile)
     try await connection.act(as: Funds.recorder) { session in
-      try await session.generate(
-        batch: name.record, from: bytes, bank: bank, date: date, summary: summary, payer: payer)
+      try await session.generate(batch: name.record, from: bytes, terms)
       try await summarise(batch: name.record, on: session.ledger, json: json)
     }
   }

@@ -10,7 +10,7 @@ struct ClaimCommand: ParsableCommand {
     commandName: "claim", abstract: "Submits, assesses, reviews and shows claims (报销与应付).",
     subcommands: Claims.commands + [
       ClaimMonth.self, AssessClaimCommand.self, PostClaim.self, ApproveClaim.self,
-      FeedBackClaim.self,
+      DecideClaim.self, FeedBackClaim.self,
       StepClaims.self, NamePayee.self, NamePayees.self, ConfirmBasis.self,
     ], defaultSubcommand: StepRecord<Claims>.self)
 }
@@ -19,11 +19,12 @@ struct FundCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fund",
     abstract: "Pays approved claims in batches, from the payee table to the bank's answer (基金拨付).",
-    subcommands: Funds.commands + [
-      GenerateBatch.self, StopPayments.self, ReturnBatch.self, RevokeBatch.self, OrderBatch.self,
-      ReportResults.self, CorrectResult.self, ReconcileBatch.self, SetBudget.self,
-      OverridePayments.self, ReceiveOrder.self,
-    ], defaultSubcommand: StepRecord<Funds>.self)
+    subcommands: Funds.commands.map { $0 == ShowRecordTrail<Funds>.self ? ShowBatchTrail.self : $0 }
+      + [
+        GenerateBatch.self, StopPayments.self, ReturnBatch.self, RevokeBatch.self, OrderBatch.self,
+        ReportResults.self, CorrectResult.self, ReconcileBatch.self, SetBudget.self,
+        OverridePayments.self, ReceiveOrder.self, PickClaims.self, ForwardBatch.self,
+      ], defaultSubcommand: StepRecord<Funds>.self)
 }
 
 struct PaymentCommand: ParsableCommand {
@@ -44,7 +45,8 @@ struct StatementCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "statement",
     abstract: "Issues and answers statements (对账单), and checks that a month's sums agree.",
-    subcommands: Statements.commands + [CheckStatements.self],
+    discussion: "'yilian statement issue --help' has examples, also as lines for 'import'.",
+    subcommands: Statements.commands + [CheckStatements.self, IssueStatement.self, IssueGap.self],
     defaultSubcommand: StepRecord<Statements>.self)
 }
 
@@ -91,6 +93,8 @@ func summarise(batch name: String, on ledger: RemoteLedger, json: Bool) async th
   Terminal.print("\(name) is \(batch.statusInWords), proven at \(header.stateInWords)")
 }
 
-extension Claims: ImportedDomain {}
+extension Claims: ImportedDomain {
+  typealias Options = TableImportOptions
+}
 extension Funds: ImportedDomain {}
 extension Statements: ImportedDomain {}

@@ -60,7 +60,9 @@ struct NamePayees: AsyncParsableCommand {
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    let entries = try PayeeEntry.all(in: Files.read(URL(filePath: file)), region: place)
+    let entries = try PayeeEntry.all(in: Files.read(URL(filePath: file)), region: place) {
+      Terminal.error("note: \($0)")
+    }
     var (entered, confirmed, refused) = (0, 0, 0)
     try await connection.act(as: Claims.recorder) { session in
       let outcomes = try await session.namePayees(entries, why.value, replaces: replace)

@@ -11,7 +11,9 @@ struct OrderBatch: AsyncParsableCommand {
     commandName: "order", abstract: "Orders an approved batch (下达) and writes the bank's file.",
     discussion: """
       The bank's members may read the payee table from then on. With --channel the file is sent as \
-      'payment.order'. Until the bank answers, repeating the command writes the same file again.
+      'payment.order'. Until the bank answers, repeating the command writes the same file again; \
+      with a profile for icbc, its time differs. Without --profile the file lacks the bank's fixed \
+      elements and the payees' banks.
       """)
 
   @OptionGroup var name: RecordName<Funds>
@@ -20,6 +22,8 @@ struct OrderBatch: AsyncParsableCommand {
   var account: String
   @Option(help: "The file's format: icbc (工商银行), cmb (招商银行) or text.")
   var format = "text"
+  @Option(help: "The bank profile: JSON with the bank's fixed elements, for icbc or cmb.")
+  var profile: String?
   @Option(help: "Write the order file here, in GB18030.")
   var out: String?
   @Flag(help: "Order it although payees were suspended after their payments were added.")
@@ -37,10 +41,14 @@ struct OrderBatch: AsyncParsableCommand {
   func run() async throws {
     let format = try choice(format, "--format", of: BankOrder.Format.allCases)
     let payer = try payingAccount(account)
+    let profile = try profile.map(bankProfile)
+    if let profile, profile.format != format {
+      throw Failure.usage("the bank profile needs --format \(String(describing: profile.format))")
+    }
     try await connection.act(as: Funds.recorder) { session in
       try await session.order(
-        batch: name.record, as: format, from: payer, over: crossing.value, decision.value,
-        checksPayees: !despiteSuspensions
+        batch: name.record, as: format, profile: profile, from: payer, over: crossing.value,
+        decision.value, checksPayees: !despiteSuspensions
       ) { file, order in
         guard let out else { return }
         try Files.write(file, to: URL(filePath: out), isSecret: true)
@@ -57,4 +65,10 @@ func payingAccount(_ text: String) throws -> String {
     throw Failure.usage("--account is '\(text)': write its 10 to 32 digits")
   }
   return digits
+}
+
+/// The profile in the file that `--profile` names.
+func bankProfile(_ path: String) throws -> BankProfile {
+  let file = try Files.read(URL(filePath: path))
+  do { return try BankProfile(file) } catch { throw Failure(error) }
 }

@@ -16,7 +16,7 @@ struct StepClaims: AsyncParsableCommand {
 
   @Argument(help: "The step.")
   var step: String
-  @Argument(help: "A file with one PLACE:NUMBER in each line.")
+  @Argument(help: "A file with one PLACE:NUMBER in each line, or a table with a column 受理单号.")
   var file: String
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var why: ReasonOptions
@@ -37,6 +37,5 @@ struct StepClaims: AsyncParsableCommand {
 
 /// The names in a file of claims.
 func claimNames(in file: String) throws -> [String] {
-  String(decoding: try Files.read(URL(filePath: file)), as: UTF8.self)
-    .split(whereSeparator: \.isWhitespace).map(String.init)
+  try Claims.names(in: Files.read(URL(filePath: file)))
 }

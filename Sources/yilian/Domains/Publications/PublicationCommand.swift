@@ -12,7 +12,9 @@ struct PublicationCommand: ParsableCommand {
     commandName: "publication",
     abstract: "Publishes and looks up policies, catalogues, codes and rules (公布件).",
     subcommands: [Publish.self, SetPublicationItems.self, LookUpCode.self, DivideInvoice.self]
-      + Publications.commands, defaultSubcommand: StepRecord<Publications>.self)
+      + [SetThreshold.self, SetBenefit.self, PublishShares.self, PrintStyle.self]
+      + Publications.commands,
+    defaultSubcommand: StepRecord<Publications>.self)
 }
 
 /// Publishes something, or its next version.
@@ -44,6 +46,7 @@ struct Publish: AsyncParsableCommand {
   func run() async throws {
     let sort = try choice(sort, "--sort", of: PublicationFacts.Sort.allCases)
     let documents = try file.map { try Files.read(URL(filePath: $0)) }
+    try checkStyle(sort, documents)
     try await options.run(connection, as: Publications.recorder, done: "published \(name.record)") {
       try await $0.publish(
         name.record, .init(sort, title: title, document: document, from: from, until: to),
@@ -65,7 +68,7 @@ struct SetPublicationItems: LedgerCommand {
       """)
 
   @OptionGroup var name: RecordName<Publications>
-  @Argument(help: "Catalogues: files, ZIP archives or folders.")
+  @Argument(help: "Catalogues: files, workbooks, ZIP archives or folders.")
   var paths: [String]
   @OptionGroup var connection: ConnectionOptions
   @Option(
@@ -73,6 +76,8 @@ struct SetPublicationItems: LedgerCommand {
   var from: UInt32?
   @Option(help: "The person's first share of class B, in percent, for entries that give none.")
   var classB: UInt32 = 0
+  @Option(name: .customLong("class"), help: "The class of entries that give none: A, B or C.")
+  var grade: String?
 
   func validate() throws {
     guard classB <= 100 else { throw ValidationError("--class-b is \(classB): use 0 to 100.") }
@@ -88,6 +93,8 @@ struct SetPublicationItems: LedgerCommand {
     var catalogue = CatalogueImport(
       into: name.record, from: first, classBPercent: classB, on: ledger, by: identity)
     catalogue.progress = { Terminal.progress("\($0) codes") }
+    catalogue.noted = { Terminal.error("note: \($0)") }
+    catalogue.grade = grade
     let count = try await catalogue.run(FileList(paths))
     Terminal.progress("")
     Terminal.print("\(name.record) holds the \(count) imported entries")

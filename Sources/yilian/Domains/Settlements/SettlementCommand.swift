@@ -10,7 +10,7 @@ struct SettlementCommand: ParsableCommand {
     commandName: "settlement", abstract: "Records, shows, compares and ends settlements (结算).",
     subcommands: Settlements.commands + [
       LinkSettlement.self, ReserveSettlement.self, DecidePair.self, ConfirmPair.self,
-      UploadSettlement.self, ReconcileSettlements.self,
+      UploadSettlement.self, ReconcileSettlements.self, WriteLayout<Settlements>.self,
     ],
     defaultSubcommand: StepRecord<Settlements>.self)
 }
@@ -57,6 +57,8 @@ extension Settlements: ImportedDomain {
     var institutionName = ""
     @Option(help: "The kind of insurance (险种), if the files do not say.")
     var insurance = ""
+    @Flag(help: "Revoke the settlements that reversals (2103, 2208, 2305) name.")
+    var revoke: Bool = false
 
     var reading: Reading {
       var reading = Reading()
@@ -65,6 +67,7 @@ extension Settlements: ImportedDomain {
       reading.institution = institution
       reading.institutionName = institutionName
       reading.insurance = insurance
+      reading.revokes = revoke
       return reading
     }
   }

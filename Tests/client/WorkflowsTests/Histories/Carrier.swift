@@ -68,6 +68,26 @@ extension Network.Way {
     try evidence.submit("acknowledge", call, on: source)
   }
 
+  /// Lets the destination's time pass the packet's timeout, and compensates the packet.
+  func timeOut(_ sequence: UInt64) async throws {
+    let packet = try sent(sequence).packet
+    while try destination.stored.existingAnchor().proven.header.timeMs < packet.timeoutMs {
+      try await destination.clock.sleep(.seconds(1))
+    }
+    let passed = try Evidence(of: RelayContract.channel(channel), on: destination)
+    try passed.update(on: source)
+    try await destination.clock.sleep(.seconds(1))
+    let anchor = try destination.stored.existingAnchor()
+    let asset = RelayContract.received(channel, sequence)
+    let evidence = try Evidence(of: asset, on: destination)
+    var call = RelayTimeOut()
+    call.packet = packet
+    call.header = evidence.header
+    call.passedHeight = passed.header.height
+    call.proof = try destination.stored.prove(asset, at: anchor).absence.encoded.data
+    try evidence.submit("timeOut", call, on: source)
+  }
+
   private func abandon(_ sequence: UInt64) throws {
     let giveUp = RelayGiveUp.with {
       $0.channel = channel
@@ -111,10 +131,24 @@ private struct Evidence {
   func submit(
     _ method: String, _ arguments: some Message, attachments: [[UInt8]] = [], on other: MemoryChain
   ) throws {
+    let call = Transaction.Call(
+      contract: RelayContract.name, method: method, arguments: arguments.encoded,
+      attachments: attachments.map { chain.ledger.suite.hash(.attachment, $0) })
+    let receipts = try other.execute(
+      updates(for: other) + [call], attachments: attachments, by: other.router)
+    guard receipts.last?.isDone == true else { throw Stuck(receipts: receipts) }
+  }
+
+  /// Submits only the headers.
+  func update(on other: MemoryChain) throws {
+    try other.execute(updates(for: other), by: other.router)
+  }
+
+  private func updates(for other: MemoryChain) throws -> [Transaction.Call] {
     let suite = chain.ledger.suite
     let client = RelayContract.client(header.chainID.octets, revision: header.revision)
     let epoch = try other.value(RelayClient.self, client)?.epoch ?? 0
-    let updates = try (chain.stored.epochLinks(from: epoch) + [newest]).map { link in
+    return try (chain.stored.epochLinks(from: epoch) + [newest]).map { link in
       let header = try BlockHeader(decoding: link.last.header.octets, suite: suite)
       let update = RelayUpdate.with {
         $0.header = Self.name(header)
@@ -123,11 +157,6 @@ private struct Evidence {
       }
       return other.ledger.prepareRelay("update", update).call
     }
-    let call = Transaction.Call(
-      contract: RelayContract.name, method: method, arguments: arguments.encoded,
-      attachments: attachments.map { suite.hash(.attachment, $0) })
-    let receipts = try other.execute(updates + [call], attachments: attachments, by: other.router)
-    guard receipts.last?.isDone == true else { throw Stuck(receipts: receipts) }
   }
 
   private static func name(_ header: BlockHeader) -> RelayHeaderName {

@@ -36,8 +36,8 @@ extension History {
         ) { [self] in
           guard !cheats(treasurer) else { return try await forgeBatch(of: rows(for: claims)) }
           try await network[treasurer].generate(
-            batch: newName("B"), from: Array(table(rows(for: claims)).utf8), bank: "bank",
-            date: nil, summary: "", payer: rules > 1 ? Holder.fundAccount : nil)
+            batch: newName("B"), from: Array(table(rows(for: claims)).utf8),
+            BatchTerms(bank: "bank", payer: rules > 1 ? Holder.fundAccount : nil))
         })
     }
     return steps

@@ -22,6 +22,7 @@ extension History {
       steps += try await submitting(treatment, beside: claims.map(\.state))
     }
     return try steps + claims.flatMap(handling) + claims.flatMap(vouching)
+      + claims.flatMap(followingDecision)
   }
 
   func submitAllowance(basis: String, by member: String) async throws {
@@ -122,6 +123,18 @@ extension History {
     return steps
   }
 
+  /// The desk's flow, after each change of the claim or its invoices.
+  private func followingDecision(_ name: String, _ claim: ClaimState) throws -> [Step] {
+    guard claim.hasDecision, !claim.isGranted else { return [] }
+    let changes = try ([Claims.asset(name)] + claim.facts.records)
+      .reduce(0) { try $0 + province.events(of: $1).count }
+    return [
+      Step(member: "insurance", label: "follows the decision on \(name) at \(changes)") { [self] in
+        try await DecidedClaim(name, in: network["insurance"]).advance()
+      }
+    ]
+  }
+
   private func handling(_ name: String, _ claim: ClaimState) throws -> [Step] {
     let treatment = Treatment.all.first { claim.facts.invoices.contains($0.invoice.key) }
     let invoice = try treatment.flatMap { try province.value(InvoiceState.self, $0.invoice) }
@@ -147,13 +160,19 @@ extension History {
         step("insurance", "assesses") { [self] session in
           var assessment = AssessClaim(name)
           if let invoice {
-            guard invoice.postableFen > 1 else { throw Objection("nothing is left") }
-            assessment.grant = .amount(fen: invoice.postableFen / (random.chance(60) ? 1 : 2))
+            let left = invoice.postableFen + (claim.hasDecision ? invoice.postedFen(for: name) : 0)
+            guard left > 1 else { throw Objection("nothing is left") }
+            assessment.grant = .amount(fen: left / (random.chance(60) ? 1 : 2))
           }
           try await session.submit(assessment.prepare(in: session).plan)
         }
       ]
     case .assessed: return reviewers.map { plain($0, "review") }
+    case .reviewed where world.hasDecisions && claim.isDecided:
+      // Once, so that the claim comes to an end.
+      let returns = plain("review-3", "return")
+      return [Step(member: returns.member, label: "returns \(name)", weight: 2, run: returns.run)]
+    case .reviewed where world.hasDecisions: return reviewers.map { plain($0, "decide") }
     case .reviewed where invoice?.postedFen(for: name) == 0:
       return [
         step("insurance", "posts") { session in

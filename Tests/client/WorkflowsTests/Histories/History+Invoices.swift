@@ -24,7 +24,7 @@ extension History {
     _ kind: Kind.Type, _ line: [String: Any], by member: String
   ) async throws {
     var record = try RecordLine<Kind>(Array(JSONSerialization.data(withJSONObject: line)))
-      .record(in: nil)
+      .record { _ in [] }
     if let schema = Kind.contentSchema {
       record.contents = [PlainContent(schema: schema, Array("papers".utf8))]
     }

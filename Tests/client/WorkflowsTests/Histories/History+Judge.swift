@@ -19,6 +19,8 @@ struct Finding {
     case beyondInvoice
     /// The same for an invoice of another chain, which has not reserved the fund's share.
     case shareNotAtOrigin
+    /// A claim is granted without two reviewers who did not make it, or without its postings.
+    case unreviewed
     case noGround
     case noEvent
     /// An error that is no refusal, or a router's call that stops its channel.
@@ -45,9 +47,34 @@ extension History {
     if ["bank", "teller"].contains(dishonest) { try believeBank() }
     for line in world.lines { try judgeSum(of: line.holder) }
     for treatment in world.treatments { try await judge(treatment) }
+    for (name, claim) in try records(ClaimState.self, Claims.name)
+    where claim.isGranted && claim.hasDecision { try judgeDecided(claim, named: name) }
     for chain in network.chains {
       for handout in chain.takeHandouts() { try judge(handout, on: chain) }
     }
+  }
+
+  /// Judged by the trail: the approval rests on the reviews of the version that was assessed last.
+  private func judgeDecided(_ claim: ClaimState, named name: String) throws {
+    let events = try province.events(of: Claims.asset(name))
+    let makers = events.filter { ["submit", "update", "assess"].contains($0.operation) }
+    let since = events.filter { $0.sequence > makers.last?.sequence ?? 0 }
+    let reviewers = Set(
+      since.filter { ["review", "decide", "approve"].contains($0.operation) }.map(\.actor))
+    let others = reviewers.subtracting(makers.map(\.actor))
+      .filter { network.roles(of: $0).contains("reviewer") }
+    var posted: Int64 = 0
+    for treatment in Treatment.all where claim.facts.invoices.contains(treatment.invoice.key) {
+      let invoice = try origin(of: treatment).value(InvoiceState.self, treatment.invoice)
+      for posting in invoice?.postings ?? [] where posting.unit == "insurance-bureau" {
+        let id = posting.postingID
+        if id == name || id.hasPrefix("\(name)..") { posted += posting.amountFen }
+      }
+    }
+    guard others.count < 2 || !claim.facts.invoices.isEmpty && posted != claim.grantedFen else {
+      return
+    }
+    note(.unreviewed, "\(name): \(others.sorted()) reviewed, \(posted) are posted")
   }
 
   func paid(to holder: Holder) -> Int64 {

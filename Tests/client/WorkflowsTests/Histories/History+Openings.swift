@@ -37,6 +37,7 @@ extension History {
       history.world.treatments =
         history.world.hasAllowance ? [] : [Treatment.all[random.number(0..<Treatment.all.count)]]
       history.world.hasDesk = random.chance(50)
+      history.world.hasDecisions = rules > 1 && random.chance(50)
     }
     try await history.play(turns: opening == .empty ? 70 : 32, mischief: 4)
     return history

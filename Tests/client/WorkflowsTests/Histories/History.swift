@@ -27,6 +27,8 @@ final class History {
     var hasDesk = true
     /// Whether commercial insurers reimburse too.
     var hasInsurers = false
+    /// Whether the last reviewer decides first, and the handler's desk posts and completes.
+    var hasDecisions = false
     var bankBounces = false
     var bankPaysLate = false
     var tried: Set<String> = []

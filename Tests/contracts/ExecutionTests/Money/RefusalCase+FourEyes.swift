@@ -27,6 +27,54 @@ extension RefusalCase {
         try chain.given("first", chain.step("review", "1", by: "staff:A7"))
       }, when: { $0.step("approve", "1", by: "staff:A7") }),
     second(
+      "The first reviewer does not decide", Records.sameMember, "member", "first", by: "first",
+      given: reviewed, when: { $0.take("claim", "decide", "1") }),
+    second(
+      "A submitter does not decide", Records.sameMember, "member", "everything", by: "everything",
+      given: reviewed, when: { $0.take("claim", "decide", "1") }),
+    second(
+      "The first reviewer's staff number does not decide", ClaimContract.sameStaff, "operator",
+      "staff:A7", by: "second", given: reviewed, when: { $0.step("decide", "1", by: "staff:A7") }),
+    second(
+      "A claim that grants nothing is not decided", ClaimContract.nothingGranted,
+      "assessment.granted_fen", "0 for 1 invoices", by: "second",
+      given: { chain in
+        chain = try .money()
+        try chain.givenSettledInvoice("1")
+        let claim = chain.claim("1", .scattered, 100, invoices: ["1"], settlements: ["1"])
+        try chain.givenReviewed(claim, granting: 0)
+        try chain.givenDecision("p", .settings { $0.rulesVersion = 2 })
+        try chain.endEpoch()
+      }, when: { $0.take("claim", "decide", "1") }),
+    second(
+      "Nothing is completed without a decision", ClaimContract.notDecided, "version", "6",
+      by: "handler", given: reviewed, when: { $0.take("claim", "complete", "1") }),
+    second(
+      "A decision ends when the claim is returned", ClaimContract.notDecided, "version", "10",
+      by: "handler",
+      given: { chain in
+        try reviewed(&chain)
+        try chain.given("second", chain.take("claim", "decide", "1"))
+        try chain.given("second", chain.take("claim", "return", "1"))
+        try chain.given("handler", chain.take("claim", "accept", "1"))
+        try chain.given("handler", chain.assess("1", 100))
+        try chain.given("first", chain.take("claim", "review", "1"))
+      }, when: { $0.take("claim", "complete", "1") }),
+    second(
+      "No claim has the name of another's posting", Records.malformed, "draft.name", "460100:1..2",
+      by: "handler", given: { _ in }, when: { $0.claim("1..2", .special, 100) }),
+    second(
+      "The black list's refusal names the region", ClaimContract.listed, "person.listed_in_region",
+      "460100", by: "handler",
+      given: { chain in
+        try chain.givenStanding(.black)
+        try chain.given("handler", chain.claim("1", .special, 1))
+      }, when: { $0.take("claim", "accept", "1") }),
+    second(
+      "A change of a list's entry keeps its region", AccountContract.otherPlace, "standing.place",
+      "460200", by: "desk", given: { try $0.givenStanding(.black) },
+      when: { $0.stand(0x11, .black, "1") { $0.place = "460200" } }),
+    second(
       "A payee whom nobody confirmed is not added", FundContract.unconfirmed, "claim/460100:1",
       "payee", by: "treasurer",
       given: { chain in
@@ -79,6 +127,11 @@ extension RefusalCase {
   @Sendable private static func returned(_ chain: inout TestChain) throws {
     try chain.given("everything", chain.claim("1", .special, 100))
     try assessAgain(&chain)
+  }
+
+  @Sendable private static func reviewed(_ chain: inout TestChain) throws {
+    try returned(&chain)
+    try chain.given("first", chain.step("review", "1", by: "staff:A7"))
   }
 
   private static func assessAgain(_ chain: inout TestChain) throws {

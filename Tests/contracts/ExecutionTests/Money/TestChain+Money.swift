@@ -36,7 +36,7 @@ extension TestChain {
         .with { ($0.id, $0.organisation, $0.roles) = (post.id, post.organisation, post.roles) }
       }
       // Under version 2 only a keeper names a claim's person.
-      let keepers = rules > 1 ? ["everything", "handler"] : ["everything"]
+      let keepers = rules > 1 ? ["everything", "handler", "desk"] : ["everything"]
       for keeper in genesis.members.indices where keepers.contains(genesis.members[keeper].id) {
         genesis.members[keeper].wrappedIndexKey = [UInt8](repeating: 0x44, count: 80).data
       }

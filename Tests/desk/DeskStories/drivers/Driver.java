@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
+import java.lang.reflect.Method;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,9 +13,11 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.stream.Stream;
 import yilian.Desk;
 import yilian.NotProven;
 import yilian.Refused;
+import yilian.Routes;
 import yilian.Unanswered;
 import yilian.Verifier;
 
@@ -45,6 +48,8 @@ final class Driver {
         case "search" -> desk.search(text(1), map(2), text(3));
         case "step" -> desk.step(text(1), text(2), text(3), map(4), text(5));
         case "open" -> desk.open(text(1), text(2), map(3));
+        case "routes" -> Stream.of(Routes.class.getMethods()).map(Method::getName).toList();
+        case "route" -> route();
         default -> {
           var age = Duration.ofSeconds(line.get(3).getAsLong());
           JsonObject description = line.get(4) instanceof JsonObject given ? given : null;
@@ -58,6 +63,29 @@ final class Driver {
       return error.status + " " + error.code + " " + error.field;
     } catch (Unanswered error) {
       return "UNANSWERED";
+    }
+  }
+
+  /** A list of numbers stands for a file, and a stream gives its first event. */
+  private Object route() throws NotProven, Refused, Unanswered {
+    var values = new Object[line.size() - 2];
+    for (int place = 2; place < line.size(); place++) {
+      values[place - 2] = line.get(place).isJsonArray() ? new Gson().fromJson(line.get(place), byte[].class)
+          : line.get(place).isJsonObject() ? map(place) : text(place);
+    }
+    Method method = Stream.of(Routes.class.getMethods())
+        .filter(one -> one.getName().equals(text(1)) && one.getParameterCount() == values.length)
+        .findFirst().orElseThrow();
+    try {
+      Object result = method.invoke(desk.routes(), values);
+      if (!(result instanceof Stream<?> events)) return result;
+      try (events) {
+        return events.findFirst().orElseThrow();
+      }
+    } catch (ReflectiveOperationException error) {
+      if (error.getCause() instanceof Refused refused) throw refused;
+      if (error.getCause() instanceof Unanswered unanswered) throw unanswered;
+      throw new IllegalStateException(error);
     }
   }
 

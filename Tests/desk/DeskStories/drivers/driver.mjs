@@ -11,6 +11,12 @@ let desk;
 
 async function call(method, ...values) {
   if (method === 'record') values[1] = Buffer.from(values[1], 'hex');
+  if (method === 'routes') return Object.getOwnPropertyNames(Object.getPrototypeOf(desk.routes));
+  if (method === 'route') {
+    const [name, ...given] = values.map((value) => (Array.isArray(value) ? Buffer.from(value) : value));
+    if (name !== 'events') return desk.routes[name](...given);
+    for await (const event of desk.routes.events(...given)) return event;
+  }
   if (method !== 'connect') return desk[method](...values);
   const [url, token, ageMaxSeconds, description] = values;
   desk = new Desk(url, token, verifier, { ageMaxSeconds, description });

@@ -1,6 +1,7 @@
 """Calls the client as each line of the input says, and prints a line of JSON. Argument: GENESIS"""
 import json
 import pathlib
+import re
 import sys
 
 from yilian import Desk, NotProven, Refused, Unanswered, Verifier
@@ -14,6 +15,13 @@ for line in sys.stdin:
                 result = None
             case "record", kind, file, parameters:
                 result = desk.record(kind, bytes.fromhex(file), parameters)
+            case "route", "events", parameters:
+                result = next(desk.routes.events(parameters))
+            case "route", name, *arguments:
+                values = [bytes(value) if isinstance(value, list) else value for value in arguments]
+                result = getattr(desk.routes, re.sub("(?=[A-Z])", "_", name).lower())(*values)
+            case "routes",:
+                result = [re.sub("_(.)", lambda m: m[1].upper(), name) for name in dir(desk.routes) if name[0] != "_"]
             case method, *arguments:
                 result = getattr(desk, method)(*arguments)
     except NotProven as error:

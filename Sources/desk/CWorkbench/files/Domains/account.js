@@ -76,7 +76,7 @@ async function recordPage(kind, { key: handle }) {
     recordHeading(record,
       hasRole('registrar') && button(t('出示授权码', 'One-time code'), code, { key: 'C' })),
     columns([wide, timeline(record)],
-      [totals(lists), standings(record), proofSection(record), factsSection(record)]),
+      [totals(lists), standings(record), latestCheck(record), proofSection(record), factsSection(record)]),
   ];
 }
 
@@ -104,12 +104,24 @@ async function readings(records) {
       && message('wait', t('更早的调阅不在证明里。', 'The proofs lack earlier readings.')));
 }
 
+/** Says whose word a check is: a provider's, a stand-in's, or without them a clerk's. */
+export function checkOrigin({ provider, standIn } = {}) {
+  if (!provider) return t('柜台核验', 'At the counter');
+  return standIn ? t(`${provider}：模拟核验，不核验任何人`, `${provider}, a stand-in that checks nobody`)
+    : t(`${provider}，有其签名`, `${provider}, with its signature`);
+}
+
+const latestCheck = ({ value: { check, signed } }) => check?.timeMs > 0 && section(
+  t('最近一次身份核验', 'Latest identity check'), null,
+  pairs([[shown(fieldOf('yilian.accounts.v1.IdentityCheck', 'outcome'), check.outcome),
+    checkOrigin(signed ?? undefined)]]));
+
 function standings({ value }) {
   const said = (one, name) => shown(fieldOf(STANDING, name), one[name]);
   return section(t('身份与待遇', 'Standings'), null,
     value.standings.length === 0 ? note(t('没有登记。', 'None is recorded.'))
-      : pairs(value.standings.map((one) => [[said(one, 'kind'), ' ', one.number], [
-        said(one, 'status'),
+      : pairs([...value.standings, ...value.changes].map((one) => [[said(one, 'kind'), ' ', one.number], [
+        value.changes.includes(one) ? t('修改待复核', 'Change proposed') : said(one, 'status'),
         h('small', `${one.place} · ${day(one.fromDate)} – ${day(one.untilDate || '')}`),
       ]])));
 }
@@ -139,7 +151,10 @@ function title(key) {
 export const account = {
   words: {
     account: ['账户'], open: ['开户', 'Opened'], close: ['注销', 'Close account'],
-    addTag: ['关联标识'], endTag: ['解除标识'], checkIdentity: ['核验身份'], standing: ['身份与待遇'],
+    addTag: ['关联标识'], endTag: ['解除标识'], standing: ['身份与待遇'],
+    checkIdentity: ['柜台核验', 'Check at the counter'], recordCheck: ['机构核验', 'Check by a provider'],
+    adoptFiling: ['接收异地备案', 'Enter a filing'], sendFiling: ['发送异地备案', 'Send a filing'],
+    answerQuery: ['答复他链查询', 'Answer a query'], passDocument: ['转发文件', 'Pass a document on'],
     setStanding: ['登记状态'], confirmStanding: ['复核状态'], endStanding: ['终止状态'],
     moveEnrolment: ['转移参保'], ID_CARD: ['身份证', 'Identity card'], SMS: ['短信', 'SMS'],
     BLACK: ['黑名单', 'Blacklist'], WHITE: ['白名单', 'Whitelist'],

@@ -10,7 +10,7 @@ import { fieldOf } from '../Proofs/schemas.js';
 import { go } from '../router.js';
 import { take } from '../steps.js';
 import { day, listed, t, time, word } from '../words.js';
-import { identityControl } from './account.js';
+import { checkOrigin, identityControl } from './account.js';
 
 export const isOver = ({ value, proof }) => value.facts.expiresMs <= proof.timeMs;
 
@@ -22,7 +22,7 @@ export function isOursToRegister(record) {
 
 const wanted = ({ kinds }) => listed(kinds.map((name) => t(word(name), `${name}s`)));
 
-export const terms = ({ value: { facts, used } }) => pairs([
+export const terms = ({ value: { facts, used, grantedMs, provider, standIn } }) => pairs([
   [t('谁要看', 'Who'), organisation(facts.grantee)],
   [t('为什么', 'Why'), recorded(facts.purpose)],
   [t('看什么', 'What'), wanted(facts)],
@@ -31,6 +31,8 @@ export const terms = ({ value: { facts, used } }) => pairs([
     [facts.fromDate, facts.untilDate].map((end) => day(end || t('不限', 'any'))).join(' – ')],
   [t('到什么时候', 'Until'), time(facts.expiresMs)],
   [t('最多几次', 'Readings at most'), facts.uses || t('不限', 'no limit')],
+  grantedMs > 0 && !facts.custodian
+    && [t('身份核验', 'Identity check'), checkOrigin({ provider, standIn })],
   used > 0 && [t('已调阅', 'Readings so far'), used],
   [t('看不到', 'Not shown'), t('其他日期、其他记录', 'Other days and other records')],
 ]);

@@ -8,6 +8,7 @@ const MARKS = {
   unconfirmed: ['收款账户未确认', 'Payee not confirmed'], suspended: ['待遇暂停', 'Payee suspended'],
   sharedAccount: ['多人共用账户', 'Account of several persons'],
   overridden: ['已特批', 'Suspension overridden'], outOfRange: ['金额超限', 'Amount out of range'],
+  overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
 };
 
 /** The payees that a review of a batch decides on, the marked ones first. */
@@ -42,6 +43,8 @@ export const claim = {
     namePayee: ['收款账户', 'Enter payee', 'Payee entered'],
     confirmBasis: ['确认依据', 'Confirm basis', 'Basis confirmed'],
     'claim.accept': ['受理', 'Accept', 'Accepted'], 'claim.approve': ['终审', 'Approve', 'Approved'],
+    'claim.decide': ['终审决定', 'Decide', 'Decided'],
+    complete: ['完成终审', 'Complete the approval', 'Approval completed'],
     'claim.refuse': ['不予支付', 'Refuse', 'Refused'], 'claim.withdraw': ['撤回', 'Withdraw', 'Withdrawn'],
   },
 };

@@ -84,6 +84,7 @@ export const settlement = {
     settlement: ['结算'], reconciliation: ['日对账'], totalFen: ['总金额'],
     void: ['作废', 'Void', 'Voided'], refund: ['退费', 'Refund', 'Refunded'],
     link: ['票据与结算核对', 'Compare with an invoice', 'Invoice and settlement compared'],
+    compareCopy: ['核对他链结算', 'Compare the copy', "Compared with another chain's settlement"],
     reserve: ['重新核对', 'Compare again', 'Reservation made'],
     decide: ['提出差异处理', 'Propose a decision', 'Decision proposed'],
     confirmDecision: ['复核差异处理', 'Confirm the decision', 'Decision confirmed'],

@@ -43,6 +43,8 @@ export async function listPage(kind, { query }) {
         kind.listActions?.(),
         kind.imports && button(t('文件上链', 'Record files'),
           () => chooseFiles(record, { multiple: true }), { key: 'I' }),
+        kind.imports && kind.hasTemplate
+          && button(t('导入模板', 'Template'), () => saveTemplate(kind)),
         button(t('筛选', 'Filter'), filter, { key: 'F' }),
         button(t('导出', 'Export'), () => exportList(kind, query), { key: 'X' }), printButton(),
       ],
@@ -59,14 +61,21 @@ export async function listPage(kind, { query }) {
       ]));
 }
 
+/** The empty workbook that an import of this kind reads. */
+async function saveTemplate(kind) {
+  const response = await request('GET', `/templates/${kind.name}`);
+  download(`${kind.name}-template.xlsx`, await response.blob());
+}
+
 /** All that the filters find, from the first row on, whichever page is on the screen. */
-function exportList(kind, { cursor: _, ...filters }) {
+function exportList(kind, { cursor: _, ...filters }, format = 'xlsx') {
+  const isWorkbook = format === 'xlsx';
   const body = h('div', { 'aria-live': 'polite' });
   async function save(query, part) {
     fill(body, note(t('工作台正在生成文件…', 'The desk is making the file…')));
     const response = await request('GET', `/exports/${kind.name}?${new URLSearchParams(query)}`);
     const cursor = response.headers.get('Yilian-Cursor');
-    const name = cursor || part > 1 ? `${kind.name}-${part}.csv` : `${kind.name}.csv`;
+    const name = `${kind.name}${cursor || part > 1 ? `-${part}` : ''}.${format}`;
     download(name, await response.blob());
     fill(body, cursor ? [
       message('wait', t(`${name} 已达行数上限，后面可能还有记录。`, `${name} is cut off; more may follow.`)),
@@ -76,10 +85,16 @@ function exportList(kind, { cursor: _, ...filters }) {
     if (cursor && !body.isConnected) show();
     body.querySelector('button')?.focus();
   }
-  const show = () => dialog(t('导出', 'Export'), body, note(badge('reported'), ' ',
-    t('文件不带证明，可能不全。金额以分计。', 'The file has no proofs, and may miss records. Amounts are in fen.')));
+  const units = isWorkbook ? t('金额以元计。', ' Amounts are in yuan.') : t(
+    '金额以分计。CSV 供程序读取：电子表格会改动其中的长号码。',
+    ' Amounts are in fen. CSV is for programs: spreadsheets change its long numbers.');
+  const show = () => dialog(t('导出', 'Export'), body,
+    note(badge('reported'), ' ',
+      t('文件不带证明，可能不全。', 'The file has no proofs, and may miss records.'), units),
+    isWorkbook && button(t('另存为 CSV', 'Save as CSV'), () => exportList(kind, filters, 'csv')));
   show();
-  return save(filters, 1);
+  const choices = isWorkbook ? { format, lang: t('zh', 'en'), amounts: 'yuan' } : {};
+  return save({ ...filters, ...choices }, 1);
 }
 
 function filtersOf(kind) {

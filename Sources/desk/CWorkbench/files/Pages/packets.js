@@ -1,6 +1,7 @@
 // Does anything stand still between the chains? A packet's value says when it was sent and how it
 // ended. It does not say when it arrived, nor who keeps one that has no answer.
 
+import { documentButton } from '../contents.js';
 import { h, svg } from '../dom.js';
 import { ageWarning, heading, note, recorded, section, table } from '../parts.js';
 import { chain, packets } from '../Proofs/ledger.js';
@@ -36,11 +37,26 @@ const TYPE_WORDS = {
   archive: '档案', authorisation: '授权', catalogue: '目录', identity: '身份', invoice: '票据',
   member: '成员', notice: '通知', policy: '政策', posting: '入账', reimbursement: '报销',
   settlement: '结算', standing: '待遇状态', voucher: '凭证', apply: '申请', authorise: '授权',
-  compare: '对账',
+  claim: '报销单', compare: '对账', payment: '拨付', result: '结果',
   call: '调用', check: '查验', confirmed: '（需确认）', feedback: '反馈', items: '条目', lock: '锁定',
   post: '入账', put: '送交', query: '查询', refuse: '拒收', report: '上报', request: '索取',
   revoke: '撤销', share: '共享', status: '状态', unlock: '解锁', unpost: '撤销入账', upload: '上传',
 };
+
+/** The purposes that programs give where their user names none. */
+const PURPOSES = {
+  reimbursement: '报销', information: '通知', identity: '身份互认', bench: '性能测试',
+  'to have it shared again': '请求重新共享',
+};
+
+/** Types whose content is a document of the packet, and not a record's. */
+const DOCUMENTS = /^(notice|standing\.share|.+\.(apply|feedback|result|report|query))$/;
+
+function purposeInWords(purpose) {
+  const request = /^answer to request (\S+)$/.exec(purpose);
+  if (request) return t(`答复索取 ${request[1]}`, purpose);
+  return Object.hasOwn(PURPOSES, purpose) ? t(PURPOSES[purpose], purpose) : purpose;
+}
 
 function typeInWords(type) {
   const parts = type.split('.');
@@ -132,7 +148,9 @@ const packetTable = (rows, nameOf) => table([
   { right: t('发出时间', 'Sent') }, { right: t('已等', 'Waited') },
 ], rows.map((one) => [
   one.key,
-  [typeInWords(one.messageType), ' ', recorded(subjectOf(one)), h('small', recorded(one.purpose))],
+  [typeInWords(one.messageType), ' ', recorded(subjectOf(one)),
+    !one.isSent && !one.failure && DOCUMENTS.test(one.messageType) && documentButton(one),
+    h('small', recorded(purposeInWords(one.purpose)))],
   [`${nameOf(one.sourceChain)} → ${nameOf(one.destinationChain)}`,
     h('small', `${one.sender} → ${one.recipient}`)],
   stateOf(one), time(one.sentMs), one.waits && duration(one.ageMs),

@@ -27,10 +27,18 @@ export async function recordPage(kind, { key, state }) {
       : state.file && comparison(record, state.file),
     recordHeading(record, canOpen && openButton(record, state.consent, 'O'),
       kind.actions?.(record)),
-    lackedContents(record), fourEyes(record), kind.figure?.(record),
+    path(record), lackedContents(record), fourEyes(record), kind.figure?.(record),
     columns([kind.sections?.(record), timeline(record)],
       [proofSection(record), factsSection(record)]),
   ];
+}
+
+function path({ value: { head } }) {
+  const { chain, through } = head?.origin ?? {};
+  if (!through) return null;
+  const [origin, hub] = [chain, through].map((id) => id.slice(0, 8));
+  return message('', t(`这是链 ${origin} 上记录的副本，经枢纽链 ${hub} 转发。`,
+    `This is a copy from chain ${origin}, passed on by the hub ${hub}.`));
 }
 
 // As in contracts/records/Record.swift.

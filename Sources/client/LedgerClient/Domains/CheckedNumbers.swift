@@ -1,0 +1,60 @@
+package import BuiltinContracts
+package import Cryptography
+internal import LedgerModel
+internal import Wire
+
+// U16. Neither a provider nor a contract has the index key, so only a keeper can tell whether the
+// identity number that was checked is that of the account.
+
+extension BlindIndex {
+  /// The salt and the identity number of an outcome, for the holders of this index key.
+  package func sealed(
+    _ number: String, _ salt: String, of check: AccountSignedCheck
+  ) throws(CryptographyFault) -> [UInt8] {
+    let nonce = randomBytes(suite.nonceByteCount)
+    let text = Array("\(salt):\(number)".utf8)
+    let signed = check.signedText
+    return try nonce
+      + suite.seal(text.span, key: key(of: check), nonce: nonce, authenticating: signed.span)
+  }
+
+  /// Whether the provider checked the holder of the account that the outcome names.
+  package func isOfHolder(_ recorded: AccountRecordCheck) -> Bool {
+    let nonce = Array(recorded.sealed.prefix(suite.nonceByteCount))
+    let sealed = Array(recorded.sealed.dropFirst(suite.nonceByteCount))
+    let signed = recorded.check.signedText
+    guard
+      let text = try? suite.open(
+        sealed.span, key: key(of: recorded.check), nonce: nonce, authenticating: signed.span
+      ).copyBytes(), let colon = text.firstIndex(of: UInt8(ascii: ":"))
+    else { return false }
+    let salt = String(decoding: text[..<colon], as: UTF8.self)
+    let number = String(decoding: text[(colon + 1)...], as: UTF8.self)
+    return AccountSignedCheck.person(number, salt: salt) == recorded.check.person
+      && person(number).hex == recorded.check.account
+  }
+
+  private func key(of check: AccountSignedCheck) -> SecretBytes {
+    let derived = tag(.blindPerson, [0x20] + check.digest.bytes).bytes
+    return SecretBytes(copying: Array(derived.suffix(suite.symmetricKeyByteCount)))
+  }
+}
+
+extension RemoteLedger {
+  /// Whether a consent rests on a provider's check of somebody else than its grantor. A member
+  /// without the index key cannot tell, and relies on the registrar.
+  func restsOnOtherPerson(
+    _ consent: String, as identity: Identity
+  ) async throws(LedgerClientFault) -> Bool {
+    guard !consent.isEmpty, try await !member(identity.member).wrappedIndexKey.isEmpty,
+      let state = try await message(
+        AuthorisationState.self, of: AuthorisationContract.asset(consent)
+      ).message, !state.check.isEmpty
+    else { return false }
+    let asset = AccountContract.asset(ofCheck: state.check)
+    guard let recorded = try await message(AccountRecordCheck.self, of: asset).message else {
+      return true
+    }
+    return try await !blindIndexes(for: identity).contains { $0.isOfHolder(recorded) }
+  }
+}

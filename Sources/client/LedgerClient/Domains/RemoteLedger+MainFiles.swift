@@ -1,0 +1,108 @@
+internal import BuiltinContracts
+internal import Cryptography
+package import LedgerModel
+package import LightVerifier
+internal import Wire
+
+/// A record's main file, with the standard form that was recorded or came beside it.
+package struct MainFile: Sendable {
+  /// The record when the file was opened.
+  package let value: ProvenValue
+  package let original: [UInt8]
+  package var standard: [UInt8]?
+
+  /// Takes a parcel of an original and its standard form apart.
+  init(_ content: PlainContent, of value: ProvenValue) {
+    let parts = content.unpacked
+    let isPair = parts.count == 2 && parts[1].schema == SealedContent.standardForm
+    self.value = value
+    original = isPair ? parts[0].bytes : content.bytes
+    standard = isPair ? parts[1].bytes : nil
+  }
+}
+
+extension RemoteLedger {
+  /// Files that are in memory together: each may have 2 MiB.
+  private static let filesAtOnce: Int = 16
+
+  /// Opens the main files of many records: one use for 64 of them, and several requests at once.
+  /// - Parameters:
+  ///   - opening: Records on the ledger that the member opens these records.
+  ///   - take: Gets the next few in their order: each file, or why it alone stays closed.
+  package func mainFiles(
+    of records: [AssetID], by identity: Identity, nowMs: @escaping @Sendable () -> UInt64,
+    opening: @escaping Keeper.Opening,
+    take: ([Result<MainFile, LedgerClientFault>]) async throws -> Void
+  ) async throws {
+    let most = AuthorisationContract.Limit.records
+    let groups = stride(from: 0, to: records.count, by: most).map {
+      Array(records[$0...].prefix(most))
+    }
+    let uses = try await groups.mapTogether { try await Self.uses(of: $0, opening) }.joined()
+    var rest = Array(zip(records, uses))[...]
+    var suites: [[UInt8]: any CryptoSuite] = [:]
+    while !rest.isEmpty {
+      // The first file of a chain's records finds that chain's suite for the others.
+      let next = Array(rest.prefix(rest.count == records.count ? 1 : Self.filesAtOnce))
+      rest = rest.dropFirst(next.count)
+      let files = try await next.mapTogether { [suites] record, use in
+        try await Self.forOneRecord { () async throws(LedgerClientFault) in
+          try await mainFile(
+            of: record, under: use.get(), by: identity, timeMs: nowMs(), suites: suites)
+        }
+      }
+      for case .success(let file) in files {
+        guard let head = Records.head(of: file.value.value), head.packet != nil,
+          suites[head.origin.suiteKey] == nil
+        else { continue }
+        suites[head.origin.suiteKey] = try await suite(of: head.origin)
+      }
+      try await take(files)
+    }
+  }
+
+  /// The use of each record. One that was closed to the member has a whole use refused.
+  private static func uses(
+    of records: [AssetID], _ opening: Keeper.Opening
+  ) async throws -> [Result<AssetID, LedgerClientFault>] {
+    let use = try await forOneRecord { () async throws(LedgerClientFault) in
+      try await opening(records)
+    }
+    guard case .failure = use, records.count > 1 else { return records.map { _ in use } }
+    var uses: [Result<AssetID, LedgerClientFault>] = []
+    for record in records { uses += try await Self.uses(of: [record], opening) }
+    return uses
+  }
+
+  /// - Throws: A fault that is the member's or the node's, and not that of a record.
+  private static func forOneRecord<Value>(
+    _ work: () async throws(LedgerClientFault) -> Value
+  ) async throws -> Result<Value, LedgerClientFault> {
+    do { return .success(try await work()) } catch {
+      if case .refused(let code, _, _, _) = error, !Keeper.isOfRecord(code) { throw error }
+      guard error.isOfOneRecord else { throw error }
+      return .failure(error)
+    }
+  }
+}
+
+extension RecordOrigin {
+  /// The same for all copies whose packets came from one chain.
+  var suiteKey: [UInt8] { Array(channel.utf8) + chain.octets }
+}
+
+extension Array where Element: Sendable {
+  /// Transforms all elements at the same time, and keeps their order.
+  func mapTogether<Value: Sendable>(
+    _ transform: @escaping @Sendable (Element) async throws -> Value
+  ) async throws -> [Value] {
+    try await withThrowingTaskGroup(of: (Int, Value).self) { tasks in
+      for (place, element) in enumerated() {
+        tasks.addTask { (place, try await transform(element)) }
+      }
+      var values: [(Int, Value)] = []
+      for try await value in tasks { values.append(value) }
+      return values.sorted { $0.0 < $1.0 }.map(\.1)
+    }
+  }
+}

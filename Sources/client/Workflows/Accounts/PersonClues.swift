@@ -1,0 +1,70 @@
+internal import BuiltinContracts
+internal import Documents
+internal import Foundation
+
+/// The details by which a record's file names its person.
+struct PersonClues: Sendable {
+  /// The number of an identity card or of another document.
+  var number: String?
+  var insuredCode: String?
+  var phone: String?
+  var name: String?
+  /// The region code and the kind of insurance of a new account.
+  var region: String
+  var insurance: String = ""
+
+  /// Whether the number can be that of an identity card, of either generation.
+  var hasCardNumber: Bool {
+    number?.wholeMatch(of: #/[0-9]{15}|[0-9]{17}[0-9Xx]/#) != nil
+  }
+
+  /// The name, unless it is masked or has lost a character: such a name agrees with none.
+  var wholeName: String? {
+    name.flatMap {
+      $0.contains(where: \.isLetter) && !$0.contains(where: "*＊?？".contains) ? $0 : nil
+    }
+  }
+}
+
+extension PersonClues {
+  /// `nil` for the invoice of a unit. A payer's code (交款人代码) may be an insured person's code.
+  init?(_ invoice: Invoice) {
+    guard invoice.payer.type == .person else { return nil }
+    self.init(
+      number: invoice.payer.identifier?.unlessFiller, phone: invoice.phone,
+      name: invoice.payer.name,
+      region: invoice.supervisorAreaCode)
+    if !hasCardNumber { insuredCode = number }
+  }
+
+  init(_ person: InsuredPerson, _ facts: SettlementFacts) {
+    self.init(
+      number: person.documentNumber?.unlessFiller, name: person.name, region: facts.enrolmentPlace,
+      insurance: facts.insurance)
+    if number == nil { insuredCode = person.number ?? person.insuranceNumber }
+  }
+
+  /// - Throws: Why the file is of no known form.
+  init(settlement file: [UInt8], _ facts: SettlementFacts) throws(DocumentFault) {
+    switch try FileReader().read(ByteSource(file)).content {
+    case .settlement(let settlement): self.init(settlement.person, facts)
+    case .settlementList(let list): self.init(list.settlement.person, facts)
+    case .voucher(let voucher): self.init(voucher.settlement.person, facts)
+    default: self.init(region: facts.enrolmentPlace)
+    }
+  }
+
+  /// The person of an archive's structured data.
+  init(archive file: [UInt8], region: String) {
+    let person = ArchiveForm(recorded: file)?.person
+    self.init(
+      number: person?.number?.unlessFiller, name: person?.name, region: region,
+      insurance: person?.insuranceCode ?? "")
+    if number == nil { insuredCode = person?.insuredCode }
+  }
+}
+
+extension String {
+  /// `nil` for one repeated character, which cashiers enter for every patient without a document.
+  fileprivate var unlessFiller: String? { Set(self).count > 1 ? self : nil }
+}

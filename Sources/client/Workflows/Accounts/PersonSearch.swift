@@ -1,0 +1,131 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+/// The person whom the details in a file lead to.
+enum PersonMatch: Sendable {
+  case byNumber(Digest)
+  case byInsuredCode(Digest)
+  /// It counts once another member has confirmed it.
+  case byPhone(Digest)
+  case none(Attribution.Obstacle)
+}
+
+extension Session {
+  /// Finds persons by identity number. Without one, an insured person's code or a phone number
+  /// leads to an account, if the account has the same name.
+  /// - Parameter indexes: Of all the chain's index keys, the newest first.
+  func persons(
+    of records: [PersonClues], _ indexes: [BlindIndex], because reason: AuthorisationReason
+  ) async throws -> [PersonMatch] {
+    let tags = records.map { clues -> [Digest] in
+      if let code = clues.insuredCode { return indexes.map { $0.insuredPerson(code) } }
+      guard clues.number == nil, let phone = clues.phone else { return [] }
+      return indexes.map { $0.phone(phone) }
+    }
+    var tagged = try await ledger.messages(
+      AccountTagged.self, of: tags.joined().map { AccountContract.tagged($0.hex) })[...]
+    let accounts = tags.map { tags -> String? in
+      defer { tagged = tagged.dropFirst(tags.count) }
+      return tagged.prefix(tags.count).compactMap { $0?.account }.first { !$0.isEmpty }
+    }
+    let names = try await nameTags(
+      of: Set(accounts.compactMap(\.self)).sorted(), indexes, because: reason)
+    return zip(records, accounts).map { clues, account in
+      guard let account, let tag = [UInt8](hex: account).flatMap({ Digest($0) }) else {
+        guard let number = clues.number, let index = indexes.first else { return .none(.noNumber) }
+        return .byNumber(index.person(number))
+      }
+      guard let known = names[account] else { return .none(.unnamedAccount) }
+      guard let name = clues.wholeName,
+        indexes.contains(where: { $0.name(name, ofAccount: account).bytes == known })
+      else { return .none(.otherName) }
+      return clues.insuredCode == nil ? .byPhone(tag) : .byInsuredCode(tag)
+    }
+  }
+
+  /// The tag of each account's name: the one that it was opened with, or that of a later profile.
+  private func nameTags(
+    of accounts: [String], _ indexes: [BlindIndex], because reason: AuthorisationReason
+  ) async throws -> [String: [UInt8]] {
+    var tags: [String: [UInt8]] = [:]
+    for case let value? in try await ledger.allValues(of: accounts.map(Accounts.asset)) {
+      guard let tag = value.subjects?.elements.octets, !tag.isEmpty,
+        Records.head(of: value.value)?.contents.count == 1
+      else { continue }
+      tags[value.asset.key] = tag
+    }
+    for (account, profile) in try await profiles(
+      of: accounts.filter { tags[$0] == nil }, because: reason)
+    {
+      tags[account] = profile.name.flatMap { indexes.first?.name($0, ofAccount: account).bytes }
+    }
+    return tags
+  }
+
+  /// The calls that open the missing accounts of persons with an identity card, or add what such
+  /// an account lacks. There are none unless the member is a registrar of the person's region.
+  func accountOpenings(
+    for records: [PersonClues], _ indexes: [BlindIndex]
+  ) async throws -> [PreparedCall] {
+    let member = try await member()
+    guard member.roles.contains(AccountContract.registrar), let newest = indexes.first,
+      try await ledger.standing().settings.rulesVersion > 1
+    else { return [] }
+    var known: Set<Digest> = []
+    // A record with a kind of insurance speaks for its person's other records.
+    let persons = (records.filter { !$0.insurance.isEmpty } + records.filter(\.insurance.isEmpty))
+      .filter { $0.hasCardNumber && member.region.contains($0.region) }
+      .filter { known.insert(newest.person($0.number ?? "")).inserted }
+    let names = persons.map { clues in indexes.map { $0.person(clues.number ?? "").hex } }
+    let accounts = try await ledger.messages(
+      AccountState.self, of: names.joined().map(Accounts.asset)
+    ).chunks(of: indexes.count)
+    let wanted = persons.indices.compactMap { place -> (AccountOpen, AccountProfile)? in
+      let clues = persons[place]
+      let found = accounts[place].firstIndex { $0?.isAnnulled == false }
+      if let found, accounts[place][found]?.lacksSomething(of: clues) != true { return nil }
+      var open = AccountOpen()
+      open.draft.name = names[place][found ?? 0]
+      open.facts.place = clues.region
+      open.facts.insurance = clues.insurance
+      open.draft.tag(name: clues.name, with: newest)
+      return (open, AccountProfile(of: .person(clues.number ?? ""), name: clues.name))
+    }
+    return try await wanted.mapOnAllCores { [ledger, identity] open, profile in
+      try ledger.prepare(
+        AccountMethods.openForRecord.name, of: Accounts.name, open, sealing: [profile.content],
+        owner: member, by: identity)
+    }
+  }
+
+  /// Submits calls under one signature.
+  /// - Returns: The refusal of each; `nil` if it is done, now or from before.
+  func refusals(of calls: [PreparedCall]) async throws -> [Receipt.Refused?] {
+    guard !calls.isEmpty else { return [] }
+    return try await ledger.submit(
+      calls.map(\.call), attachments: calls.flatMap(\.attachments), by: identity
+    ).map { receipt in
+      guard case .refused(let refused) = receipt.outcome, !refused.isDoneAlready else { return nil }
+      return refused
+    }
+  }
+}
+
+extension AccountState {
+  fileprivate func lacksSomething(of clues: PersonClues) -> Bool {
+    let lacksInsurance = fromRecord && facts.insurance.isEmpty && !clues.insurance.isEmpty
+    return status == .open && (head.contents.isEmpty || lacksInsurance)
+  }
+}
+
+extension RecordDraft {
+  /// Gives a new account the tag of its owner's name.
+  mutating func tag(name owner: String?, with index: BlindIndex) {
+    guard let owner, !owner.isEmpty else { return }
+    subjects.elements = index.name(owner, ofAccount: name).bytes.data
+  }
+}

@@ -1,0 +1,93 @@
+internal import BuiltinContracts
+package import Cryptography
+internal import Foundation
+internal import LedgerClient
+
+/// A person's application for reimbursement (异地报销申请): the content of `reimbursement.apply`.
+///
+/// - Source: docs/guides/applications.md.
+package struct Application: Encodable, Sendable {
+  package struct Applicant: Encodable, Sendable {
+    package let name: String
+    package let identityNumber: String
+  }
+
+  struct Payee: Encodable, Sendable {
+    let name: String
+    let account: String
+  }
+
+  /// The sending organisation's own number.
+  package let number: String
+  package let applicant: Applicant
+  /// The region code of the insurance (参保地).
+  let region: String
+  /// The kind of insurance (险种).
+  let insurance: String
+  let invoices: [String]
+  let settlements: [String]
+  let payee: Payee
+  package var check: ApplicationCheck?
+
+  /// The digest to which the provider's check is bound.
+  package var digest: Digest { summary.digest }
+
+  var summary: ApplicationSummary {
+    ApplicationSummary(
+      number: number, identityNumber: applicant.identityNumber, region: region,
+      insurance: insurance, invoices: invoices, settlements: settlements,
+      names: Digest(ofLines: [applicant.name, payee.name, payee.account]).hex, check: check)
+  }
+}
+
+/// The part of an application that the holder of an invoice needs: no name and no account.
+struct ApplicationSummary: Codable, Sendable {
+  let number: String
+  let identityNumber: String
+  let region: String
+  let insurance: String
+  let invoices: [String]
+  let settlements: [String]
+  /// The digest of the applicant's name and the payee.
+  let names: String
+  let check: ApplicationCheck?
+
+  var digest: Digest {
+    Digest(ofLines: [
+      "yilian application 1", number, identityNumber, region, insurance,
+      invoices.joined(separator: ","), settlements.joined(separator: ","), names,
+    ])
+  }
+
+  /// The region code of the province, with which the claim's name begins.
+  var province: String { region.prefix(2) + "0000" }
+}
+
+/// The organisation that sent an application. Each has numbers of its own.
+struct ApplicationSender: Sendable {
+  let chain: [UInt8]
+  let organisation: String
+
+  /// The name of an application's claim. Every desk draws the same, and no other sender can.
+  func claim(for number: String, in province: String) -> String {
+    let digest = Digest(ofLines: ["yilian claim 1", chain.hex, organisation, number])
+    return "\(province):YD\(digest.hex.prefix(20).uppercased())"
+  }
+}
+
+extension Digest {
+  /// SM3 of lines that each end with a line feed. It is the same on chains of every suite.
+  init(ofLines lines: [String]) {
+    let bytes = Array(lines.map { $0 + "\n" }.joined().utf8)
+    self = SuiteID.sm.suite.hash(bytes.span)
+  }
+}
+
+extension Encodable {
+  /// The same bytes for equal values.
+  func sortedJSON() throws -> [UInt8] {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    return Array(try encoder.encode(self))
+  }
+}

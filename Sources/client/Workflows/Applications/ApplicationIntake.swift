@@ -1,0 +1,146 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+/// Takes an application that has arrived to an assessed claim. Each step follows from the claim's
+/// state, so it resumes wherever it was stopped.
+package struct ApplicationIntake: Sendable {
+  /// Lists the chain's catalogues and policies. It may name more: each is read from the ledger.
+  package typealias Listing = @Sendable () async throws -> [AssetID]
+
+  let release: InvoiceRelease
+  /// The way on which vouchers are asked for.
+  let hub: Crossing?
+  let publications: Listing
+
+  package init(_ release: InvoiceRelease, hub: Crossing?, publications: @escaping Listing) {
+    self.release = release
+    self.hub = hub
+    self.publications = publications
+  }
+
+  var session: Session { release.session }
+  var ledger: RemoteLedger { session.ledger }
+
+  /// Whether an application may need work. It opens nothing.
+  package func isOpen(_ arrival: Arrival) async throws -> Bool {
+    guard try await !session.hasDeclined(arrival) else { return false }
+    let document = arrival.packet.document
+    guard document.version == 1 else { return true }
+    // Most documents have the application's number as their key.
+    let province = try await session.member().region.code.prefix(2) + "0000"
+    let claim = try await claim(arrival.sender.claim(for: document.key, in: String(province))).state
+    return claim.map { $0.facts.application != document.key || $0.awaitsIntake } ?? true
+  }
+
+  /// - Throws: The cause that stops the application; its sender is told.
+  package func take(_ arrival: Arrival) async throws {
+    try await session.answering(arrival) {
+      let json = try await session.content(of: arrival)
+      let application = try Application(json: json)
+      let name = arrival.sender.claim(for: application.number, in: application.summary.province)
+      var (state, digest) = try await claim(name)
+      if state == nil {
+        try await submit(application, json, as: name, arrival)
+        (state, digest) = try await claim(name)
+      }
+      guard let state, digest == application.digest.bytes || digest.isEmpty && !state.awaitsIntake
+      else { throw LedgerClientFault(ApplicationCause.numberTaken, "number", application.number) }
+      guard state.awaitsIntake else { return }
+      if state.status == .submitted { try await accept(state, named: name, application) }
+      try await assess(name, of: application.summary)
+    }
+  }
+
+  /// A claim, and the digest of the application from which it was made.
+  private func claim(_ name: String) async throws -> (state: ClaimState?, digest: [UInt8]) {
+    guard AssetID(named: "\(Claims.name)/\(name)") != nil else { return (nil, []) }
+    let (state, answer) = try await ledger.message(ClaimState.self, of: Claims.asset(name))
+    return (state, answer.fact?.subjects?.elements.octets ?? [])
+  }
+
+  private func submit(
+    _ application: Application, _ json: [UInt8], as name: String, _ arrival: Arrival
+  ) async throws {
+    let summary = application.summary
+    let member = try await session.member()
+    let registers = try await ledger.standing().registers
+    guard let register = registers.register(Claims.name, for: name), register.chain.isEmpty,
+      registers.speaks(member.organisation, for: register.organisation)
+    else { throw LedgerClientFault(ApplicationCause.otherRegion, "region", summary.region) }
+    try await ledger.verifyCheck(
+      of: summary, sentAtMs: arrival.packet.sentMs, madeOn: arrival.sender.chain)
+    let invoices = try await release.obtain(summary.invoices, for: summary, arrival)
+    var call = ClaimSubmit()
+    call.draft.name = name
+    let index = try await ledger.blindIndex(for: session.identity)
+    call.draft.subjects = RecordSubjects(index.person(summary.identityNumber))
+    call.draft.subjects.elements = application.digest.bytes.data
+    call.facts.business = .remote
+    call.facts.agency = member.organisation
+    call.facts.insurance = summary.insurance
+    call.facts.date = CalendarDate(atMs: arrival.packet.sentMs).number
+    call.facts.application = arrival.packet.document.key
+    call.facts.invoices = summary.invoices
+    call.facts.settlements = try await settlements(of: invoices, summary)
+    call.facts.totalFen = invoices.reduce(0) { $0 + $1.facts.amountFen }
+    let paid = try await ledger.fundFen(of: invoices, settledBy: call.facts.settlements)
+    call.facts.askedFen = call.facts.totalFen - paid
+    let content = PlainContent(schema: Claims.contentSchema ?? SealedContent.furtherFile, json)
+    let prepared = try ledger.prepare(
+      "submit", of: Claims.name, call, sealing: [content], owner: member, by: session.identity)
+    do { try await session.submit(Plan(prepared)) } catch let fault as LedgerClientFault
+      where fault.refusalCode == "record.conflict"
+    {
+      // A second desk was quicker. The caller compares that claim with the application.
+    }
+  }
+
+  /// Enters the payee and lets the reviewers in first, so that an accepted claim has both.
+  private func accept(_ claim: ClaimState, named name: String, _ application: Application)
+    async throws
+  {
+    if !claim.hasPayee {
+      let payee = application.payee
+      let entry = try PayeeEntry(claim: name, name: payee.name, account: payee.account)
+      try await session.submit(session.namePayee(entry, Decision(), replaces: false).plan)
+    }
+    try await Claims.share([name], on: ledger, by: session.identity)
+    let now = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    guard now.status == .submitted, now.awaitsIntake else { return }
+    try await session.submit(session.step("accept", with: Claims.asset(name), now.head, Decision()))
+  }
+
+  private func assess(_ name: String, of summary: ApplicationSummary) async throws {
+    let assets = summary.invoices.map(InvoiceRelease.asset)
+    let use = try await session.open(assets, for: summary)
+    var invoices: [Invoice] = []
+    for asset in assets {
+      invoices.append(try await session.invoice(asset, under: use, readBy: release.parser))
+    }
+    let choice = try await PublicationChoice(
+      among: publications(), for: summary.region, invoices, on: ledger)
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    guard claim.awaitsIntake else { return }
+    var assessing = AssessClaim(name)
+    assessing.costs = .catalogue(try await choice.catalogue(), codes: nil, release.parser)
+    let policy = try await choice.policy(for: summary.insurance)
+    assessing.grant = .policy(policy)
+    assessing.use = use
+    assessing.decision = Decision(reason: "policy \(policy)", basedOn: claim.head.version)
+    try await session.submit(assessing.prepare(in: session).plan)
+  }
+}
+
+extension ClaimState {
+  /// Whether it is on its first way to an assessment. A claim that a reviewer returned has no
+  /// hands, and is a person's work from then on.
+  fileprivate var awaitsIntake: Bool {
+    [.submitted, .accepted].contains(status) && !facts.hasAssessment && !head.hands.isEmpty
+  }
+}

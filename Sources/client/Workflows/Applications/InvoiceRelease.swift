@@ -1,0 +1,221 @@
+internal import BuiltinContracts
+internal import Cryptography
+package import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+/// Brings the invoices of an application to the chain that decides on it. The province, the hub and
+/// the origin each make the same two tests: of the provider's check, and of the payer.
+package struct InvoiceRelease: Sendable {
+  /// The content of a notice that asks for an invoice.
+  private struct Request: Codable {
+    let invoice: String
+    let application: ApplicationSummary
+  }
+
+  /// The time for which a check counts, in milliseconds. Chains may be away for days.
+  static let checkLifeMs: UInt64 = 30 * 24 * 3_600_000
+
+  let session: Session
+  let parser: InvoiceParser
+  /// The ways to the neighbouring chains.
+  let ways: [Crossing]
+
+  package init(in session: Session, parser: InvoiceParser, over ways: [Crossing]) {
+    self.session = session
+    self.parser = parser
+    self.ways = ways
+  }
+
+  private var ledger: RemoteLedger { session.ledger }
+
+  /// Answers a request: shares the invoice, after fetching it if this chain is the hub.
+  /// - Throws: `application.waiting` until the other chain has the invoice.
+  package func serve(_ arrival: Arrival) async throws {
+    try await session.answering(arrival) {
+      let request = try await request(in: arrival)
+      let summary = request.application
+      try await ledger.verifyCheck(of: summary, sentAtMs: arrival.packet.sentMs)
+      let province = try await ledger.standing().registers
+        .register(Claims.name, for: "\(summary.province):")
+      if let province, province.source != arrival.packet.sourceChain.octets {
+        throw LedgerClientFault(ApplicationCause.otherRegion, "region", summary.region)
+      }
+      for invoice in try await obtain([request.invoice], for: summary, arrival) {
+        try await share(invoice, with: arrival)
+      }
+    }
+  }
+
+  /// The invoices, once all are here and the applicant's. It asks for those that are missing.
+  func obtain(
+    _ names: [String], for summary: ApplicationSummary, _ arrival: Arrival
+  ) async throws -> [InvoiceState] {
+    var invoices: [InvoiceState] = []
+    var missing: [String] = []
+    let values = try await ledger.allValues(of: names.map(Self.asset))
+    for (name, value) in zip(names, values) {
+      guard let value, case let invoice = try ledger.invoiceState(value.value), !invoice.isAnnulled
+      else {
+        missing.append(name)
+        continue
+      }
+      try await checkPayer(of: value, is: summary)
+      guard !invoice.isRed, invoice.status != .reversed else {
+        throw LedgerClientFault(ApplicationCause.endedInvoice, "invoices", name)
+      }
+      guard !invoice.hidesSettlement(from: summary) else {
+        throw LedgerClientFault(ApplicationCause.settledInvoice, "invoices", name)
+      }
+      invoices.append(invoice)
+    }
+    guard let first = missing.first else { return invoices }
+    for name in missing { try await ask(for: name, summary, arrival) }
+    throw LedgerClientFault(ApplicationCause.waiting, "invoices", first)
+  }
+
+  static func asset(_ invoice: String) -> AssetID {
+    AssetID(namespace: InvoiceContract.name, key: invoice)
+  }
+
+  private func request(in arrival: Arrival) async throws -> Request {
+    let content = try await session.content(of: arrival)
+    guard content.count <= Application.bytesMax,
+      let request = try? JSONDecoder().decode(Request.self, from: Data(content)),
+      request.application.invoices.contains(request.invoice)
+    else { throw LedgerClientFault(ApplicationCause.malformed, "body", "") }
+    try request.application.checkForm()
+    return request
+  }
+
+  /// An invoice that nobody has attributed yet is attributed by its file first.
+  private func checkPayer(of invoice: ProvenValue, is summary: ApplicationSummary) async throws {
+    var subjects = invoice.subjects ?? RecordSubjects()
+    let indexes = try await ledger.blindIndexes(for: session.identity)
+    if subjects.subjects.isEmpty, let index = indexes.first {
+      let use = try await session.open([invoice.asset], for: summary)
+      let file = try await session.invoice(invoice.asset, under: use, readBy: parser)
+      let isOwn = invoice.asset == InvoiceContract.asset(code: file.code, number: file.number)
+      if isOwn, file.payer.identifier != nil {
+        subjects = index.subjects(of: file)
+        try await session.submit(session.attribute(invoice.asset, subjects))
+      }
+    }
+    guard subjects.names(summary.identityNumber, under: indexes) else {
+      throw LedgerClientFault(ApplicationCause.otherPayer, "invoices", invoice.asset.key)
+    }
+  }
+
+  /// Asks the next chain on the way to the invoice's origin, unless that was done.
+  /// - Throws: The cause that the other chain has told.
+  private func ask(for name: String, _ summary: ApplicationSummary, _ arrival: Arrival) async throws
+  {
+    let source = try await ledger.standing().registers.register(InvoiceContract.name, for: name)?
+      .source
+    // A request is never sent back, so none runs in a circle.
+    let isBack = Arrival.isRequest(arrival.asset) && source == arrival.packet.sourceChain.octets
+    guard let source, !source.isEmpty, !isBack else {
+      throw LedgerClientFault(ApplicationCause.unknownInvoice, "invoices", name)
+    }
+    guard let way = try await session.way(to: source, among: ways) else {
+      throw LedgerClientFault(ApplicationCause.noChannel, "invoices", name)
+    }
+    // The salt is sealed, so no stranger can use the key up beforehand.
+    let digest = Digest(ofLines: [
+      arrival.packet.commitment.octets.hex, summary.check?.salt ?? "", name,
+    ])
+    let key = "\(Arrival.requestMatter):\(digest.hex.prefix(32))"
+    let known = try await session.sentNotice(key)
+    if let known, known.status != .undelivered {
+      guard let sent = try await session.sentPacket(known.channel, known.sequence),
+        let cause = try await session.answer(to: sent.packet)
+      else { return }
+      let ofInvoice = [
+        ApplicationCause.unknownInvoice, ApplicationCause.otherPayer, ApplicationCause.endedInvoice,
+        ApplicationCause.settledInvoice,
+      ]
+      let isOfInvoice = ofInvoice.contains { $0.name == cause.name }
+      throw LedgerClientFault(isOfInvoice ? cause : ApplicationCause.notReleased, "invoices", name)
+    }
+    let request = try Request(invoice: name, application: summary).sortedJSON()
+    try await session.submit(
+      session.notice(request, matter: Arrival.requestMatter, key: key, over: way))
+    if let known, known.failure != .timedOut {
+      throw LedgerClientFault(
+        ApplicationCause.undelivered, "packet", "\(known.channel):\(known.sequence)")
+    }
+  }
+
+  private func share(_ invoice: InvoiceState, with arrival: Arrival) async throws {
+    var share = InvoiceShare()
+    share.facts = invoice.facts
+    var packet = RemoteLedger.packet(share)
+    packet.sourceChain = arrival.packet.destinationChain
+    packet.destinationChain = arrival.packet.sourceChain
+    guard let record = RelayContract.origin(named: packet) else {
+      throw LedgerClientFault(ApplicationCause.malformed, "invoices", invoice.asset.key)
+    }
+    let sent = try await ledger.message(RelaySentMessage.self, of: record).message
+    if sent?.status == .delivered { return }
+    if sent?.status != .underWay {
+      do {
+        try await session.share([invoice.asset], .file, over: arrival.wayBack, by: nil) {
+          try await session.submit($1.get())
+        }
+      } catch let fault as LedgerClientFault where fault.refusalCode == "message.no_ground" {
+        try? await session.tell(ApplicationCause.notReleased, to: arrival)
+        throw fault
+      }
+    }
+    if let sent, sent.status == .undelivered, sent.failure != .timedOut {
+      throw LedgerClientFault(
+        ApplicationCause.undelivered, "packet", "\(sent.channel):\(sent.sequence)")
+    }
+    throw LedgerClientFault(ApplicationCause.waiting, "invoices", invoice.asset.key)
+  }
+}
+
+extension RemoteLedger {
+  /// Refuses unless a provider of this chain verified the applicant for this application.
+  /// - Parameters:
+  ///   - time: When the packet was sent. The check's age is judged then, however late it is read.
+  ///   - chain: The chain on which the check must have been made; `nil` for any.
+  func verifyCheck(
+    of summary: ApplicationSummary, sentAtMs time: UInt64, madeOn chain: [UInt8]? = nil
+  ) async throws {
+    guard let check = summary.check else {
+      throw LedgerClientFault(ApplicationCause.noCheck, "check", "none")
+    }
+    do throws(LedgerClientFault) {
+      try await verify(check, of: summary.digest, by: summary.identityNumber, madeOn: chain)
+    } catch {
+      guard case .refused(let code, let field, _, _) = error else { throw error }
+      throw LedgerClientFault(ApplicationCause.noCheck, field, code)
+    }
+    let made = check.outcome.timeMs
+    let isEarly = made > time && made - time > RelayContract.Limit.clockDriftMs
+    guard !isEarly, time - min(time, made) <= InvoiceRelease.checkLifeMs else {
+      throw LedgerClientFault(ApplicationCause.noCheck, "check.outcome.timeMs", "\(made)")
+    }
+  }
+}
+
+extension InvoiceState {
+  /// Whether the pooled fund paid a part by a settlement of which the province would not learn:
+  /// neither the invoice nor the application names it, and a copy does not show the upload.
+  fileprivate func hidesSettlement(from summary: ApplicationSummary) -> Bool {
+    upload.pooledFen > 0 && facts.settled.id != upload.id
+      && !summary.settlements.contains { $0.hasSuffix(":\(upload.id)") }
+  }
+}
+
+extension RecordSubjects {
+  /// Whether the record's person has this identity number, under any of the chain's index keys.
+  func names(_ identityNumber: String, under indexes: [BlindIndex]) -> Bool {
+    let tags = indexes.map { $0.person(identityNumber).bytes }
+    return subjects.contains { $0.part == .person && tags.contains($0.tag.octets) }
+  }
+}

@@ -1,0 +1,76 @@
+internal import Cryptography
+package import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import SwiftProtobuf
+package import Wire
+package import Wording
+
+extension WireProvider {
+  /// A provider with its key.
+  /// - Parameter key: A key file, the output of `yilian key show --json`, or `SUITE:HEX`.
+  package init(_ name: String, key: String) throws {
+    self.init()
+    self.name = name
+    if FileManager.default.fileExists(atPath: key) {
+      self = try WireProvider(keyFile: URL(filePath: key))
+      self.name = name
+      return
+    }
+    let parts = key.split(separator: ":").map(String.init)
+    guard parts.count == 2, let bytes = [UInt8](hex: parts[1].lowercased()),
+      (try? SuiteID(name: parts[0])?.suite.publicKey(bytes, use: .signing)) != nil
+    else {
+      throw Objection.usage(
+        "the key of provider \(name) is '\(key)': give a key file, or sm, intl or nist, a colon "
+          + "and the public key in hexadecimal digits")
+    }
+    suite = parts[0]
+    signingKey = bytes.data
+  }
+
+  /// The provider under the name that its key file has.
+  package init(keyFile: URL) throws {
+    let identity = try PublicIdentity(file: keyFile)
+    self.init()
+    name = identity.name
+    suite = identity.signing.suite.name
+    signingKey = identity.signing.encoded.data
+  }
+
+  /// Its key, as proposals take it.
+  package var keyText: String { "\(suite):\(signingKey.octets.hex)" }
+
+  /// The change that it stands for in a proposal.
+  package var change: Words {
+    signingKey.isEmpty
+      ? "withdraw provider \(name)" : "register provider \(name) with the key \(keyText)"
+  }
+}
+
+extension ChainSettings {
+  /// Explains what the chain would only call malformed.
+  func check(_ changes: [WireProvider]) throws {
+    guard changes.isEmpty || rulesVersion > 1 else {
+      throw Objection(
+        "the chain has version 1 of the rules, which has no providers: first propose "
+          + "--rules-version 2 alone, and propose the provider when that is in force")
+    }
+    for change in changes where change.signingKey.isEmpty && providers[change.name] == nil {
+      throw Objection(
+        "provider '\(change.name)' is not registered: 'yilian governance settings' lists them")
+    }
+  }
+}
+
+extension RemoteLedger {
+  /// The change that registers a stand-in, if the chain is a trial and lacks it.
+  func registration(of standIn: StandInHome?) async throws -> [WireChange] {
+    guard let standIn else { return [] }
+    let record = try WireProvider(keyFile: standIn.key)
+    let providers = try await settings().providers
+    guard providers.isTrial, providers[record.name] != record else { return [] }
+    return [WireChange(.setSettings(.with { $0.providers = [record] }))]
+  }
+}

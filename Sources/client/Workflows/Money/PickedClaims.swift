@@ -1,0 +1,76 @@
+internal import BuiltinContracts
+package import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wording
+
+/// The treasurer's choices for a new batch, beside its payments.
+package struct BatchTerms: Sendable {
+  /// The bank's organisation.
+  let bank: String
+  /// The batch's day; `nil` for today.
+  let date: UInt32?
+  let summary: String
+  /// The fund's account, if the reviewers are to see it.
+  let payer: String?
+  /// Refuses payments that make no order with it.
+  let profile: BankProfile?
+  /// The treasurer, at the member.
+  let person: String
+
+  package init(
+    bank: String, date: UInt32? = nil, summary: String = "", payer: String? = nil,
+    profile: BankProfile? = nil, person: String = ""
+  ) {
+    self.bank = bank
+    self.date = date
+    self.summary = summary
+    self.payer = payer
+    self.profile = profile
+    self.person = person
+  }
+}
+
+extension Session {
+  /// Makes a batch of approved claims, without a table: each is one payment of its granted amount
+  /// to its payee. The payments of batch `B` are `B-1`, `B-2` and so on. Repeating it resumes it.
+  package func generate(batch name: String, paying picked: [String], _ terms: BatchTerms)
+    async throws
+  {
+    let standing = try await standingOfSecondRules()
+    guard 1...FundContract.Limit.payments ~= UInt64(picked.count) else {
+      throw Objection.usage(
+        "\(picked.count) claims are picked: pick 1 to \(FundContract.Limit.payments)")
+    }
+    let names = picked.map { $0.inPlace(of: name) }
+    var seen: Set<String> = []
+    if let twice = names.first(where: { !seen.insert($0).inserted }) {
+      throw Objection.usage("\(twice) is picked twice: name each claim once")
+    }
+    let claims = try await Dictionary(
+      uniqueKeysWithValues: ledger.read(ClaimState.self, names.map(Claims.asset)))
+    // Several claims may have been in one payment.
+    let earlier = Set(claims.values.map(\.payment)).subtracting([""]).sorted()
+    let payments = try await Dictionary(
+      uniqueKeysWithValues: ledger.read(FundPaymentState.self, earlier.map(Payments.asset)))
+    let rows = try zip(names, 1...).map { claim, line in
+      guard let state = claims[claim] else {
+        throw LedgerClientFault.foreseen("record.not_found", Claims.name, claim)
+      }
+      let own = "\(name)-\(line)"
+      let replaces = payments[state.payment]?.replaced(by: own, named: state.payment)
+      // Without the region code, so that it fits into the reference that banks repeat.
+      return (own.withoutRegion, claim, Fen(rawValue: state.grantedFen), replaces)
+    }
+    try await generate(batch: name, of: PayeeTable(paying: rows), file: [], terms, standing)
+  }
+}
+
+extension FundPaymentState {
+  /// The payment without effect that a claim's next one replaces, given the claim's newest.
+  fileprivate func replaced(by next: String, named name: String) -> String? {
+    // The batch is there already, and must get the same table.
+    guard name != next else { return facts.replaces.isEmpty ? nil : facts.replaces }
+    return [.failed, .bounced, .stopped].contains(status) ? name : nil
+  }
+}

@@ -1,0 +1,169 @@
+internal import BuiltinContracts
+internal import Documents
+package import Wording
+
+/// One institution's month in one insurance: its sums, its claims, and its pairs (票实核对).
+package struct MonthRow: Sendable {
+  /// A settlement that a reviewer should look at.
+  package struct Finding: Encodable, Sendable {
+    package enum Verdict: String, Encodable, CaseIterable, Sendable {
+      case unknownAtOrigin = "UNKNOWN_AT_ORIGIN"
+      case differs = "DIFFERS"
+      case notCompared = "NOT_COMPARED"
+    }
+
+    package let verdict: Verdict
+    package let settlement: String
+    /// Empty if the settlement names none.
+    package let invoice: String
+    package let pooledFen: Int64
+    package let reason: Words
+  }
+
+  /// The most findings of each verdict that a row names. It counts all.
+  static let findingsMax: Int = 20
+
+  var month: InstitutionMonth
+  /// The monthly claims, the oldest first.
+  var claims: Named<ClaimState> = []
+  package private(set) var pairs: ComparisonCounts = ComparisonCounts()
+  /// Settlements in the claim whose fund share the invoice's own chain does not know.
+  package private(set) var unknownAtOrigin: Int = 0
+  package private(set) var findings: [Finding] = []
+  /// Whether the command took a step with its claim.
+  package internal(set) var isChanged: Bool = false
+  /// Why the command left its claim as it was, or made none.
+  package internal(set) var refusal: Words?
+
+  init(_ month: InstitutionMonth) { self.month = month }
+
+  package var institution: String { month.institution }
+  package var insurance: String { month.insurance }
+  /// The name of the claim that waits for a step, or else of the newest.
+  package var claimName: String? { claim?.name }
+  package var status: String? { claim?.value.statusName }
+  /// The claim's granted amount, or its requested one before it is assessed.
+  package var fen: Int64 {
+    guard let claim = claim?.value else { return 0 }
+    return claim.facts.hasAssessment ? claim.grantedFen : claim.facts.askedFen
+  }
+  package var unclaimedFen: Int64 { month.unclaimedFen }
+  /// Whether settlements changed after the open claim was made. Nobody can approve it then.
+  package var isStale: Bool { open.map { $0.value.facts.askedFen != month.unclaimedFen } ?? false }
+
+  /// Whether settlements wait for a claim that is not made yet.
+  package var isShort: Bool { open == nil && unclaimedFen != 0 }
+  /// The findings that are counted and not named.
+  package var unlisted: Int { pairs.differ + pairs.notCompared + unknownAtOrigin - findings.count }
+
+  var claim: (name: String, value: ClaimState)? { open ?? claims.last }
+
+  /// The claim that is not decided yet; of several, one that has the month's figures.
+  var open: (name: String, value: ClaimState)? {
+    let all = claims.filter { [.submitted, .accepted, .assessed, .reviewed].contains($1.status) }
+    return all.first { $1.facts.askedFen == month.unclaimedFen } ?? all.first
+  }
+
+  /// Why the claim cannot be approved yet; `nil` if all chains know the fund's shares.
+  var unknownShares: Words? {
+    guard let first = findings.first(where: { $0.verdict == .unknownAtOrigin }) else { return nil }
+    return "the invoices' own chain does not know the fund's share of \(unknownAtOrigin) "
+      + "settlements, such as \(first.settlement): wait for its answer, or run 'settlement upload'"
+  }
+
+  /// Counts a settlement in force.
+  /// - Parameter reserves: The chain's rules reserve shares at the invoices' origins.
+  mutating func add(_ pair: SettlementPairing, reserves: Bool) {
+    let differing = pair.differing
+    if !differing.isEmpty {
+      pairs.differ += 1
+      let labels = SettlementFacts.labels(of: differing).listed
+      let reason: Words =
+        pair.settlement.isHeld ? "held back: \(labels)" : "in the claim: \(labels)"
+      note(.differs, pair, number: pairs.differ, words: reason)
+    } else if pair.invoice == nil {
+      pairs.notCompared += 1
+      note(.notCompared, pair, number: pairs.notCompared, words: "its invoice is not on this chain")
+    } else {
+      pairs.agree += 1
+    }
+    guard reserves, !pair.settlement.isHeld, pair.isUnknownAtOrigin else { return }
+    unknownAtOrigin += 1
+    note(
+      .unknownAtOrigin, pair, number: unknownAtOrigin,
+      words: "the invoice's own chain has not reserved the fund's share")
+  }
+
+  private mutating func note(
+    _ verdict: Finding.Verdict, _ pair: SettlementPairing, number: Int, words: Words
+  ) {
+    guard number <= Self.findingsMax else { return }
+    findings.append(
+      Finding(
+        verdict: verdict, settlement: pair.name, invoice: pair.invoiceName,
+        pooledFen: pair.settlement.facts.pooledFen, reason: words))
+  }
+}
+
+extension MonthRow: Encodable {
+  private enum Key: String, CodingKey {
+    case institution, insurance, settlements, pooledFen, heldFen, unclaimedFen, claim, status
+    case askedFen, grantedFen, approved, stale, pairs, unknownAtOrigin, findings, changed, refusal
+  }
+
+  package func encode(to encoder: any Encoder) throws {
+    var fields = encoder.container(keyedBy: Key.self)
+    try fields.encode(institution, forKey: .institution)
+    try fields.encode(insurance, forKey: .insurance)
+    try fields.encode(month.count, forKey: .settlements)
+    try fields.encode(month.fen("pooledFen"), forKey: .pooledFen)
+    try fields.encode(month.heldFen("pooledFen"), forKey: .heldFen)
+    try fields.encode(unclaimedFen, forKey: .unclaimedFen)
+    if let (name, claim) = claim {
+      try fields.encode(name, forKey: .claim)
+      try fields.encode(Schema.name(ofStatus: claim.statusName), forKey: .status)
+      try fields.encode(claim.facts.askedFen, forKey: .askedFen)
+      try fields.encode(claim.grantedFen, forKey: .grantedFen)
+    }
+    try fields.encode(claims.filter { $1.status == .approved }.map(\.name), forKey: .approved)
+    try fields.encode(isStale, forKey: .stale)
+    try fields.encode(pairs, forKey: .pairs)
+    try fields.encode(unknownAtOrigin, forKey: .unknownAtOrigin)
+    try fields.encode(findings, forKey: .findings)
+    try fields.encode(isChanged, forKey: .changed)
+    try fields.encodeIfPresent(refusal, forKey: .refusal)
+  }
+}
+
+/// The rows of a month, with their counts.
+package struct MonthReport: Encodable, Sendable {
+  package let period: UInt32
+  package let rows: [MonthRow]
+  /// Claims with which the command took a step, and their amount.
+  package let changed: Int
+  package let changedFen: Int64
+  package let refused: Int
+  package let pairs: ComparisonCounts
+  package let unknownAtOrigin: Int
+
+  init(_ period: UInt32, _ rows: [MonthRow]) {
+    self.period = period
+    self.rows = rows
+    changed = rows.count(where: \.isChanged)
+    changedFen = rows.filter(\.isChanged).reduce(0) { $0 &+ $1.fen }
+    refused = rows.count { $0.refusal != nil }
+    pairs = ComparisonCounts(
+      agree: rows.reduce(0) { $0 + $1.pairs.agree },
+      differ: rows.reduce(0) { $0 + $1.pairs.differ },
+      notCompared: rows.reduce(0) { $0 + $1.pairs.notCompared })
+    unknownAtOrigin = rows.reduce(0) { $0 + $1.unknownAtOrigin }
+  }
+
+  /// The rows' claims by their status, in the order of the steps.
+  package var tallies: [(status: String, count: Int, fen: Int64)] {
+    ClaimState.Status.allCases.compactMap { status in
+      let own = rows.filter { $0.claim?.value.status == status }
+      return own.first?.status.map { ($0, own.count, own.reduce(0) { $0 &+ $1.fen }) }
+    }
+  }
+}

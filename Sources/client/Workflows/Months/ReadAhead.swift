@@ -1,0 +1,60 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+
+/// Books with many values that were read in few requests. The ledger answers for all others.
+struct ReadAhead: Books {
+  private let ledger: RemoteLedger
+  private let values: [AssetID: [UInt8]?]
+
+  init(_ assets: [AssetID], on ledger: RemoteLedger) async throws {
+    self.ledger = ledger
+    values = Dictionary(zip(assets, try await ledger.bytes(of: assets))) { $1 }
+  }
+
+  func bytes(of assets: [AssetID]) async throws -> [[UInt8]?] {
+    let known = assets.compactMap { values[$0] }
+    return known.count == assets.count ? known : try await ledger.bytes(of: assets)
+  }
+
+  func events(of asset: AssetID, since height: UInt64) async throws -> [AssetEvent] {
+    try await ledger.events(of: asset, since: height)
+  }
+}
+
+extension RemoteLedger {
+  /// The sums of many months, read in few requests.
+  func months(_ wanted: [(institution: String, insurance: String, period: UInt32)]) async throws
+    -> [InstitutionMonth]
+  {
+    let reserves = try await hasReservations()
+    let assets = wanted.flatMap { code, insurance, period -> [AssetID] in
+      let year = ClaimContract.year(period / 100, of: code, insurance: insurance)
+      let held = SettlementContract.held(of: code, insurance: insurance, in: period)
+      return SettlementContract.lists(of: code, insurance: insurance, in: period)
+        + (reserves ? [year, held] : [year])
+    }
+    let books = try await ReadAhead(assets + [ChainSettings.asset], on: self)
+    var months: [InstitutionMonth] = []
+    for (code, insurance, period) in wanted {
+      months.append(
+        try await InstitutionMonth(code, insurance: insurance, period: period, in: books))
+    }
+    return months
+  }
+
+  /// The monthly claims of whose settlements some were revoked or held back after the approval,
+  /// and are not claimed back yet. None for a member who may not read the sums.
+  func overclaimed(among claims: [String: ClaimState]) async throws -> Set<String> {
+    let monthly = claims.filter { $1.facts.business == .month && $1.grantedFen > 0 }
+    var names: Set<String> = []
+    do {
+      for part in Array(monthly).chunks(of: WholeMonth.claimsAtOnce) {
+        let facts = part.map(\.value.facts)
+        let months = try await months(facts.map { ($0.institution, $0.insurance, $0.period) })
+        names.formUnion(zip(part, months).filter { $1.unclaimedFen < 0 }.map(\.0.key))
+      }
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {}
+    return names
+  }
+}

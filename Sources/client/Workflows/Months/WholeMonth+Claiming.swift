@@ -1,0 +1,128 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
+internal import Wording
+
+extension WholeMonth {
+  /// Submits, accepts and assesses the monthly claim of each row that has something to claim.
+  /// A refused row holds up no other.
+  /// - Parameter place: The region code of the claims' names.
+  package func claim(in place: String, _ decision: Decision) async throws -> MonthReport {
+    let agency = try await handler(of: place)
+    return try await report(comparingAgain: true) { rows in
+      try await submit(&rows) { try draft(for: $0, in: place, of: agency) }
+      try await submit(&rows) { row in
+        guard let (name, claim) = row.open, claim.status == .submitted else { return nil }
+        return (name, session.step("accept", with: Claims.asset(name), claim.head, decision))
+      }
+      try await submit(&rows) { row in
+        guard let (name, claim) = row.open, claim.status == .accepted else { return nil }
+        let plan = ClaimMethods.assess {
+          decision.fill(&$0, name, claim.head)
+          $0.assessment.grantedFen = claim.facts.askedFen
+        }
+        return (name, plan)
+      }
+    }
+  }
+
+  /// Submits one call for some rows under one signature, and reads their claims again.
+  /// - Parameter step: A row's call. Its `Objection` is the row's refusal.
+  func submit(
+    _ rows: inout [MonthRow], step: (MonthRow) throws -> (claim: String, plan: Plan)?
+  ) async throws {
+    var steps: [(place: Int, claim: String, plan: Plan)] = []
+    for place in rows.indices where rows[place].refusal == nil {
+      do {
+        if let (claim, plan) = try step(rows[place]) { steps.append((place, claim, plan)) }
+      } catch let objection as Objection {
+        rows[place].refusal = objection.reason
+      }
+    }
+    guard !steps.isEmpty else { return }
+    let receipts = try await ledger.submit(steps.flatMap(\.plan.calls), by: session.identity)
+    for (step, outcome) in zip(steps, receipts.map(ReceiptOutcome.init)) {
+      if !outcome.done { rows[step.place].refusal = outcome.sentence }
+      if outcome.done, !outcome.already { rows[step.place].isChanged = true }
+    }
+    try await read(claims: steps.map(\.claim), into: &rows)
+  }
+
+  /// The member's organisation, once it is known that the member may make claims of a region.
+  private func handler(of place: String) async throws -> String {
+    guard place.utf8.count == 6, place.allSatisfy({ "0123456789".contains($0) }) else {
+      throw Objection.usage("the region code is '\(place)': give its six digits")
+    }
+    let member = try await session.member(as: AccountContract.handler)
+    let registers = try await ledger.standing().registers
+    guard let register = registers.register(Claims.name, for: "\(place):"), register.chain.isEmpty,
+      registers.speaks(member.organisation, for: register.organisation)
+    else {
+      throw Objection("\(member.organisation) makes no claims of region \(place): give its own")
+    }
+    return member.organisation
+  }
+
+  /// The call that submits a row's claim, or gives a returned one the month's figures.
+  private func draft(for row: MonthRow, in place: String, of agency: String) throws
+    -> (claim: String, plan: Plan)?
+  {
+    guard let (name, claim) = row.open else {
+      guard row.unclaimedFen != 0 else { return nil }
+      // A further claim would ask again for what the reviewers refused.
+      if let (name, claim) = row.claims.last, claim.status == .refused {
+        throw Objection("\(name) was refused: to claim the month again, run 'claim month'")
+      }
+      let name = newName(for: row, in: place)
+      return (name, session.plan(claiming: row.month, as: name, of: agency, nil, updates: false))
+    }
+    let isUnassessed = [.submitted, .accepted].contains(claim.status)
+    if isUnassessed, claim.facts.hasAssessment, claim.grantedFen != claim.facts.askedFen {
+      throw Objection("\(name) was granted another amount than it asks: run 'claim assess' again")
+    }
+    guard row.isStale else { return nil }
+    guard claim.status == .submitted else { throw row.staleness }
+    guard row.unclaimedFen != 0 else {
+      throw Objection("nothing is left to claim: run 'claim withdraw \(name)'")
+    }
+    return (name, session.plan(claiming: row.month, as: name, of: agency, claim, updates: true))
+  }
+
+  /// `PLACE:YJ-PERIOD-INSURANCE-INSTITUTION-N`. Two runs choose the same name, so the ledger
+  /// takes only one of their claims.
+  private func newName(for row: MonthRow, in place: String) -> String {
+    var party = "\(row.insurance)-\(row.institution)"
+    // Long codes would not fit, and a hyphen in an insurance could make two rows' names equal.
+    if party.utf8.count > 32 || row.insurance.contains("-") {
+      let key = Array("\(row.insurance):\(row.institution)".utf8)
+      party = String(ledger.suite.hash(key.span).hex.prefix(32))
+    }
+    let taken = Set(row.claims.map(\.name))
+    let names = (1...taken.count + 1).map { "\(place):YJ-\(period)-\(party)-\($0)" }
+    return names.first { !taken.contains($0) } ?? ""
+  }
+}
+
+extension MonthRow {
+  /// Why a claim whose settlements have changed cannot go on.
+  var staleness: Objection {
+    Objection(
+      "it asks for \(Fen(rawValue: open?.value.facts.askedFen ?? 0)) yuan, and the settlements "
+        + "make \(Fen(rawValue: unclaimedFen)): a reviewer returns it, then claim the month again")
+  }
+}
+
+extension Session {
+  /// The acting member, who must have a role: one refusal says more than one for each claim.
+  @discardableResult
+  func member(as role: String) async throws -> Member {
+    let member = try await member()
+    guard member.roles.contains(role) else {
+      throw Objection("\(member.id) lacks the role \(role): act as a member who has it")
+    }
+    return member
+  }
+}

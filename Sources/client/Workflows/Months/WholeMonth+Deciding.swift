@@ -1,0 +1,124 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wording
+
+extension WholeMonth {
+  /// A reviewer's decision.
+  package enum Step: String, CaseIterable, Sendable {
+    case review, approve, `return`, refuse
+  }
+
+  /// Takes one step with each claim that waits for it. A refused claim holds up no other.
+  ///
+  /// Unless institutions are named, `return` takes only the claims whose settlements have changed.
+  /// - Parameters:
+  ///   - despiteDifferences: Approves also the claims of months with a pair that differs.
+  ///   - totalFen: The amount that the reviewer saw waiting. Another one refuses all.
+  package func decide(
+    _ step: Step, _ decision: Decision, despiteDifferences: Bool, totalFen: Int64?
+  ) async throws -> MonthReport {
+    guard step != .refuse || !institutions.isEmpty else {
+      throw Objection.usage("name the institutions whose claims are refused")
+    }
+    try await session.member(as: AccountContract.reviewer)
+    let rows = try await report().rows
+    let waiting = rows.filter { waits($0, for: step) }
+    let fen = waiting.reduce(0) { $0 &+ $1.fen }
+    if let totalFen, totalFen != fen {
+      throw Objection(
+        "\(waiting.count) claims for \(Fen(rawValue: fen)) yuan wait for this step, not for "
+          + "\(Fen(rawValue: totalFen)): look at the month again")
+    }
+    var decided: [MonthRow] = []
+    for var batch in rows.chunks(of: Self.claimsAtOnce) {
+      try await submit(&batch) { row in
+        guard waits(row, for: step), let (name, claim) = row.open else { return nil }
+        try row.check(step, despiteDifferences: despiteDifferences)
+        return (name, session.step(step.rawValue, with: Claims.asset(name), claim.head, decision))
+      }
+      // An approved claim changes the month's sums.
+      for place in batch.indices where step == .approve && batch[place].isChanged {
+        batch[place].countApproval(of: rows[decided.count + place])
+      }
+      decided += batch
+      progress("\(decided.count) of \(rows.count) decided")
+    }
+    return MonthReport(period, decided)
+  }
+
+  private func waits(_ row: MonthRow, for step: Step) -> Bool {
+    guard let status = row.open?.value.status, status != .submitted else { return false }
+    return switch step {
+    case .review: status == .assessed
+    case .approve: status == .reviewed
+    case .return: row.isStale || !institutions.isEmpty
+    case .refuse: true
+    }
+  }
+}
+
+extension MonthRow {
+  fileprivate func check(_ step: WholeMonth.Step, despiteDifferences: Bool) throws {
+    if isStale, step == .review || step == .approve { throw staleness }
+    guard step == .approve else { return }
+    if let unknownShares { throw Objection(unknownShares) }
+    guard pairs.differ == 0 || despiteDifferences else {
+      throw Objection(
+        "\(pairs.differ) settlements differ from their invoices: settle that, or approve despite "
+          + "differences")
+    }
+  }
+
+  fileprivate mutating func countApproval(of before: MonthRow) {
+    month.claimedFen &+= before.open?.value.facts.askedFen ?? 0
+  }
+}
+
+extension Session {
+  /// Warns a reviewer of the pairs that differ in a claim's month.
+  /// - Throws: Before an approval, if an invoice's own chain does not know a fund's share in it.
+  func checkMonth(of claim: ClaimState, before step: String) async throws {
+    if let reason = try await objections(to: step, with: [claim]).first ?? nil {
+      throw Objection(reason)
+    }
+  }
+
+  /// The same for many claims.
+  /// - Returns: For each claim, why the step must wait; `nil` if it need not.
+  func objections(to step: String, with claims: [ClaimState?]) async throws -> [Words?] {
+    let status: ClaimState.Status? =
+      ["review": .assessed, "approve": .reviewed, "decide": .reviewed][step]
+    let due = claims.map { $0?.facts.business == .month && $0?.status == status ? $0?.facts : nil }
+    var reasons: [[String]: Words] = [:]
+    for (period, months) in Dictionary(grouping: due.compactMap(\.self), by: \.period) {
+      guard let first = CalendarDate(number: period * 100 + 1) else { continue }
+      let parties = Set(months.map { [$0.institution, $0.insurance] }).map {
+        WholeMonth.Party(institution: $0[0], insurance: $0[1])
+      }
+      for row in try await rows(of: parties, first, isNeeded: status == .reviewed) {
+        for finding in row.findings where finding.verdict != .notCompared {
+          notify("warning: settlement \(finding.settlement): \(finding.reason)")
+        }
+        guard status == .reviewed else { continue }
+        reasons[[row.institution, row.insurance, "\(period)"]] = row.unknownShares
+      }
+    }
+    return due.map { $0.flatMap { reasons[[$0.institution, $0.insurance, "\($0.period)"]] } }
+  }
+
+  /// - Parameter isNeeded: A reviewer who may not read the lists is refused, if the chain's rules
+  ///   reserve shares. Else there are no rows for such a reviewer.
+  private func rows(of parties: [WholeMonth.Party], _ first: CalendarDate, isNeeded: Bool)
+    async throws -> [MonthRow]
+  {
+    do {
+      return try await WholeMonth(first, in: self).rows(of: parties, comparingAgain: false)
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {
+      if isNeeded, try await ledger.hasReservations() { try await keeper() }
+      notify("warning: the month's settlements are not compared: this member may not read them")
+      return []
+    }
+  }
+}

@@ -1,0 +1,100 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wording
+
+extension WholeMonth {
+  private static let code: TableColumn = TableColumn("医疗机构", "定点医药机构编号", "institution")
+  private static let holder: TableColumn = TableColumn("收款人", "户名", "name")
+  private static let account: TableColumn = TableColumn("收款账号", "账号", "account")
+
+  /// Enters or confirms the payee of each claim that is in no payment, from a table of
+  /// institutions. The same table serves every month.
+  package func namePayees(from file: [UInt8], _ decision: Decision, replaces: Bool) async throws
+    -> MonthReport
+  {
+    let payees = try Self.payees(in: file)
+    return try await report(comparingAgain: false) { rows in
+      var entries: [(place: Int, entry: PayeeEntry)] = []
+      for (place, row) in rows.enumerated() {
+        for (name, claim) in row.claims where claim.status == .approved || name == row.open?.name {
+          do {
+            guard let payee = payees[row.institution] else {
+              throw Objection("the table has no row for this institution: add it")
+            }
+            entries.append(
+              (place, try PayeeEntry(claim: name, name: payee.name, account: payee.account)))
+          } catch {
+            rows[place].refusal = "\(error)"
+          }
+        }
+      }
+      let outcomes = try await session.namePayees(
+        entries.map(\.entry), decision, replaces: replaces)
+      let versions = rows.map { $0.claims.map(\.value.payee) }
+      try await read(claims: entries.map(\.entry.claim), into: &rows)
+      for ((place, _), outcome) in zip(entries, outcomes) {
+        if case .refused(let reason) = outcome { rows[place].refusal = reason }
+        rows[place].isChanged = rows[place].claims.map(\.value.payee) != versions[place]
+      }
+    }
+  }
+
+  /// Makes one batch of the month's approved claims, as `generate(batch:paying:_:)` does.
+  /// - Returns: The rows; those whose claims are left out say why.
+  package func pay(batch name: String, _ terms: BatchTerms) async throws -> MonthReport {
+    let needsPayee = try await ledger.standing().settings.safeguards.contains(.payees)
+    var rows = try await report().rows
+    var picked: [String] = []
+    for place in rows.indices {
+      let obstacle = rows[place].obstacleToPayment(needsPayee: needsPayee)
+      rows[place].refusal = obstacle
+      for (claim, state) in rows[place].claims {
+        // A batch that was interrupted has some of its claims already.
+        let isIn = state.payment.hasPrefix("\(name)-") && state.isGranted
+        guard isIn || state.status == .approved && obstacle == nil else { continue }
+        picked.append(claim)
+        if !isIn { rows[place].isChanged = true }
+      }
+    }
+    guard !picked.isEmpty else {
+      let reason = rows.compactMap(\.refusal).first
+      throw Objection(reason ?? "no approved claim of \(period) waits for a payment")
+    }
+    try await session.generate(batch: name, paying: picked, terms)
+    try await read(claims: picked, into: &rows)
+    return MonthReport(period, rows)
+  }
+
+  private static func payees(in file: [UInt8]) throws -> [String: (name: String, account: String)] {
+    guard
+      let table = try HeadedTable.one(in: ByteSource(file), with: code, beside: [holder, account])
+    else { throw Objection.usage("the file is no table with the columns 医疗机构, 收款人 and 收款账号") }
+    try table.need([holder, account])
+    var payees: [String: (name: String, account: String)] = [:]
+    var rows = try table.rows()
+    while let row = try rows.next() {
+      guard !row.isSum else { continue }
+      let institution = try row.need(code, row.code(code))
+      let payee = (try row.need(holder, row.text(holder)), try row.need(account, row.code(account)))
+      if let other = payees.updateValue(payee, forKey: institution), other != payee {
+        throw row.unknown(institution, in: code, accepted: "one row for each institution")
+      }
+    }
+    return payees
+  }
+}
+
+extension MonthRow {
+  /// Why the approved claims must wait. They go together, since one may take back another.
+  fileprivate func obstacleToPayment(needsPayee: Bool) -> Words? {
+    let approved = claims.filter { $1.status == .approved }
+    if !approved.isEmpty, unclaimedFen < 0 {
+      return "\(Fen(rawValue: -unclaimedFen)) yuan were revoked or held back after the approval: "
+        + "claim the month again, and approve that claim"
+    }
+    let unnamed = approved.first { needsPayee ? $1.payee.confirmedBy.isEmpty : !$1.hasPayee }
+    return unnamed.map { "\($0.name) has no confirmed payee: two members run 'month payees'" }
+  }
+}

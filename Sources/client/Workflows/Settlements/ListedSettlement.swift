@@ -1,0 +1,65 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wording
+
+/// A settlement on the ledger, with what all funds paid of it (基金支付总额).
+///
+/// Its facts have the pooled fund and "others". Those are the other funds, and also what the
+/// institution bears and what family accounts paid. Only its sealed message tells them apart.
+struct ListedSettlement {
+  let asset: AssetID
+  let state: SettlementState
+  /// One value if it is known; otherwise with none and with all of the others.
+  private(set) var fund: ClosedRange<Int64>
+
+  init(_ asset: AssetID, _ state: SettlementState) {
+    self.asset = asset
+    self.state = state
+    let bounds = (state.facts.pooledFen, state.facts.pooledFen &+ state.facts.otherFen)
+    fund = min(bounds.0, bounds.1)...max(bounds.0, bounds.1)
+  }
+
+  /// Without its region code.
+  var number: String { String(asset.key.split(separator: ":").last ?? "") }
+
+  /// Takes the funds' sum of a message that has the facts of the record.
+  fileprivate mutating func take(_ file: [UInt8]) {
+    let message: Settlement? =
+      switch (try? FileReader().read(ByteSource(file)))?.content {
+      case .settlement(let settlement): settlement
+      case .settlementList(let list): list.settlement
+      default: nil
+      }
+    guard let shares = message?.shares, shares.total?.rawValue == state.facts.totalFen,
+      let sum = shares.fund?.rawValue
+    else { return }
+    fund = sum...sum
+  }
+}
+
+extension Session {
+  /// Opens the chosen settlements that the member may read, and takes their funds' sums. The
+  /// ledger records that, as it does every opening.
+  func readFunds(
+    of settlements: inout [ListedSettlement], where isNeeded: (ListedSettlement) -> Bool
+  ) async {
+    let readable = settlements.indices.filter {
+      isNeeded(settlements[$0])
+        && !settlements[$0].state.head.contents(readableBy: identity.member).isEmpty
+    }
+    do {
+      for places in readable.chunks(of: AuthorisationContract.Limit.records) {
+        let use = try await open(
+          places.map { settlements[$0].asset }, for: "settlement reconcile", by: nil)
+        for place in places {
+          try await settlements[place].take(content(of: settlements[place].asset, under: use))
+        }
+      }
+    } catch {
+      notify("the settlements could not be opened: \(String(describing: error))")
+    }
+  }
+}

@@ -1,0 +1,76 @@
+internal import BuiltinContracts
+internal import HTTPServer
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import SwiftProtobuf
+internal import Wire
+internal import Workflows
+
+// Names are sealed in accounts, so reading a list by name is an opening.
+extension Desk {
+  static let accountRoutes: [Route] = [
+    Route(
+      method: "POST", path: "/v1/lists/\(AccountContract.listed)/{key}/open",
+      name: "accountListOpen",
+      summary: "The entries in force of black:REGION or white:REGION, with their owners' names.",
+      roles: .only(.opener), body: .fields(["purpose": .string, "name": .string]),
+      answer: .shape([
+        "entries": .array(
+          .shape([
+            "account": .string, "name": .string, "person": .string, "unit": .string,
+            "standing": .schema(of: standing), "change": .schema(of: standing),
+          ])), "height": .whole,
+      ])
+    ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.openList(call) } },
+    Route(
+      method: "POST", path: "/v1/\(Accounts.name)/{key}/name", name: "accountName",
+      summary: "Seals the name of the account's person or unit, or a new one.",
+      roles: [[AccountContract.registrar]], body: .fields(["name": .string]),
+      answer: .shape(receiptFields + ["already": .boolean]), once: .answer
+    ) { desk, call in
+      let profile = try AccountProfile(name: call.text("name"))
+      let plan = try await desk.session.add(profile, to: call.key, for: call.user.person)
+      return try await desk.answer(call, submitting: desk.session.sign(plan))
+    },
+  ]
+
+  private static let standing: String = AccountStanding.protoMessageName
+
+  /// The ledger's lists that make up a list: those of its cities too, for a province's accounts.
+  func parts(of list: AssetID) async throws -> [AssetID] {
+    guard list.namespace == AccountContract.listed else { return [list] }
+    return try await ledger.parts(of: AccountList(key: list.key))
+  }
+
+  private func openList(_ call: Call) async throws -> WebResponse {
+    let list = try AccountList(key: call.key)
+    let reason = try reason(of: call, toOpen: Accounts.name)
+    let name = try call.fields["name"].map { _ in try call.text("name") }
+    let (all, header) = try await ledger.entries(of: list)
+    let entries = try await session.named(all, containing: name, because: reason).map { entry in
+      var json: JSON = [
+        "account": .text(entry.account),
+        "standing": JSON(entry.standing.encoded[...], as: Self.standing),
+      ]
+      json["change"] = entry.change.map { JSON($0.encoded[...], as: Self.standing) }
+      json["name"] = entry.profile?.name.map(JSON.text)
+      json["person"] = entry.profile?.person.map(JSON.text)
+      json["unit"] = entry.profile?.unit.map(JSON.text)
+      return json
+    }
+    return WebResponse([
+      "entries": .list(entries), "height": .number(header?.executed.height ?? 0),
+    ])
+  }
+}
+
+extension AccountList {
+  init(key: String) throws(Problem) {
+    let parts = key.split(separator: ":").map(String.init)
+    guard parts.count == 2, let list = try? Self(parts[0], region: parts[1]) else {
+      throw .invalid("key", .text(key), remedy: "write it as black:REGION or white:REGION")
+    }
+    self = list
+  }
+}

@@ -1,0 +1,160 @@
+internal import BuiltinContracts
+internal import Documents
+internal import HTTPServer
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import SwiftProtobuf
+internal import Synchronization
+internal import Wording
+internal import Workflows
+
+// A batch from its claims to the bank's answer. Each route may take several transactions, and
+// repeating it resumes it.
+extension Desk {
+  static let batchFileRoutes: [Route] = [
+    Route(
+      method: "POST", path: "/v1/fund/{key}/pick", name: "fundPick",
+      summary: "Makes a batch of approved claims: one payment for each, to its payee.",
+      roles: [[FundContract.treasurer]], body: .fields(batchTerms + ["claims": .array(.string)]),
+      answer: .shape(batchFields), once: .answer
+    ) { try await $0.pickClaims($1) },
+    Route(
+      method: "POST", path: "/v1/fund/{key}/table", name: "fundTable",
+      summary: "Makes a batch from a payee table: a workbook or CSV.",
+      roles: [[FundContract.treasurer]], parameters: batchTerms, body: .file,
+      answer: .shape(batchFields), once: .answer
+    ) { try await $0.importPayees($1) },
+    // It takes no `Idempotency-Key`, which would keep the payees' accounts on the disk.
+    Route(
+      method: "POST", path: "/v1/fund/{key}/orderFile", name: "fundOrderFile",
+      summary:
+        "Orders a batch if it is approved, and gives the bank's file until the bank answers.",
+      roles: [[FundContract.treasurer]],
+      body: .fields([
+        "account": .string, "format": .choice(BankOrder.Format.allCases.map { "\($0)" }),
+        "profile": .shape([:]), "despiteSuspensions": .boolean, "version": .whole,
+        "reason": .string,
+      ]), answer: .shape(batchFields + ["file": .file])
+    ) { desk, call in
+      try await desk.readers.use(by: call.user) { try await desk.writeOrder(call) }
+    },
+    Route(
+      method: "POST", path: "/v1/fund/{key}/answer", name: "fundAnswer",
+      summary: "Records the bank's answer to an order, from its file.",
+      roles: [Funds.contract.method("report")?.roles ?? []],
+      parameters: ["withoutNumber": .boolean], body: .file, answer: .shape(batchFields),
+      once: .answer
+    ) { desk, call in
+      let needsNumber = try !call.flag("withoutNumber")
+      let answer = try await desk.changeBatch(call) {
+        try await $0.report(.file(call.body, name: "body"), to: call.key, needsNumber: needsNumber)
+      }
+      return WebResponse(answer)
+    },
+    Route(
+      method: "POST", path: "/v1/fund/{key}/forward", name: "fundForward",
+      summary: "Sends a batch's trail with its proof to a member of another chain.",
+      roles: [[FundContract.treasurer]], body: .fields(["channel": .string, "recipient": .string]),
+      answer: .shape(receiptFields + ["already": .boolean]), once: .answer
+    ) { desk, call in
+      let (channel, recipient) = (try call.text("channel"), try call.text("recipient"))
+      try Problem.check(name: channel, of: "channel")
+      try Problem.check(name: recipient, of: "recipient")
+      var crossing = Crossing(over: channel, to: recipient)
+      crossing.fitsChannel = true
+      let plan = try await desk.session.forward(trailOf: call.key, over: crossing)
+      return try await desk.answer(call, submitting: desk.session.sign(plan))
+    },
+  ]
+
+  private static let batchTerms: JSON = [
+    "bank": .string, "account": .string, "date": .whole, "summary": .string,
+  ]
+  private static let batchFields: JSON = [
+    "status": .string, "version": .whole, "count": .whole, "totalFen": .whole,
+    "notes": .array(.string), "receipts": .array(.shape(receiptFields)),
+  ]
+
+  private func pickClaims(_ call: Call) async throws -> WebResponse {
+    guard case .list(let items) = call.fields["claims"], items.allSatisfy({ $0.text != nil }) else {
+      throw Problem.invalid("claims", call.fields["claims"] ?? "", remedy: "give a list of texts")
+    }
+    let claims = items.compactMap(\.text)
+    for claim in claims { try Problem.check(name: claim, of: "claims") }
+    let terms = try call.batchTerms(in: call.fields)
+    let answer = try await changeBatch(call) {
+      try await $0.generate(batch: call.key, paying: claims, terms)
+    }
+    return WebResponse(answer)
+  }
+
+  private func importPayees(_ call: Call) async throws -> WebResponse {
+    var given = call.query
+    given["date"] = try call.number("date").map { .number($0) }
+    let terms = try call.batchTerms(in: given)
+    let answer = try await changeBatch(call) {
+      try await $0.generate(batch: call.key, from: call.body, terms)
+    }
+    return WebResponse(answer)
+  }
+
+  private func writeOrder(_ call: Call) async throws -> WebResponse {
+    let payer = try Call.payingAccount(call.fields["account"] ?? "")
+    let profile = try call.fields["profile"].map { try BankProfile($0.encoded) }
+    let named = call.fields["format"] ?? .text("\(profile?.format ?? .text)")
+    guard let format = BankOrder.Format.allCases.first(where: { "\($0)" == named.text }) else {
+      throw Problem.invalid("format", named, oneOf: BankOrder.Format.allCases.map { "\($0)" })
+    }
+    var file: [UInt8]?
+    var answer = try await changeBatch(call) { session in
+      try await session.order(
+        batch: call.key, as: format, profile: profile, from: payer, over: nil, call.decision(),
+        checksPayees: call.fields["despiteSuspensions"] != true
+      ) { written, _ in file = written }
+    }
+    answer["file"] = file.map(JSON.base64)
+    return WebResponse(answer)
+  }
+
+  /// Runs a workflow on the batch that a request names.
+  /// - Returns: How the batch stands afterwards, the workflow's notes, and its proven receipts.
+  private func changeBatch(_ call: Call, _ work: (Session) async throws -> Void) async throws
+    -> JSON
+  {
+    let notes = Mutex<[String]>([])
+    var session = session
+    session.notify = { note in notes.withLock { $0.append("\(note)") } }
+    let (_, receipts) = try await recording(call) { ledger in
+      session.ledger = ledger
+      // It parses files, and seals or opens a table of up to 10,000 payees.
+      try await offThePool { try await work(session) }
+    }
+    let batch = try await ledger.existing(FundState.self, Funds.asset(call.key))
+    return [
+      "status": .text(Schema.name(ofStatus: batch.statusName)),
+      "version": .number(batch.head.version), "count": .number(batch.facts.count),
+      "totalFen": .number(batch.facts.totalFen), "notes": .texts(notes.withLock { $0 }),
+      "receipts": .list(receipts),
+    ]
+  }
+}
+
+extension Call {
+  /// - Parameter given: The body's fields, or the query's parameters.
+  fileprivate func batchTerms(in given: JSON) throws -> BatchTerms {
+    let facts = try FundFacts(
+      serializedBytes: given.only(FundFacts.self).encoded(as: FundFacts.protoMessageName))
+    try Problem.check(name: facts.bank, of: "bank")
+    return BatchTerms(
+      bank: facts.bank, date: given["date"].map { _ in facts.date }, summary: facts.summary,
+      payer: try given["account"].map(Self.payingAccount), person: user.person)
+  }
+
+  fileprivate static func payingAccount(_ value: JSON) throws -> String {
+    guard let digits = value.text.flatMap(BankOrder.account) else {
+      throw Problem.invalid("account", value, remedy: "give its 10 to 32 digits as a text")
+    }
+    return digits
+  }
+}

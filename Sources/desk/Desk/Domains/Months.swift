@@ -1,0 +1,113 @@
+internal import BuiltinContracts
+internal import Documents
+internal import HTTPServer
+internal import Logging
+internal import NetworkLayout
+internal import Wording
+internal import Workflows
+
+// A month of all institutions. Each route takes many transactions, and repeating it resumes it.
+extension Desk {
+  static let monthRoutes: [Route] =
+    [
+      Route(
+        method: "GET", path: "/v1/months/{key}", name: "monthShow",
+        summary: "The claims of a month (yyyymm), and the settlements that differ.",
+        roles: [["handler", "reviewer", "treasurer", "auditor"]], parameters: monthParameters,
+        answer: monthAnswer
+      ) { desk, call in try await desk.month(call, in: call.query) { try await $0.report() } },
+      Route(
+        method: "POST", path: "/v1/months/{key}/claim", name: "monthClaim",
+        summary: "Makes and assesses the monthly claims of all institutions and insurances.",
+        roles: [[AccountContract.handler]], body: .fields(monthFields + ["place": .string]),
+        answer: monthAnswer, once: .answer
+      ) { desk, call in
+        try await desk.month(call, in: call.fields) {
+          try await $0.claim(in: call.text("place"), call.reasoned())
+        }
+      },
+      Route(
+        method: "POST", path: "/v1/months/{key}/payees", name: "monthPayees",
+        summary: "Enters or confirms the payees of a month's claims, from a table of institutions.",
+        roles: [[AccountContract.handler, AccountContract.reviewer]],
+        parameters: monthParameters + ["replace": .boolean], body: .file, answer: monthAnswer,
+        once: .answer
+      ) { desk, call in
+        try await desk.month(call, in: call.query) {
+          try await $0.namePayees(from: call.body, call.reasoned(), replaces: call.flag("replace"))
+        }
+      },
+    ] + WholeMonth.Step.allCases.map(monthRoute)
+
+  private static func monthRoute(_ step: WholeMonth.Step) -> Route {
+    let summary =
+      switch step {
+      case .review: "Reviews each assessed claim of a month."
+      case .approve: "Approves each reviewed claim of a month, but for those with differences."
+      case .return: "Returns the named institutions' claims, or those whose settlements changed."
+      case .refuse: "Refuses the named institutions' claims of a month."
+      }
+    let own: JSON = step == .approve ? ["despiteDifferences": .boolean] : [:]
+    return Route(
+      method: "POST", path: "/v1/months/{key}/\(step)", name: "month\("\(step)".capitalised)",
+      summary: summary, roles: [[AccountContract.reviewer]],
+      body: .fields(monthFields + own + ["totalFen": .whole]), answer: monthAnswer, once: .answer
+    ) { desk, call in
+      try await desk.month(call, in: call.fields) {
+        try await $0.decide(
+          step, call.reasoned(), despiteDifferences: call.fields.truth("despiteDifferences"),
+          totalFen: call.fields.wholeNumber("totalFen"))
+      }
+    }
+  }
+
+  private static let monthParameters: JSON = ["institution": .string, "insurance": .string]
+  private static let monthFields: JSON = [
+    "institutions": .array(.string), "insurance": .string, "reason": .string,
+  ]
+  private static let pairCounts: JSON = .shape([
+    "agree": .whole, "differ": .whole, "notCompared": .whole,
+  ])
+  private static let monthFinding: JSON = .shape([
+    "verdict": .choice(MonthRow.Finding.Verdict.allCases.map(\.rawValue)), "settlement": .string,
+    "invoice": .string, "pooledFen": .whole, "reason": .string,
+  ])
+  private static let monthRow: JSON = .shape([
+    "institution": .string, "insurance": .string, "settlements": .whole, "pooledFen": .whole,
+    "heldFen": .whole, "unclaimedFen": .whole, "claim": .string, "status": .string,
+    "askedFen": .whole, "grantedFen": .whole, "approved": .array(.string), "stale": .boolean,
+    "pairs": pairCounts, "unknownAtOrigin": .whole, "findings": .array(monthFinding),
+    "changed": .boolean, "refusal": .string,
+  ])
+  private static let monthAnswer: JSON = .shape([
+    "period": .whole, "rows": .array(monthRow), "changed": .whole, "changedFen": .whole,
+    "refused": .whole, "pairs": pairCounts, "unknownAtOrigin": .whole,
+  ])
+
+  /// Runs a workflow on the month that a request names.
+  /// - Parameter given: The body's fields, or the query's parameters.
+  private func month(
+    _ call: Call, in given: JSON, _ work: (WholeMonth) async throws -> MonthReport
+  ) async throws -> WebResponse {
+    guard call.key.utf8.count == 6, let first = CalendarDate(written: call.key + "01") else {
+      throw Problem.invalid("key", .text(call.key), remedy: "give the month as yyyymm")
+    }
+    var month = WholeMonth(first, in: session(for: call))
+    month.institutions = Set(
+      try given.words("institutions") + [given.word("institution")].compactMap(\.self))
+    month.insurance = try given.word("insurance")
+    month.progress = { [logger] in
+      logger.info("works on a month", metadata: ["period": "\(call.key)", "at": "\($0)"])
+    }
+    return try await readers.use(by: call.user) {
+      WebResponse(try JSON(encoding: await offThePool { try await work(month) }))
+    }
+  }
+}
+
+extension Call {
+  /// The request's reason, with its user.
+  fileprivate func reasoned() throws(Problem) -> Decision {
+    Decision(reason: try fields.word("reason"), by: user.person)
+  }
+}

@@ -1,0 +1,70 @@
+internal import Foundation
+internal import HTTPServer
+internal import Logging
+internal import NetworkLayout
+internal import Synchronization
+
+extension Desk {
+  private static let expiryInterval: Duration = .seconds(5)
+
+  /// Answers requests until graceful shutdown, and warns before the certificate expires.
+  func listen() async throws {
+    var api = APIConfiguration(
+      host: configuration.host, port: configuration.port, hostNames: configuration.hostNames ?? [])
+    api.tls = tlsFiles(of: configuration)
+    // Under the lock, so that a reload cannot pass between reading the files and serving them.
+    let server = try listener.withLock { listener in
+      let server = try APIServer(configuration: api, logger: logger) { await self.answer($0) }
+      listener = server
+      return server
+    }
+    defer { listener.withLock { $0 = nil } }
+    try await withThrowingTaskGroup(of: Void.self) { tasks in
+      if api.tls != nil { tasks.addTask { await self.watchExpiry(of: server) } }
+      defer { tasks.cancelAll() }
+      try await server.run()
+    }
+  }
+
+  /// Gives new connections the certificate that `desk.json` names. After a fault nothing changes.
+  package func reload() async {
+    do {
+      let needsRestart = try await blocking {
+        let new = try DeskConfiguration(home: self.home)
+        let certificate = try self.tlsFiles(of: new).map(ServedCertificate.init)
+        if let certificate { self.listener.withLock { $0?.serve(certificate) } }
+        return self.needsRestart(for: new)
+      }
+      logger.notice("configuration reloaded")
+      if needsRestart { logger.warning("changed fields of desk.json need a restart") }
+    } catch {
+      logger.error("configuration not reloaded", metadata: ["reason": "\(error)"])
+    }
+  }
+
+  private func needsRestart(for new: DeskConfiguration) -> Bool {
+    var running = configuration
+    running.rules = rules.current
+    if running.tlsKey != nil, new.tlsKey != nil {
+      running.tlsCertificate = new.tlsCertificate
+      running.tlsKey = new.tlsKey
+    }
+    return running != new
+  }
+
+  private func tlsFiles(of configuration: DeskConfiguration) -> APIConfiguration.TLSFiles? {
+    guard let chain = configuration.tlsCertificate, let key = configuration.tlsKey else {
+      return nil
+    }
+    return APIConfiguration.TLSFiles(
+      certificateChain: home.resolving(chain).path, privateKey: home.resolving(key).path)
+  }
+
+  private func watchExpiry(of server: APIServer) async {
+    var warning = ExpiryWarning(logger: logger)
+    repeat {
+      let days = ExpiryWarning.daysLeft(until: server.certificateExpiry, nowMs: nowMs())
+      warning.update(daysLeft: days)
+    } while (try? await Task.sleep(for: Self.expiryInterval)) != nil
+  }
+}

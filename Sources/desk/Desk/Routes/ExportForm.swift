@@ -1,0 +1,37 @@
+internal import HTTPServer
+
+/// The form in which a caller asks for an export.
+struct ExportForm: Sendable {
+  /// The parameters of the query that choose it.
+  static let parameters: JSON = [
+    "format": .choice(["csv", "xlsx"]) + [
+      "description": "xlsx for spreadsheets, which spoil the long numbers of csv, the default."
+    ],
+    "lang": .choice(["en", "zh"]) + [
+      "description": "zh gives a workbook Chinese headings and statuses."
+    ],
+    "amounts": .choice(["fen", "yuan"]) + [
+      "description": "The unit of a workbook's amounts; fen by default. Filters are always in fen."
+    ],
+  ]
+
+  let isWorkbook: Bool
+  let isChinese: Bool
+  let isInYuan: Bool
+
+  init(query: JSON) throws(Problem) {
+    func chooses(_ name: String, _ other: String, over usual: String) throws(Problem) -> Bool {
+      let value = query[name] ?? .text(usual)
+      guard value.text == usual || value.text == other else {
+        throw .invalid(name, value, oneOf: [usual, other])
+      }
+      guard value.text == usual || query["format"]?.text == "xlsx" else {
+        throw .invalid(name, value, remedy: "add format=xlsx: the CSV has only one form")
+      }
+      return value.text == other
+    }
+    isWorkbook = try chooses("format", "xlsx", over: "csv")
+    isChinese = try chooses("lang", "zh", over: "en")
+    isInYuan = try chooses("amounts", "yuan", over: "fen")
+  }
+}

@@ -1,0 +1,50 @@
+internal import ArgumentParser
+internal import Documents
+internal import Wording
+internal import Workflows
+
+struct CheckAid: RegistrarCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "aid",
+    abstract: "Lists the aided persons whose own share of a year is over their line (医疗救助预警).",
+    discussion: """
+      A person's identity is the --scope of their entry of the kind aid. 'publication threshold' \
+      sets each identity's line. A person is named by the region and number of that entry.
+      """)
+
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "The year, yyyy.")
+  var year: Int
+  @Option(help: "The publication with the identities' lines, as PLACE:NUMBER.")
+  var thresholds: String
+  @Option(help: "Only this person, by identity number; repeat it for several.")
+  var person: [String] = []
+  @Option(help: "The own share: selfPaid (个人自付), or paid (from the account and in cash).")
+  var measure: String = "selfPaid"
+  @Flag(help: .json) var json: Bool = false
+
+  func run(in session: Session) async throws {
+    var check = try AidCheck(year: year, thresholds: thresholds, in: session)
+    check.persons = person
+    check.measure = try choice(measure, "--measure", of: AidCheck.Measure.allCases)
+    check.progress = Terminal.report(progress:)
+    let report = try await check.run()
+    Terminal.progress("")
+    guard !json else { return try Terminal.json(report) }
+    for person in report.persons {
+      let name = person.number.isEmpty ? person.account : "\(person.place) \(person.number)"
+      let own = Fen(rawValue: person.ownFen)
+      let line = Fen(rawValue: person.lineFen ?? 0)
+      switch person.verdict {
+      case .over:
+        let over = Fen(rawValue: person.overFen)
+        Terminal.print("over", "\(name) \(person.identity): \(own) yuan, \(over) over \(line)")
+      case .within: Terminal.print("within", "\(name) \(person.identity): \(own) yuan of \(line)")
+      case .notCompared: Terminal.print("not compared", "\(name): \(person.reason ?? "")")
+      }
+    }
+    Terminal.print(
+      "\(report.over) over the line, \(report.within) within it, \(report.notCompared) not compared"
+    )
+  }
+}

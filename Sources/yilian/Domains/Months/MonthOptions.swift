@@ -1,0 +1,100 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Documents
+internal import Wording
+internal import Workflows
+
+/// The month of a command, the institutions that it covers, and how its report is shown.
+struct MonthOptions: ParsableArguments {
+  @Argument(help: "The month, yyyymm.")
+  var period: Month
+  @OptionGroup var connection: ConnectionOptions
+  @Option(help: "Only this institution; repeat it for several.")
+  var institution: [String] = []
+  @Option(help: "Only this kind of insurance (险种), such as 310.")
+  var insurance: String?
+  @Flag(help: .json) var json: Bool = false
+
+  /// Runs a workflow on the month, and prints its report.
+  /// - Parameter listsAll: Also prints the rows with which nothing happened.
+  /// - Throws: After the report, if a row was refused.
+  @discardableResult
+  func run(
+    as member: String = Claims.recorder, listsAll: Bool = false,
+    _ work: (WholeMonth) async throws -> MonthReport
+  ) async throws -> MonthReport {
+    var made: MonthReport?
+    try await connection.act(as: member) { session in
+      var month = WholeMonth(period.first, in: session)
+      month.institutions = Set(institution)
+      month.insurance = insurance
+      month.progress = Terminal.report(progress:)
+      made = try await work(month)
+    }
+    Terminal.progress("")
+    guard let report = made, !report.rows.isEmpty else {
+      throw Failure.refused("the member's agency pays no such settlement in \(period.number)")
+    }
+    try json ? Terminal.json(report) : show(report, listsAll: listsAll)
+    guard report.refused == 0 else {
+      throw Failure.refused("\(report.refused) were refused: see the reasons")
+    }
+    return report
+  }
+
+  private func show(_ report: MonthReport, listsAll: Bool) {
+    let listed = report.rows.filter { listsAll || $0.isChanged }
+    Terminal.print(
+      table: listed.map { row in
+        let yuan = Fen(rawValue: row.claimName == nil ? row.unclaimedFen : row.fen)
+        return [
+          "\(row.institution)", "\(row.insurance)", "\(row.claimName ?? "-")",
+          row.status.map { "\(ClaimState.inWords($0))" } ?? "not claimed", "\(yuan)",
+        ]
+      })
+    for row in report.rows {
+      let party = "\(row.institution) \(row.insurance)"
+      for finding in row.findings {
+        let records = [party, finding.settlement, finding.invoice].filter { !$0.isEmpty }
+        Terminal.print(
+          finding.verdict.words, "\(records.joined(separator: " ")): \(finding.reason)")
+      }
+      if row.unlisted > 0 {
+        Terminal.print("more", "\(party): 'statement check --records' names \(row.unlisted) more")
+      }
+      if let refusal = row.refusal {
+        Terminal.print("refused", "\(party): \(refusal)")
+      } else if row.isStale {
+        Terminal.print("differ", "\(party): its settlements have changed since the claim was made")
+      } else if listsAll, row.isShort {
+        Terminal.print("to do", "\(party): \(Fen(rawValue: row.unclaimedFen)) yuan are not claimed")
+      }
+    }
+    Terminal.print("pairs", report.pairs.words)
+    guard !listsAll else {
+      for (status, count, fen) in report.tallies {
+        Terminal.print("\(ClaimState.inWords(status))", "\(count) for \(Fen(rawValue: fen)) yuan")
+      }
+      return
+    }
+    let others = report.rows.count { !$0.isChanged && $0.refusal == nil }
+    Terminal.print(
+      "\(report.changed) done for \(Fen(rawValue: report.changedFen)) yuan, \(others) unchanged, "
+        + "\(report.refused) refused")
+  }
+}
+
+extension Terminal {
+  /// Shows progress in one line to a person, and line by line in a log.
+  @Sendable static func report(progress text: Words) { isWatched ? progress(text) : error(text) }
+}
+
+extension MonthRow.Finding.Verdict {
+  fileprivate var words: Words {
+    switch self {
+    case .differs: "differ"
+    case .notCompared: "not compared"
+    case .unknownAtOrigin: "to do"
+    }
+  }
+}

@@ -1,0 +1,97 @@
+internal import ArgumentParser
+internal import Documents
+internal import Foundation
+internal import NetworkLayout
+internal import Wording
+internal import Workflows
+
+struct TrialCommand: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "trial",
+    abstract: "Starts two provinces, a finance chain and the national chain, with a sample month.",
+    discussion: """
+      Creates the network unless the folder has one, and starts it. Then it writes last month's \
+      invented invoices, settlements and applications to DIR/sample, and hands them in as \
+      hospitals and patients would. The flows do the rest. Running it again records nothing twice.
+      """)
+
+  @Option(help: "The network's folder.")
+  var dir: String
+
+  @Option(help: "A manifest with the chains and members of network/nation.json.")
+  var manifest: String = "network/nation.json"
+
+  @Option(help: "Port of the first node's client API; the others follow.")
+  var basePort: Int = 7_100
+
+  @Option(help: "The month's visits to hospitals: 25 to 5000.")
+  var visits: Int = 200
+
+  func validate() throws {
+    guard (25...5_000).contains(visits) else {
+      throw ValidationError("--visits is \(visits): use 25 to 5000.")
+    }
+  }
+
+  func run() async throws {
+    if !ChainsFolder(dir).isPresent {
+      guard FileManager.default.fileExists(atPath: manifest) else {
+        throw ValidationError(
+          "There is no \(manifest): run this in the source folder, or give --manifest.")
+      }
+      Terminal.print("creating the chains and linking them")
+      try await Terminal.quietly {
+        try await perform("network create", "--manifest", manifest, "--base-port", "\(basePort)")
+      }
+    }
+    try await Terminal.quietly { try await perform("network start") }
+    for desk in try ChainsNetwork(ifIn: dir)?.desks() ?? [] { try desk.printAddress() }
+    let month = SampleMonth(before: today(), visits: visits)
+    let sample = URL(filePath: dir).appending(path: "sample/\(month.firstDay.number / 100)")
+    try await Terminal.quietly { try await load(month, through: sample) }
+    let claimed = month.visits.count { $0.course == .claimed }
+    Terminal.print(
+      "handed in \(visits) invoices, \(visits - claimed) settlements and \(claimed) applications")
+    Terminal.print("the month's files are in \(sample.path)")
+  }
+
+  /// Writes the month's files to a folder, and hands them in.
+  private func load(_ month: SampleMonth, through sample: URL) async throws {
+    func file(_ name: String, _ text: String) throws -> String {
+      let url = sample.appending(path: name)
+      try Files.write(Array(text.utf8), to: url)
+      return url.path
+    }
+    let catalogue = try file("catalogue.csv", SampleMonth.catalogue)
+    let policy = try file("policy.jsonl", SampleMonth.policy)
+    var applications: [String] = []
+    for visit in month.visits {
+      _ = try file("invoices/\(visit.number).xml", visit.invoice)
+      _ = try visit.settlement.map { try file("settlements/\(visit.number).json", $0) }
+      guard let application = visit.application else { continue }
+      applications.append(try file("applications/\(visit.number).json", application))
+    }
+    for (chain, region) in [("hainan", "460000"), ("beijing", "110000")] {
+      let (codes, terms) = ("\(region):ML", "\(region):DY")
+      let publish = "publication publish --from 20250101"
+      try await perform("\(publish) --sort catalogue --title 医保目录", codes, on: chain)
+      try await perform("publication items --class-b 10", codes, catalogue, on: chain)
+      try await perform("\(publish) --sort policy --title 门诊待遇", terms, on: chain)
+      try await perform("publication items", terms, policy, on: chain)
+    }
+    try await perform("invoice import", sample.path + "/invoices", on: "finance")
+    try await perform("settlement import", sample.path + "/settlements", on: "hainan")
+    for application in applications {
+      try await perform("application send", application, on: "national")
+    }
+  }
+
+  /// Runs another command of this program on the network, or on one of its chains.
+  private func perform(_ words: String, _ arguments: String..., on chain: String = "") async throws
+  {
+    let folder = chain.isEmpty ? dir : URL(filePath: dir).appending(path: chain).path
+    let line = words.split(separator: " ").map(String.init) + arguments + ["--dir", folder]
+    guard var command = try Yilian.parseAsRoot(line) as? any AsyncParsableCommand else { return }
+    try await command.run()
+  }
+}

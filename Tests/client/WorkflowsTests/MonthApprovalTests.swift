@@ -1,0 +1,42 @@
+import BuiltinContracts
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import Workflows
+
+@Suite struct MonthApprovalTests {
+  @Test("A month is approved only once its invoice's own chain knows the fund's share")
+  func waitsForOrigin() async throws {
+    let history = try await History(.empty, rules: 2, canary: nil, seed: 1)
+    let treatment = Treatment.all[3]
+    history.world.treatments = [treatment]
+    try await history.play(turns: 20) { step in
+      !["submits", "claims", "uploads"].contains(where: step.label.hasPrefix)
+    }
+    let (handler, reviewer) = (history.network["insurance"], history.network["review-2"])
+    let name = "\(treatment.settlement.prefix(6)):M"
+    try await handler.submit(
+      handler.claimMonth(
+        name, institution: treatment.institution, insurance: "310", period: treatment.date / 100,
+        updates: false
+      ).plan)
+    func refusals(of step: String, by session: Session) async throws -> Int {
+      try await session.step(step, withClaims: [name], Decision()) { _, _ in }
+    }
+    #expect(try await refusals(of: "accept", by: handler) == 0)
+    #expect(try await refusals(of: "assess", by: handler) == 0)
+    #expect(try await refusals(of: "review", by: history.network["review-1"]) == 0)
+
+    await #expect(throws: Objection.self) { try await reviewer.approve(claim: name, Decision()) }
+    await #expect(throws: Objection.self) { try await reviewer.decide(claim: name, Decision()) }
+    #expect(try await refusals(of: "approve", by: reviewer) == 1)
+    try await handler.submit(
+      handler.upload(settlement: treatment.settlement, revokes: false, over: History.toFinance))
+    #expect(try await refusals(of: "approve", by: reviewer) == 1)
+    try await history.play(turns: 4) { $0.member.hasSuffix("router") }
+
+    #expect(try await refusals(of: "approve", by: reviewer) == 0)
+    #expect(try await history.month(of: treatment).claimedFen == treatment.shareFen)
+  }
+}

@@ -1,0 +1,128 @@
+"""Synthetic invoices, publications and applications for the chains of network/nation.json."""
+
+import hashlib
+import itertools
+import json
+import re
+
+from world import FIXTURES, eventually
+
+CODE = "46060125"
+PROVINCES = {"beijing": "110000", "hainan": "460000"}
+# The figures of each invoice, by the catalogue and the policy that `publish` makes.
+TOTAL_FEN = 57_780
+ELIGIBLE_FEN = 40_400
+GRANTED_FEN = 28_320
+CATALOGUE = (FIXTURES / "applications/catalogue.csv").read_text("utf-8")
+BENEFIT = {"deductibleFen": 5_000, "tiers": [{"ratioBp": 8_000}]}
+_numbers = itertools.count(7_000_000_001)
+
+
+def person(index):
+    """An identity number with its check digit."""
+    digits = f"11010119{70 + index // 1000:02}0307{index % 1000:03}"
+    rest = sum(int(digit) * 2 ** (17 - place) for place, digit in enumerate(digits)) % 11
+    return digits + "10X98765432"[rest]
+
+
+def invoice_file(payer, number, settlement=None):
+    """The patient paid all of it, unless it states a settlement."""
+    (sample,) = (FIXTURES / "invoices").glob("0005-*")
+    text = sample.read_text("utf-8").replace("3361672518", str(number))
+    text = text.replace("460106201101199865", payer)
+    text = re.sub("<PhoneNumber>.*</PhoneNumber>", "", text)
+    if settlement:
+        return text.replace("4600202502543829035649", settlement).encode()
+    return re.sub("<SettlementID>.*</OtherPayAmount>", "", text).encode()
+
+
+def settlement_file(payer, invoice, settlement, region):
+    (sample,) = (FIXTURES / "settlements").glob("0005-*")
+    text = sample.read_text("utf-8").replace("3361672518", invoice.split(":")[1])
+    text = text.replace("460106201101199865", payer).replace("110100", region)
+    return text.replace("4600202502543829035649", settlement).encode()
+
+
+def invoice_name():
+    """One that nobody has recorded yet."""
+    return f"{CODE}:{next(_numbers)}"
+
+
+def record_invoice(nation, payer, name=None, settlement=None):
+    """Records an invoice on the finance chain, and gives its name."""
+    name = name or invoice_name()
+    file = invoice_file(payer, name.split(":")[1], settlement)
+    nation.desk("finance", "finance").done("/v1/invoice", file)
+    return name
+
+
+def publish_one(nation, chain, number, sort, content):
+    name = f"{PROVINCES[chain]}:{number}"
+    file = nation.files / ("items.csv" if sort == "catalogue" else "items.jsonl")
+    file.write_text(content, "utf-8")
+    options = ["--sort", sort, "--title", number, "--from", 20250101]
+    nation.yilian(chain, "publication", "publish", name, *options)
+    nation.yilian(chain, "publication", "items", name, file)
+    return name
+
+
+def policy(insurance="310"):
+    return json.dumps({"code": insurance, "term": {"fromDate": 20250101, "benefit": BENEFIT}})
+
+
+def publish(nation, chain):
+    """A province's catalogue, and its policy for the insurance 310."""
+    publish_one(nation, chain, "YP", "catalogue", CATALOGUE)
+    publish_one(nation, chain, "DY", "policy", policy())
+
+
+def application(number, applicant, invoices, region="110100", **fields):
+    """It has no check yet."""
+    return {
+        "number": number,
+        "applicant": {"name": "周伟", "identityNumber": applicant},
+        "region": region,
+        "insurance": "310",
+        "invoices": invoices,
+        "payee": {"name": "周伟", "account": "6217000010012345678"},
+    } | fields
+
+
+def digest(body):
+    """As docs/guides/applications.md defines it."""
+
+    def lines(*texts):
+        return hashlib.new("sm3", "".join(f"{text}\n" for text in texts).encode()).hexdigest()
+
+    applicant, payee = body["applicant"], body["payee"]
+    return lines(
+        "yilian application 1",
+        body["number"],
+        applicant["identityNumber"],
+        body["region"],
+        body["insurance"],
+        ",".join(body["invoices"]),
+        ",".join(body.get("settlements", [])),
+        lines(applicant["name"], payee["name"], payee["account"]),
+    )
+
+
+def verifying(body):
+    """The national desk has its provider check the applicant."""
+    return body | {"verify": {"means": "carrier", "phone": "13800000000"}}
+
+
+def apply(nation, body):
+    """Sends an application, and gives the name of its claim."""
+    return nation.desk("national", "insurance").done("/v1/applications", verifying(body))["claim"]
+
+
+def progress(nation, number, *statuses):
+    """The national desk's answer, once it has one of the statuses."""
+    desk = nation.desk("national", "insurance")
+
+    def reached():
+        body = desk.ask(f"/v1/applications/{number}").body
+        return body.get("status") in statuses and body
+
+    return eventually(reached)

@@ -1,0 +1,346 @@
+"""An application on the national chain becomes an assessed claim in its province, by itself."""
+
+import base64
+import http.server
+import json
+import shutil
+import threading
+import unittest
+
+import applicants
+import deciding
+import treatments
+from applicants import application, apply, person, progress, record_invoice, verifying
+from nation import Nation, base_port, chain, manifest, member
+from world import FIXTURES, eventually
+
+DESKS = {
+    "beijing": ["insurance", "review-1", "review-2"],
+    "hainan": ["insurance"],
+    "finance": ["finance"],
+    "national": ["insurance"],
+}
+SEND = "/v1/applications"
+
+
+def with_rival():
+    """A second organisation of the national chain may send applications too."""
+    whole = manifest()
+    participants = chain(whole, "national")["participants"]
+    participants["organisations"].append({"id": "portal", "name": "另一平台", "region": ""})
+    common = {"organisation": "portal", "region": "", "indexKey": False}
+    for name, role in [("rival", "sender"), ("portal-governor", "governor")]:
+        participants["members"].append(common | {"id": name, "roles": [role]})
+    return whole
+
+
+class BusinessSystem(http.server.BaseHTTPRequestHandler):
+    told = []
+
+    def do_POST(self):
+        self.told.append(self.rfile.read(int(self.headers["content-length"])).decode())
+        self.send_response(204)
+        self.end_headers()
+
+    def log_message(self, *_):
+        pass
+
+
+class Applications(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.nation = cls.enterClassContext(Nation(with_rival(), desks=DESKS))
+        cls.national, cls.beijing, cls.hainan = (
+            cls.nation.desk(name, "insurance") for name in ("national", "beijing", "hainan")
+        )
+        cls.finance = cls.nation.desk("finance", "finance")
+        for name in applicants.PROVINCES:
+            applicants.publish(cls.nation, name)
+
+    def claim(self, desk, name, status="ASSESSED"):
+        def reached():
+            code, body, _ = desk.ask(f"/v1/claim/{name}")
+            return code == 200 and body["value"]["status"] == status and body["value"]
+
+        return eventually(reached)
+
+    def todos(self, desk, key):
+        todos = desk.done("/v1/todos")["todos"]
+        return [
+            todo
+            for todo in todos
+            if todo["records"][0]["key"].endswith(f":{key}")
+            or todo.get("problem", {}).get("value") == key
+        ]
+
+    def todo(self, desk, key, code):
+        """The to-do of an application's number or of an invoice, once it has this cause."""
+
+        def found():
+            todos = self.todos(desk, key)
+            return [each for each in todos if each.get("problem", {}).get("code") == code]
+
+        return eventually(found)[0]
+
+    def holds(self, desk, invoice):
+        return desk.ask(f"/v1/invoice/{invoice}").status == 200
+
+    def file(self, body):
+        path = self.nation.files / "application.json"
+        path.write_text(json.dumps(body))
+        return path
+
+    def send_raw(self, key, file, sender="insurance"):
+        way = ["--channel", "beijing-national", "--to", "insurance", "--as", sender]
+        self.nation.yilian(
+            "national", "packet", "document", "reimbursement.apply", key, "--file", file, *way
+        )
+
+    def checked(self, body):
+        """The business system obtains the check itself."""
+        applicant = body["applicant"]
+        evidence = {"means": "carrier", "phone": "13800000000", "name": applicant["name"]}
+        binding = {"person": applicant["identityNumber"], "application": applicants.digest(body)}
+        answer = self.national.done("/v1/identity/checks", evidence | binding)
+        return body | {"check": answer["check"]}
+
+    def test_a_claim_waits_assessed_for_its_reviewer(self):
+        invoices = [record_invoice(self.nation, person(1)) for _ in range(2)]
+        unasked = record_invoice(self.nation, person(1))
+        body = application("YD-100", person(1), invoices)
+        name = apply(self.nation, body)
+        claim = self.claim(self.beijing, name)
+        assessment = claim["facts"]["assessment"]
+        self.assertEqual(claim["facts"]["totalFen"], 2 * applicants.TOTAL_FEN)
+        self.assertEqual(assessment["eligibleFen"], 2 * applicants.ELIGIBLE_FEN)
+        self.assertEqual((assessment["catalogue"], assessment["grantedFen"]), ("110000:YP", 60_640))
+        self.assertEqual(progress(self.nation, "YD-100", "assessed")["grantedFen"], 60_640)
+        self.assertFalse(self.holds(self.national, unasked) or self.holds(self.beijing, unasked))
+
+        again = self.national.done(SEND, verifying(body))
+        self.assertEqual((again["already"], again["claim"]), (True, name))
+        other = verifying(body | {"invoices": [unasked]})
+        self.assertEqual(self.national.refusal(SEND, other), (409, "application.number_taken"))
+
+        reviewer = self.nation.desk("beijing", "review-1")
+        opened = reviewer.done(f"/v1/claim/{name}/open", {"purpose": "初审"})
+        payee = json.loads(base64.b64decode(opened["files"][0]["content"]))["payee"]
+        entry = {"holder": payee["name"], "account": payee["account"]}
+        reviewer.done(f"/v1/claim/{name}/namePayee", entry)
+        named = self.claim(self.beijing, name)["payee"]
+        self.assertEqual((named["enteredBy"], named["confirmedBy"]), ("insurance", "review-1"))
+        reviewer.done(f"/v1/claim/{name}/refuse", {"reason": "不属于报销范围"})
+        progress(self.nation, "YD-100", "refused")
+
+    def test_the_province_of_the_invoices_takes_an_application_from_the_command(self):
+        body = application("YD-200", person(2), [record_invoice(self.nation, person(2))], "460100")
+        file = self.file(verifying(body))
+        sent = json.loads(self.nation.yilian("national", "application", "send", file, "--json"))
+        claim = self.claim(self.hainan, sent["claim"])
+        self.assertEqual(claim["facts"]["assessment"]["grantedFen"], applicants.GRANTED_FEN)
+        progress(self.nation, "YD-200", "assessed")
+        shown = self.nation.yilian("national", "application", "show", "YD-200")
+        self.assertIn("283.20 yuan", shown)
+
+    def test_a_claim_waits_for_the_voucher_that_its_invoice_states(self):
+        invoice = record_invoice(self.nation, person(3), settlement="S300")
+        name = apply(self.nation, application("YD-300", person(3), [invoice]))
+        self.todo(self.beijing, "YD-300", "application.no_voucher")
+        file = applicants.settlement_file(person(3), invoice, "S300", "110100")
+        self.hainan.done("/v1/settlement", file)
+        facts = self.claim(self.beijing, name)["facts"]
+        self.assertEqual(facts["settlements"], ["460000:S300"])
+        self.assertEqual(facts["assessment"]["grantedFen"], applicants.GRANTED_FEN - 23_689)
+
+    def test_a_citys_settlement_is_found_for_the_provinces_invoice(self):
+        payer = person(17)
+        self.finance.done("/v1/invoice", treatments.invoice(1700, payer, settlement="S1700"))
+        self.hainan.done(
+            "/v1/settlement", treatments.settlement("S1700", payer, enrolment="110100")
+        )
+        name = apply(self.nation, application("YD-1700", payer, [treatments.key(1700)]))
+        claim = deciding.reaches(self.beijing, "claim", name, "ACCEPTED", "ASSESSED")
+        self.assertEqual(claim["facts"]["settlements"], ["460100:S1700"])
+
+    def settle(self, payer, invoice, number):
+        """Hainan settles an invoice that does not say so, and Beijing gets the settlement."""
+        file = applicants.settlement_file(payer, invoice, number, "110100")
+        eventually(lambda: self.holds(self.hainan, invoice))
+        self.hainan.done("/v1/settlement", file)
+        eventually(lambda: "upload" in self.finance.done(f"/v1/invoice/{invoice}")["value"])
+        eventually(lambda: self.beijing.ask(f"/v1/settlement/460000:{number}").status == 200)
+
+    def test_a_settlement_that_the_invoice_does_not_state_is_deducted(self):
+        invoice = record_invoice(self.nation, person(14))
+        self.settle(person(14), invoice, "S1400")
+        body = application("YD-1400", person(14), [invoice])
+        name = apply(self.nation, body)
+        held = progress(self.nation, "YD-1400", "held", "assessed")
+        self.assertEqual(held.get("cause", {}).get("code"), "application.settled_invoice")
+        apply(self.nation, body | {"settlements": ["460000:S1400"]})
+        facts = self.claim(self.beijing, name)["facts"]
+        self.assertEqual(facts["assessment"]["grantedFen"], applicants.GRANTED_FEN - 23_689)
+        self.assertEqual(facts["askedFen"], applicants.TOTAL_FEN - 23_689)
+
+    def test_a_settlement_that_comes_after_the_assessment_stops_the_claim(self):
+        invoice = record_invoice(self.nation, person(15))
+        name = apply(self.nation, application("YD-1500", person(15), [invoice]))
+        self.claim(self.beijing, name)
+        self.settle(person(15), invoice, "S1500")
+        eventually(lambda: "copyLink" in self.beijing.done(f"/v1/invoice/{invoice}")["value"])
+        deciding.review_claim(self.nation, "beijing", name)
+        todo = self.todo(self.beijing, "460000:S1500", "claim.invoice_differs")
+        declined = self.beijing.refusal(f"/v1/todos/{todo['id']}/decline", {})
+        self.assertEqual(declined, (409, "desk.claim_waits"))
+        self.assertEqual(self.finance.done(f"/v1/invoice/{invoice}")["value"]["postings"], [])
+
+    def test_a_correction_that_comes_too_late_is_told(self):
+        body = application("YD-1600", person(16), [record_invoice(self.nation, person(16))])
+        self.claim(self.beijing, apply(self.nation, body))
+        other = {"payee": {"name": "周伟", "account": "6217000010099999999"}}
+        self.send_raw("YD-1600", self.file(self.checked(body | other)))
+        cause = eventually(lambda: self.national.done(f"{SEND}/YD-1600").get("cause"))
+        self.assertEqual(cause["code"], "application.late_correction")
+
+    def test_the_desk_names_the_wrong_field_and_sends_nothing(self):
+        body = verifying(application("YD-400", person(4), ["46060125:1"]))
+        for change, field in [
+            ({"number": "YD 400"}, "number"),
+            ({"region": "北京"}, "region"),
+            ({"invoices": []}, "invoices"),
+            ({"invoices": ["46060125:1", "46060125:0000000001"]}, "invoices[1]"),
+            ({"settlements": ["S1"]}, "settlements[0]"),
+            ({"payee": {"name": "周伟", "account": "12"}}, "payee"),
+            ({"applicant": {"name": "周伟"}}, "applicant.identityNumber"),
+            ({"verify": {"means": "carrier", "number": person(5)}}, "verify.number"),
+        ]:
+            answer = self.national.ask(SEND, body | change)
+            self.assertEqual((answer.status, answer.body["field"]), (400, field))
+        failing = {"applicant": body["applicant"] | {"name": "fail"}}
+        for change, code in [
+            ({"region": "440100"}, "application.no_channel"),
+            ({"verify": None}, "application.no_check"),
+            (failing, "application.no_check"),
+        ]:
+            self.assertEqual(self.national.refusal(SEND, body | change), (409, code))
+        self.assertEqual(self.national.ask(f"{SEND}/YD-400").status, 404)
+
+    def test_nothing_is_fetched_without_a_check_of_this_application(self):
+        self.send_raw("YD-1", FIXTURES / "money/application.json")
+        malformed = self.todo(self.beijing, "YD-1", "application.malformed")
+        self.beijing.done(f"/v1/todos/{malformed['id']}/decline", {})
+        progress(self.nation, "YD-1", "declined")
+
+        invoice = record_invoice(self.nation, person(5))
+        body = application("YD-500", person(5), [invoice])
+        diverted = {"payee": {"name": "周伟", "account": "6217000010099999999"}}
+        self.send_raw("YD-500", self.file(self.checked(body) | diverted))
+        self.todo(self.beijing, "YD-500", "application.no_check")
+        held = progress(self.nation, "YD-500", "held")
+        self.assertEqual(held["cause"]["code"], "application.no_check")
+        self.assertFalse(self.holds(self.national, invoice))
+
+        self.send_raw("YD-500", self.file(self.checked(body)))
+        self.claim(self.beijing, held["claim"])
+        eventually(lambda: not self.todos(self.beijing, "YD-500"))
+
+    def test_an_invoice_goes_only_to_its_payer_wherever_it_is_held(self):
+        invoice = record_invoice(self.nation, person(6))
+        name = apply(self.nation, application("YD-600", person(7), [invoice]))
+        self.todo(self.finance, invoice, "application.other_payer")
+        self.todo(self.beijing, "YD-600", "application.other_payer")
+        self.assertFalse(self.holds(self.national, invoice))
+
+        # The payer's own application brings the invoice to the hub and to Beijing.
+        self.claim(self.beijing, apply(self.nation, application("YD-601", person(6), [invoice])))
+        second = apply(self.nation, application("YD-602", person(7), [invoice]))
+        self.todo(self.beijing, "YD-602", "application.other_payer")
+        for claim in (name, second):
+            self.assertEqual(self.beijing.ask(f"/v1/claim/{claim}").status, 404)
+
+    def test_the_hub_and_the_origin_trust_no_request(self):
+        invoice = record_invoice(self.nation, person(8))
+        way = ["--channel", "finance-national", "--to", "insurance", "--as", "finance"]
+        self.nation.yilian("finance", "invoice", "share", *invoice.split(":"), *way)
+        eventually(lambda: self.holds(self.national, invoice))
+        name = apply(self.nation, application("YD-700", person(9), [invoice]))
+        self.todo(self.national, invoice, "application.other_payer")
+
+        summary = {"number": "YD-701", "identityNumber": person(8), "region": "110100"}
+        summary |= {"insurance": "310", "invoices": [invoice], "settlements": [], "names": "0" * 64}
+        file = self.file({"invoice": invoice, "application": summary})
+        for source, channel, recipient, desk in [
+            ("beijing", "beijing-national", "insurance", self.national),
+            ("national", "finance-national", "finance", self.finance),
+        ]:
+            way = [channel, "--to", recipient, "--as", "insurance"]
+            notice = ["--business-key", f"application.invoice:{source}"]
+            self.nation.yilian(source, "packet", "send", "--file", file, *notice, *way)
+            self.todo(desk, source, "application.no_check")
+        self.assertFalse(self.holds(self.beijing, invoice))
+        self.assertEqual(self.beijing.ask(f"/v1/claim/{name}").status, 404)
+
+    def test_an_unknown_invoice_is_fetched_once_it_is_recorded(self):
+        invoice = applicants.invoice_name()
+        name = apply(self.nation, application("YD-800", person(10), [invoice]))
+        self.todo(self.beijing, "YD-800", "application.unknown_invoice")
+        record_invoice(self.nation, person(10), invoice)
+        self.claim(self.beijing, name)
+
+    def test_no_policy_is_guessed(self):
+        invoice = record_invoice(self.nation, person(11))
+        name = apply(self.nation, application("YD-900", person(11), [invoice], insurance="390"))
+        todo = self.todo(self.beijing, "YD-900", "application.no_policy")
+        self.claim(self.beijing, name, "ACCEPTED")
+        # The desk's own retries must not find the first one alone.
+        manager = self.beijing.program("rules", "manager")
+        manager.done("/v1/rules", {"flows": []})
+        for number in ("JM1", "JM2"):
+            applicants.publish_one(
+                self.nation, "beijing", number, "policy", applicants.policy("390")
+            )
+        eventually(lambda: "110000:JM2" in json.dumps(self.beijing.done("/v1/publication")))
+        flows = member(self.nation.manifest, "beijing", "insurance")["flows"]
+        manager.done("/v1/rules", {"flows": flows})
+        problem = self.todo(self.beijing, "YD-900", "application.ambiguous")["problem"]
+        self.assertEqual(problem["value"], "110000:JM1/390, 110000:JM2/390")
+        self.nation.yilian("beijing", "publication", "withdraw", "110000:JM1", "--reason", "重复")
+        self.beijing.ask(f"/v1/todos/{todo['id']}/perform", {})
+        self.claim(self.beijing, name)
+
+    def test_another_organisation_takes_no_number(self):
+        self.send_raw("YD-1000", self.file({}), "rival")
+        self.todo(self.beijing, "YD-1000", "application.malformed")
+        self.assertEqual(self.national.ask(f"{SEND}/YD-1000").status, 404)
+        body = application("YD-1000", person(12), [record_invoice(self.nation, person(12))])
+        self.claim(self.beijing, apply(self.nation, body))
+        progress(self.nation, "YD-1000", "assessed")
+
+    def test_stopped_processes_lose_nothing_and_repeat_nothing(self):
+        system = http.server.ThreadingHTTPServer(("127.0.0.1", base_port()), BusinessSystem)
+        threading.Thread(target=system.serve_forever, daemon=True).start()
+        self.addCleanup(system.server_close)
+        self.addCleanup(system.shutdown)
+        invoices = [record_invoice(self.nation, person(13)) for _ in range(2)]
+        returned = apply(self.nation, application("YD-1100", person(13), invoices[:1]))
+        self.claim(self.beijing, returned)
+        reviewer = self.nation.desk("beijing", "review-1")
+        reviewer.done(f"/v1/claim/{returned}/return", {"reason": "补充材料"})
+        before = self.claim(self.beijing, returned, "SUBMITTED")["head"]["version"]
+
+        self.nation.kill("finance/node-0")
+        name = apply(self.nation, application("YD-1101", person(13), invoices[1:]))
+        self.todo(self.beijing, "YD-1101", "application.waiting")
+        self.beijing.kill()
+        for folder in ("positions", "todos"):
+            shutil.rmtree(self.beijing.home / folder)
+        hook = {"url": f"http://127.0.0.1:{system.server_port}/", "operations": ["assess"]}
+        self.beijing.configure(lambda settings: settings.update(webhooks=[hook]))
+        self.nation.start()
+
+        self.claim(self.beijing, name)
+        eventually(lambda: any(name in body for body in BusinessSystem.told))
+        self.assertEqual(self.claim(self.beijing, returned, "SUBMITTED")["head"]["version"], before)
+        events = self.beijing.done(f"/v1/claim/{name}/trail")["events"]
+        steps = [event["operation"] for event in events]
+        self.assertEqual([steps.count(step) for step in ("submit", "accept", "assess")], [1, 1, 1])

@@ -1,0 +1,220 @@
+"""People decide on claims and batches; desks post, approve and tell the other chains."""
+
+import base64
+import itertools
+import json
+import re
+import unittest
+
+import deciding
+from deciding import done, reaches
+from nation import Nation, manifest
+from world import FIXTURES, eventually
+
+PERSON = "460106201101199865"
+PAYEE = {"name": "周伟", "account": "9900000000000201"}
+TOTAL_FEN = 57_780
+REGIONS = {"beijing": "110000", "hainan": "460000"}
+STAFF = ["insurance", "review-1", "review-2", "review-3", "treasurer", "bank"]
+NUMBERS = itertools.count(8_000_000_001)
+
+
+def invoice_file(number):
+    """The patient paid all of it."""
+    (sample,) = (FIXTURES / "invoices").glob("0005-*")
+    text = sample.read_text("utf-8").replace("3361672518", str(number))
+    return re.sub("<SettlementID>.*</OtherPayAmount>", "", text)
+
+
+def red_file(blue):
+    related = "<RelatedInvoiceCode>{}</RelatedInvoiceCode><RelatedInvoiceNumber>{}"
+    related = related.format(*blue.split(":")) + "</RelatedInvoiceNumber></MainExt>"
+    text = invoice_file(next(NUMBERS)).replace("</MainExt>", related)
+    return re.sub("<(TotalAmount|ItemAmount|AuxItemAmount|AuxItemQuantity)>", r"<\1>-", text)
+
+
+class Payments(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        whole = manifest()
+        # The story shares and attributes its invoices itself.
+        for router in whole["routers"]:
+            for share in router["shares"]:
+                share.pop("subscription", None)
+        for chain in whole["chains"]:
+            for member in chain["participants"]["members"]:
+                own = {"postings", "batches", "results"}.intersection(member.get("flows", []))
+                member["flows"] = sorted(own)
+        desks = {"beijing": STAFF, "hainan": STAFF[:3], "finance": ["finance"]}
+        cls.nation = cls.enterClassContext(Nation(whole, desks | {"national": ["insurance"]}))
+        cls.finance = cls.nation.desk("finance", "finance")
+
+    def share(self, name, source, channel, target):
+        desk = self.nation.desk(target, "insurance")
+        sender = "finance" if source == "finance" else "insurance"
+        way = ["--channel", channel, "--to", "insurance", "--as", sender]
+        self.nation.yilian(source, "invoice", "share", *name.split(":"), *way)
+        eventually(lambda: desk.ask(f"/v1/invoice/{name}").status == 200)
+
+    def invoice(self, *chains):
+        """A new invoice of the finance chain. Beijing's copy comes through the hub."""
+        file = invoice_file(next(NUMBERS)).encode()
+        name = self.finance.done("/v1/invoice", file)["records"][0]["key"]
+        for chain in chains:
+            if chain == "hainan":
+                self.share(name, "finance", "hainan-finance", "hainan")
+            else:
+                self.share(name, "finance", "finance-national", "national")
+                self.share(name, "national", "beijing-national", "beijing")
+            self.nation.yilian(chain, "invoice", "attribute", *name.split(":"), "--as", "insurance")
+        return name
+
+    def assess(self, chain, number, invoices, fen, *options, business="REMOTE"):
+        """Submits a claim or updates it, enters its payee and assesses it."""
+        name, files = f"{REGIONS[chain]}:{number}", self.nation.files
+        total = TOTAL_FEN * len(invoices)
+        facts = {"business": business, "agency": "bureau", "insurance": "310", "date": 20251009}
+        facts |= {"totalFen": total, "askedFen": total, "invoices": invoices}
+        line = {"name": name, "person": PERSON, "files": ["papers.json"], "facts": facts}
+        (files / "papers.json").write_text(json.dumps({"payee": PAYEE}))
+        (files / "claim.jsonl").write_text(json.dumps(line))
+        self.nation.yilian(chain, "claim", "import", files / "claim.jsonl", *options)
+        desk, path = self.nation.desk(chain, "insurance"), f"/v1/claim/{name}"
+        desk.done(f"{path}/accept", {})
+        desk.done(f"{path}/namePayee", {"holder": PAYEE["name"], "account": PAYEE["account"]})
+        desk.done(f"{path}/assess", {"assessment": {"eligibleFen": total, "grantedFen": fen}})
+        return name
+
+    def posted(self, invoice):
+        """At its origin."""
+        value = done(self.finance, f"/v1/invoice/{invoice}")["value"]
+        return [(each["postingId"], each["amountFen"]) for each in value.get("postings", [])]
+
+    def cause(self, chain, claim):
+        """The code of the claim's to-do, or None."""
+        todos = done(self.nation.desk(chain, "insurance"), "/v1/todos")["todos"]
+        causes = [each["problem"]["code"] for each in todos if each["records"][0]["key"] == claim]
+        return causes[0] if causes else None
+
+    def told(self, chain, member, kind, subject):
+        """The documents that arrived for a member and whose keys have `subject`, oldest first."""
+        desk = self.nation.desk(chain, "finance" if chain == "finance" else "insurance")
+        documents = []
+        for each in done(desk, "/v1/packets")["received"][::-1]:
+            packet = each["value"]["packet"]
+            is_meant = (packet["recipient"], packet["messageType"]) == (member, kind)
+            if is_meant and subject in packet["businessKey"]:
+                file = self.nation.files / "document"
+                file.unlink(missing_ok=True)
+                options = ["--as", member, "--out", file]
+                self.nation.yilian(chain, "packet", "open", each["key"], *options)
+                documents.append(json.loads(file.read_text()))
+        return documents
+
+    def awaited(self, count, *question):
+        documents = eventually(lambda: len(found := self.told(*question)) >= count and found)
+        self.assertEqual(len(documents), count)
+        return documents
+
+    def restart(self, *homes):
+        for home in homes:
+            self.nation.kill(home)
+        self.nation.start()
+
+    def test_decisions_alone_pay_a_claim_once_and_each_partner_learns_its_part(self):
+        nation, batch = self.nation, "110000:B1"
+        first, second = self.invoice("beijing"), self.invoice("beijing")
+        remote = self.assess("beijing", "P1", [first], 20_000)
+        local = self.assess("beijing", "P2", [second], 10_000, business="SCATTERED")
+        deciding.review_claim(nation, "beijing", remote)
+        self.restart("beijing/desk-insurance", "routers/national-router")
+        deciding.review_claim(nation, "beijing", local)
+        deciding.pay(nation, "beijing", batch, [remote, local], failing=[2])
+        self.restart("beijing/desk-treasurer", "beijing/node-0")
+        self.assertEqual(self.posted(first), [(remote, 20_000)])
+
+        reaches(nation.desk("national", "insurance"), "claim", remote, "PAID")
+        (paid,) = self.awaited(1, "finance", "finance", "posting.feedback", first)
+        self.assertEqual((paid["status"], paid["amountFen"]), ("paid", 20_000))
+        (page,) = self.awaited(1, "national", "insurance", "payment.result", batch)
+        self.assertEqual([each["claims"][0]["claim"] for each in page["payments"]], [remote])
+        (page,) = self.awaited(1, "national", "centre", "payment.result", batch)
+        results = [(each["claimNames"], each["status"]) for each in page["payments"]]
+        self.assertEqual(results, [([remote], "paid"), ([local], "failed")])
+        (page,) = self.awaited(1, "national", "trading", "payment.result", batch)
+        self.assertEqual([each["amountFen"] for each in page["payments"]], [20_000, 10_000])
+        self.assertNotIn(remote, json.dumps(page))
+
+        # The failed claim is paid by another batch, and the first payment bounces.
+        deciding.pay(nation, "beijing", "110000:B2", [local])
+        again = self.awaited(2, "finance", "finance", "posting.feedback", second)
+        self.assertEqual([each["status"] for each in again], ["failed", "paid"])
+        bounce = {"payment": f"{batch}-1", "status": "BOUNCED", "amountFen": 20_000}
+        nation.desk("beijing", "bank").done(f"/v1/fund/{batch}/correct", {"result": bounce})
+        feedback = self.awaited(2, "finance", "finance", "posting.feedback", first)
+        self.assertEqual(feedback[1]["status"], "bounced")
+        pages = self.awaited(2, "national", "trading", "payment.result", batch)
+        self.assertEqual(pages[1]["payments"][0]["status"], "bounced")
+        self.check_batch_is_shown(batch)
+
+    def check_batch_is_shown(self, batch):
+        nation = self.nation
+        self.assertIn("拨付失败", nation.yilian("beijing", "payment", "trail", f"{batch}-2"))
+        shown = nation.yilian("beijing", "fund", "show", batch)
+        self.assertRegex(shown, "(?s)所含业务类别.*异地报销.*零星报销")
+        self.assertEqual(shown.count("业务类别"), 1)
+        way = {"channel": "beijing-national", "recipient": "insurance"}
+        nation.desk("beijing", "treasurer").done(f"/v1/fund/{batch}/forward", way)
+        (parcel,) = self.awaited(1, "national", "insurance", "payment.result", f"trail:{batch}")
+        self.assertNotIn(PAYEE["account"].encode(), base64.b64decode(parcel["proof"]))
+        trail = nation.yilian("national", "fund", "trail", batch)
+        self.assertIn("拨付成功 1, 拨付失败 1", trail)
+        self.assertIn("none missing", trail)
+
+    def test_a_second_province_is_stopped_and_goes_on_with_another_amount_under_its_number(self):
+        nation = self.nation
+        taken, free = self.invoice("beijing", "hainan"), self.invoice("hainan")
+        first = self.assess("beijing", "T1", [taken], 10_000)
+        second = self.assess("hainan", "T1", [free, taken], 20_000)
+        deciding.review_claim(nation, "beijing", first)
+        reaches(nation.desk("beijing", "insurance"), "claim", first, "APPROVED")
+        deciding.review_claim(nation, "hainan", second)
+        eventually(lambda: self.cause("hainan", second) == "claim.in_claim")
+        eventually(lambda: self.posted(free))
+        self.assertEqual(self.posted(taken), [(first, 10_000)])
+
+        nation.desk("hainan", "review-1").done(f"/v1/claim/{second}/return", {})
+        eventually(lambda: not self.posted(free) and not self.cause("hainan", second))
+        self.assess("hainan", "T1", [free], 7_000, "--update")
+        deciding.review_claim(nation, "hainan", second)
+        handler = nation.desk("hainan", "insurance")
+        decided = {"version": reaches(handler, "claim", second, "APPROVED")["decision"]["version"]}
+        self.assertTrue(handler.done(f"/v1/claim/{second}/complete", decided)["already"])
+        self.assertEqual(self.posted(free), [(f"{second}..2", 7_000)])
+
+        nation.yilian("hainan", "claim", "annulReview", second, "--as", "review-3")
+        eventually(lambda: not self.posted(free))
+
+    def test_a_claim_that_grants_nothing_is_refused_and_not_decided(self):
+        claim = self.assess("hainan", "Z1", [self.invoice("hainan")], 0)
+        self.nation.yilian("hainan", "claim", "review", claim, "--as", "review-1")
+        reviewer = self.nation.desk("hainan", "review-2")
+        refusal = reviewer.refusal(f"/v1/claim/{claim}/decide", {})
+        self.assertEqual(refusal, (409, "claim.nothing_granted"))
+        reviewer.done(f"/v1/claim/{claim}/refuse", {"reason": "未达起付线"})
+
+    def test_an_invoice_that_was_flushed_meanwhile_is_a_to_do_until_the_claim_is_refused(self):
+        nation = self.nation
+        flushed = self.invoice("hainan")
+        claim = self.assess("hainan", "F1", [flushed], 10_000)
+        nation.kill("routers/hainan-router")
+        self.finance.done("/v1/invoice", red_file(flushed).encode())
+        nation.yilian("hainan", "claim", "review", claim, "--as", "review-1")
+        own = nation.desk("hainan", "review-1").refusal(f"/v1/claim/{claim}/decide", {})
+        self.assertEqual(own[1], "record.same_member")
+        nation.yilian("hainan", "claim", "decide", claim, "--as", "review-2")
+        nation.start()
+        eventually(lambda: self.cause("hainan", claim) == "invoice.red_flushed")
+        nation.desk("hainan", "review-2").done(f"/v1/claim/{claim}/refuse", {})
+        eventually(lambda: not self.cause("hainan", claim))
+        self.assertEqual(self.posted(flushed), [])

@@ -1,0 +1,77 @@
+"""A clerk fills in a template with a spreadsheet, and gives it to the desk."""
+
+import datetime
+import io
+import unittest
+
+import openpyxl
+
+from world import FIXTURES, ROOT, World
+
+PERSON = "990101198001010110"
+
+
+def saved(workbook):
+    file = io.BytesIO()
+    workbook.save(file)
+    return file.getvalue()
+
+
+class Tables(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.world = World("--participants", ROOT / "genesis/fund.json", "--desks", "insurance")
+        cls.addClassCleanup(cls.world.end)
+        cls.world.start()
+        cls.desk = cls.world.desk("insurance")
+
+    def filled(self, kind, *rows):
+        workbook = openpyxl.load_workbook(io.BytesIO(self.desk.done(f"/v1/templates/{kind}")))
+        sheet = workbook.worksheets[0]
+        headings = [cell.value for cell in sheet[1]]
+        for row in rows:
+            self.assertLessEqual(set(row), set(headings))
+            sheet.append([row.get(heading) for heading in headings])
+        return saved(workbook)
+
+    def claim(self, number):
+        return {
+            "受理单号": number,
+            "身份证号": PERSON,
+            "业务类别": "生育津贴",
+            "险种": 310,
+            "申请日期": datetime.date(2025, 10, 9),
+            "申请金额": 170.97,
+            "依据": "filing/460000:F1",
+        }
+
+    def test_claims_are_recorded_and_a_shortened_number_is_refused_with_its_cell(self):
+        file = self.filled("claim", self.claim("T1"), self.claim("T2") | {"身份证号": int(PERSON)})
+        answer = self.desk.ask("/v1/claim?place=460000", file)
+        self.assertEqual(answer.status, 422, answer.body)
+        rows = {row["outcome"]: row for row in answer.body["records"]}
+        self.assertEqual(rows["recorded"]["key"], "460000:T1")
+        self.assertEqual(rows["refused"]["fault"]["field"], "cell 申报!C3, 身份证号")
+        self.assertIn("columns read: 受理单号", " ".join(answer.body["records"][0]["notes"]))
+        self.assertIn("170.97", self.world.yilian("claim", "show", "460000:T1"))
+
+    def test_a_request_has_a_bounded_number_of_rows(self):
+        file = self.filled("claim", *(self.claim(f"460000:M{n}") for n in range(1025)))
+        answer = self.desk.ask("/v1/claim", file)
+        self.assertEqual([row["outcome"] for row in answer.body["records"]], ["refused"])
+        self.assertIn("1025 rows", answer.body["remedy"])
+
+    def test_an_enrolment_is_recorded_once(self):
+        row = {"身份证号": PERSON, "统筹区": 460100, "险种": "居民医保", "开始日期": "2025年1月1日"}
+        file = self.filled("account", row)
+        outcomes = [self.desk.done("/v1/account", file)["records"][0]["outcome"] for _ in "ab"]
+        self.assertEqual(outcomes, ["recorded", "known"])
+
+    def test_a_catalogue_says_what_it_read_and_assumed(self):
+        publish = "publication publish 460000:YP --sort catalogue --title 目录 --from 20250101"
+        self.world.yilian(*publish.split())
+        file = (FIXTURES / "tables/drug-list.xlsx").read_bytes()
+        answer = self.desk.done("/v1/publication/460000:YP/items", file)
+        self.assertEqual(answer["entries"], 2)
+        self.assertIn("2025版甲乙类 → 收费项目等级", answer["notes"][0])
+        self.assertIn("state no share", answer["notes"][-1])

@@ -1,0 +1,60 @@
+"""Times the way from an application at the national desk to its assessed claim in the province.
+
+usage: applications.py [ONE_BY_ONE [AT_ONCE]]
+"""
+
+import pathlib
+import statistics
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+sys.path[:0] = [
+    str(pathlib.Path(__file__).resolve().parents[1] / "DeskStories"),
+    str(pathlib.Path(__file__).resolve().parents[3] / "clients/python"),
+]
+
+import applicants  # noqa: E402
+from nation import Nation  # noqa: E402
+from world import eventually  # noqa: E402
+
+DESKS = {name: ["insurance"] for name in ("beijing", "hainan", "national")}
+DESKS["finance"] = ["finance"]
+
+
+def prepared(nation, chain, number):
+    person = applicants.person(number)
+    invoice = applicants.record_invoice(nation, person)
+    return applicants.application(f"YD-{number}", person, [invoice], applicants.PROVINCES[chain])
+
+
+def wait_until_assessed(desk, claim):
+    def is_assessed():
+        status, body, _ = desk.ask(f"/v1/claim/{claim}")
+        return status == 200 and body["value"]["status"] == "ASSESSED"
+
+    eventually(is_assessed)
+
+
+def main(one_by_one=20, at_once=100):
+    numbers = iter(range(20_000))
+    with Nation(desks=DESKS) as nation:
+        for chain in applicants.PROVINCES:
+            applicants.publish(nation, chain)
+            seconds = []
+            for body in [prepared(nation, chain, next(numbers)) for _ in range(one_by_one)]:
+                start = time.monotonic()
+                wait_until_assessed(nation.desk(chain, "insurance"), applicants.apply(nation, body))
+                seconds.append(time.monotonic() - start)
+            print(f"{chain}: median {statistics.median(seconds):.2f} s, most {max(seconds):.2f} s")
+        bodies = [prepared(nation, "beijing", next(numbers)) for _ in range(at_once)]
+        start = time.monotonic()
+        with ThreadPoolExecutor(8) as pool:
+            claims = list(pool.map(lambda body: applicants.apply(nation, body), bodies))
+        for claim in claims:
+            wait_until_assessed(nation.desk("beijing", "insurance"), claim)
+        print(f"beijing, {at_once} at once: {at_once / (time.monotonic() - start):.1f} a second")
+
+
+if __name__ == "__main__":
+    main(*map(int, sys.argv[1:]))

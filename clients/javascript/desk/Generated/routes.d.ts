@@ -1,0 +1,1218 @@
+// DO NOT EDIT. Written by scripts/generate-clients.
+
+/** A method for each route of the desk. Answers are the desk's word: nothing is proven here. */
+export class Routes {
+  /**
+   * POST /v1/account/{key}/addTag. Calls `account.addTag`, and answers with the proven receipt.
+   */
+  accountAddTag(key: string, fields: { 'tag'?: AccountsTag }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/adoptFiling. Calls `account.adoptFiling`, and answers with the
+   * proven receipt.
+   */
+  accountAdoptFiling(key: string, fields: { 'key'?: string; 'standing'?: AccountsStanding; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/annul. Calls `account.annul`, and answers with the proven receipt.
+   */
+  accountAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/checkIdentity. Calls `account.checkIdentity`, and answers with the
+   * proven receipt.
+   */
+  accountCheckIdentity(key: string, fields: { 'check'?: AccountsIdentityCheck }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/close. Calls `account.close`, and answers with the proven receipt.
+   */
+  accountClose(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/confirmStanding. Calls `account.confirmStanding`, and answers with
+   * the proven receipt.
+   */
+  accountConfirmStanding(key: string, fields: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/endStanding. Calls `account.endStanding`, and answers with the
+   * proven receipt.
+   */
+  accountEndStanding(key: string, fields: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/endTag. Calls `account.endTag`, and answers with the proven receipt.
+   */
+  accountEndTag(key: string, fields: { 'tag'?: AccountsTag }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/exports/account. The same search as CSV or a workbook. The header `Yilian-Cursor`
+   * names the next page.
+   */
+  accountExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'type'?: AccountsFactsType }): Promise<Uint8Array>;
+  /**
+   * POST /v1/account. Records a file as it is, or those in a ZIP archive. Repeating is safe.
+   */
+  accountImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string; 'place'?: string }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * GET /v1/lists/account.listed/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  accountListListed(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState }>; 'sums'?: Record<string, any> }>;
+  /**
+   * POST /v1/lists/account.listed/{key}/open. The entries in force of black:REGION or
+   * white:REGION, with their owners' names.
+   */
+  accountListOpen(key: string, fields: { 'name'?: string; 'purpose'?: string }): Promise<{ 'entries'?: Array<{ 'account'?: string; 'change'?: AccountsStanding; 'name'?: string; 'person'?: string; 'standing'?: AccountsStanding; 'unit'?: string }>; 'height'?: number }>;
+  /**
+   * POST /v1/account/{key}/moveEnrolment. Calls `account.moveEnrolment`, and answers with the
+   * proven receipt.
+   */
+  accountMoveEnrolment(key: string, fields: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/name. Seals the name of the account's person or unit, or a new one.
+   */
+  accountName(key: string, fields: { 'name'?: string }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/account/{key}/open. Opens the record's files, by the member's own right or under
+   * an authorisation.
+   */
+  accountOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
+   * be missing.
+   */
+  accountSearch(parameters?: { 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState }> }>;
+  /**
+   * POST /v1/account/{key}/setStanding. Calls `account.setStanding`, and answers with the
+   * proven receipt.
+   */
+  accountSetStanding(key: string, fields: { 'standing'?: AccountsStanding }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/account/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  accountShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState }>;
+  /**
+   * GET /v1/templates/account. An empty workbook with the columns that the import reads.
+   */
+  accountTemplate(): Promise<Uint8Array>;
+  /**
+   * GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  accountTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/aid. Lists the aided persons whose own share of a year is over their identity's
+   * line.
+   */
+  aidCheck(fields: { 'measure'?: 'selfPaid' | 'paid'; 'persons'?: Array<string>; 'thresholds'?: string; 'year'?: number }): Promise<{ 'date'?: number; 'notCompared'?: number; 'over'?: number; 'persons'?: Array<{ 'account'?: string; 'identity'?: string; 'lineFen'?: number; 'number'?: string; 'overFen'?: number; 'ownFen'?: number; 'place'?: string; 'reason'?: string; 'settlements'?: number; 'verdict'?: 'OVER' | 'NOT_COMPARED' | 'WITHIN' }>; 'within'?: number }>;
+  /**
+   * GET /v1/applications/{key}. The progress of the organisation's application with this
+   * number.
+   */
+  application(key: string): Promise<{ 'cause'?: { 'code'?: string; 'remedy'?: string }; 'claim'?: string; 'grantedFen'?: number; 'number'?: string; 'packet'?: string; 'status'?: string }>;
+  /**
+   * POST /v1/archive/{key}/addReader. Calls `archive.addReader`, and answers with the proven
+   * receipt.
+   */
+  archiveAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/archive/{key}/annul. Calls `archive.annul`, and answers with the proven receipt.
+   */
+  archiveAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/archive/{key}/check. Calls `archive.check`, and answers with the proven receipt.
+   */
+  archiveCheck(key: string, fields: { 'check'?: ArchivesCheck }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/exports/archive. The same search as CSV or a workbook. The header `Yilian-Cursor`
+   * names the next page.
+   */
+  archiveExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<Uint8Array>;
+  /**
+   * POST /v1/archive. Records a file as it is, or those in a ZIP archive. Repeating is safe.
+   */
+  archiveImport(file: Uint8Array, parameters?: { 'about'?: string; 'category'?: string; 'channel'?: string; 'checked'?: boolean; 'name'?: string; 'owner'?: string; 'place'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * POST /v1/archive/{key}/layout. Opens the record, and answers with a layout file that has
+   * its originals inside.
+   */
+  archiveLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
+   * GET /v1/lists/archive.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  archiveListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ArchivesState }>; 'sums'?: Record<string, any> }>;
+  /**
+   * POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or under
+   * an authorisation.
+   */
+  archiveOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/archive/{key}/removeReader. Calls `archive.removeReader`, and answers with the
+   * proven receipt.
+   */
+  archiveRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/archive/{key}/revoke. Calls `archive.revoke`, and answers with the proven receipt.
+   */
+  archiveRevoke(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/archive. Searches by facts, the newest change first. Each hit is proven; some may
+   * be missing.
+   */
+  archiveSearch(parameters?: { 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ArchivesState }> }>;
+  /**
+   * GET /v1/archive/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  archiveShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ArchivesState }>;
+  /**
+   * GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  archiveTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ArchivesState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/staff. Assigns a staff number to an operator; an empty one removes it.
+   */
+  assignStaff(fields: { 'operator'?: string; 'staff'?: string }): Promise<{ 'operator'?: string; 'staff'?: string }>;
+  /**
+   * POST /v1/authorisation/{key}/accept. Calls `authorisation.accept`, and answers with the
+   * proven receipt.
+   */
+  authorisationAccept(key: string, fields: { 'person'?: string; 'records'?: Array<string>; 'unit'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/authorisation/{key}/approve. Calls `authorisation.approve`, and answers with the
+   * proven receipt.
+   */
+  authorisationApprove(key: string, fields: { 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/exports/authorisation. The same search as CSV or a workbook. The header `Yilian-
+   * Cursor` names the next page.
+   */
+  authorisationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'lang'?: 'en' | 'zh'; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<Uint8Array>;
+  /**
+   * POST /v1/authorisation/{key}/grant. Calls `authorisation.grant`, and answers with the
+   * proven receipt.
+   */
+  authorisationGrant(key: string, fields: { 'account'?: string; 'facts'?: AuthorisationsFacts }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/lists/authorisation.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  authorisationListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AuthorisationsState }>; 'sums'?: Record<string, any> }>;
+  /**
+   * POST /v1/authorisation/{key}/refuse. Calls `authorisation.refuse`, and answers with the
+   * proven receipt.
+   */
+  authorisationRefuse(key: string, fields: { 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/authorisation/{key}/request. Calls `authorisation.request`, and answers with the
+   * proven receipt.
+   */
+  authorisationRequest(key: string, fields: { 'code'?: string; 'facts'?: AuthorisationsFacts }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/authorisation/{key}/revoke. Calls `authorisation.revoke`, and answers with the
+   * proven receipt.
+   */
+  authorisationRevoke(key: string, fields: { 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/authorisation. Searches by facts, the newest change first. Each hit is proven; some
+   * may be missing.
+   */
+  authorisationSearch(parameters?: { 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AuthorisationsState }> }>;
+  /**
+   * GET /v1/authorisation/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  authorisationShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AuthorisationsState }>;
+  /**
+   * GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
+   * events that are left out.
+   */
+  authorisationTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AuthorisationsState; 'withheld'?: boolean }>;
+  /**
+   * GET /v1/exports/budget. The same search as CSV or a workbook. The header `Yilian-Cursor`
+   * names the next page.
+   */
+  budgetExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'lang'?: 'en' | 'zh'; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  /**
+   * POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under an
+   * authorisation.
+   */
+  budgetOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
+   * missing.
+   */
+  budgetSearch(parameters?: { 'cursor'?: string; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsBudgetState }> }>;
+  /**
+   * GET /v1/budget/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  budgetShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsBudgetState }>;
+  /**
+   * GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  budgetTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsBudgetState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/rules. Changes the named rules, immediately and permanently, and returns all
+   * rules.
+   */
+  changeRules(fields: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }): Promise<{ 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }>;
+  /**
+   * GET /v1/changes. Searches the trails of records, the newest event first. Each hit is
+   * proven.
+   */
+  changes(parameters?: { 'actor'?: string; 'cursor'?: string; 'kind'?: string; 'limit'?: number; 'operation'?: string; 'timeMs.max'?: number; 'timeMs.min'?: number }): Promise<{ 'cursor'?: string | null; 'events'?: Array<{ 'actor'?: string; 'height'?: number; 'key'?: string; 'kind'?: string; 'operation'?: string; 'outcome'?: string; 'position'?: number; 'proof'?: string; 'reason'?: AuthorisationsReason; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }> }>;
+  /**
+   * POST /v1/identity/checks. Has the provider check a person, and records its signed outcome,
+   * a failure too.
+   */
+  checkPerson(fields: { 'application'?: string; 'authorisation'?: string; 'challenge'?: string; 'code'?: string; 'grantee'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'name'?: string; 'person'?: string; 'phone'?: string; 'picture'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'check'?: { 'outcome'?: { 'means'?: string; 'notice'?: string; 'outcome'?: 'failed' | 'recognised' | 'verified'; 'person'?: string; 'provider'?: string; 'signature'?: string; 'standIn'?: boolean; 'terms'?: { 'account'?: string; 'application'?: string; 'authorisation'?: string; 'chain'?: string; 'grantee'?: string; 'id'?: string; 'purpose'?: string }; 'timeMs'?: number }; 'salt'?: string }; 'notice'?: string; 'standIn'?: boolean; 'verified'?: boolean }>;
+  /**
+   * POST /v1/claim/{key}/accept. Calls `claim.accept`, and answers with the proven receipt.
+   */
+  claimAccept(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/addReader. Calls `claim.addReader`, and answers with the proven
+   * receipt.
+   */
+  claimAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/annul. Calls `claim.annul`, and answers with the proven receipt.
+   */
+  claimAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/annulReview. Calls `claim.annulReview`, and answers with the proven
+   * receipt.
+   */
+  claimAnnulReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/approve. Calls `claim.approve`, and answers with the proven receipt.
+   */
+  claimApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt.
+   */
+  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
+   */
+  claimComplete(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/confirmBasis. Calls `claim.confirmBasis`, and answers with the proven
+   * receipt.
+   */
+  claimConfirmBasis(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt.
+   */
+  claimDecide(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/exports/claim. The same search as CSV or a workbook. The header `Yilian-Cursor`
+   * names the next page.
+   */
+  claimExport(parameters?: { 'agency'?: string; 'amounts'?: 'fen' | 'yuan'; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  /**
+   * POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe.
+   */
+  claimImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string; 'place'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * GET /v1/lists/claim.agency/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  claimListAgency(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
+  /**
+   * GET /v1/lists/claim.institution/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  claimListInstitution(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
+  /**
+   * GET /v1/lists/claim.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  claimListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
+  /**
+   * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
+   * receipt.
+   */
+  claimNamePayee(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'replace'?: boolean; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under an
+   * authorisation.
+   */
+  claimOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/claim/{key}/refuse. Calls `claim.refuse`, and answers with the proven receipt.
+   */
+  claimRefuse(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/removeReader. Calls `claim.removeReader`, and answers with the proven
+   * receipt.
+   */
+  claimRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/return. Calls `claim.return`, and answers with the proven receipt.
+   */
+  claimReturn(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/claim/{key}/review. Calls `claim.review`, and answers with the proven receipt.
+   */
+  claimReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/claim. Searches by facts, the newest change first. Each hit is proven; some may be
+   * missing.
+   */
+  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }> }>;
+  /**
+   * GET /v1/claim/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  claimShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ClaimsState }>;
+  /**
+   * GET /v1/templates/claim. An empty workbook with the columns that the import reads.
+   */
+  claimTemplate(): Promise<Uint8Array>;
+  /**
+   * GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  claimTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ClaimsState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven receipt.
+   */
+  claimWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/todos/{key}/decline. Drops it from the list. A use is denied.
+   */
+  declineTodo(key: string): Promise<{ 'already'?: boolean }>;
+  /**
+   * GET /v1/desk. The member, the operator, the rules, and the declarations of all kinds.
+   */
+  describe(): Promise<{ 'chain'?: string; 'genesis'?: string; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'members'?: Record<string, any>; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'schemas'?: Record<string, any>; 'votes'?: boolean }>;
+  /**
+   * POST /v1/qr. The modules of a QR code.
+   */
+  drawCode(fields: { 'text'?: string }): Promise<{ 'rows'?: Array<string> }>;
+  /**
+   * GET /v1/events. Server-sent events about records, from now on or from a position. Not
+   * proven.
+   */
+  events(parameters?: { 'from'?: number; 'kind'?: string; 'operation'?: string }): AsyncGenerator<Record<string, any>>;
+  /**
+   * POST /v1/persons. The key of a person's or unit's account, and their lists of the last 30
+   * years.
+   */
+  findPerson(fields: { 'person'?: string; 'unit'?: string }): Promise<{ 'account'?: string; 'lists'?: Array<{ 'key'?: string; 'kind'?: string; 'namespace'?: string; 'year'?: number }> }>;
+  /**
+   * POST /v1/fund/{key}/accept. Calls `fund.accept`, and answers with the proven receipt.
+   */
+  fundAccept(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/add. Calls `fund.add`, and answers with the proven receipt.
+   */
+  fundAdd(key: string, fields: { 'payments'?: Array<FundsAddEntry> }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/addReader. Calls `fund.addReader`, and answers with the proven receipt.
+   */
+  fundAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/annul. Calls `fund.annul`, and answers with the proven receipt.
+   */
+  fundAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/answer. Records the bank's answer to an order, from its file.
+   */
+  fundAnswer(key: string, file: Uint8Array, parameters?: { 'withoutNumber'?: boolean }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  /**
+   * POST /v1/fund/{key}/approve. Calls `fund.approve`, and answers with the proven receipt.
+   */
+  fundApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/correct. Calls `fund.correct`, and answers with the proven receipt.
+   */
+  fundCorrect(key: string, fields: { 'reason'?: string; 'result'?: FundsResult }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/exports/fund. The same search as CSV or a workbook. The header `Yilian-Cursor`
+   * names the next page.
+   */
+  fundExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  /**
+   * POST /v1/fund/{key}/forward. Sends a batch's trail with its proof to a member of another
+   * chain.
+   */
+  fundForward(key: string, fields: { 'channel'?: string; 'recipient'?: string }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund. Records a file as it is, or those in a ZIP archive. Repeating is safe.
+   */
+  fundImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * GET /v1/lists/fund.bank/{key}. A list of the ledger with its sums, proven to be complete.
+   */
+  fundListBank(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }>; 'sums'?: { 'totalFen'?: number } }>;
+  /**
+   * GET /v1/lists/fund.person/{key}. A list of the ledger with its sums, proven to be complete.
+   */
+  fundListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }>; 'sums'?: { 'totalFen'?: number } }>;
+  /**
+   * POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under an
+   * authorisation.
+   */
+  fundOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt.
+   */
+  fundOrder(key: string, fields: { 'despiteSuspensions'?: boolean; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/orderFile. Orders a batch if it is approved, and gives the bank's file
+   * until the bank answers.
+   */
+  fundOrderFile(key: string, fields: { 'account'?: string; 'despiteSuspensions'?: boolean; 'format'?: 'icbc' | 'cmb' | 'text'; 'profile'?: Record<string, any>; 'reason'?: string; 'version'?: number }): Promise<{ 'count'?: number; 'file'?: string; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  /**
+   * POST /v1/fund/{key}/override. Calls `fund.override`, and answers with the proven receipt.
+   */
+  fundOverride(key: string, fields: { 'payments'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/payees. Opens a batch's payee table, checks it against the ledger, and
+   * lists the payees.
+   */
+  fundPayees(key: string, fields: Record<string, any>): Promise<{ 'account'?: string; 'payees'?: Array<{ 'account'?: string; 'amountFen'?: number; 'bank'?: string; 'city'?: string; 'marks'?: Array<string>; 'name'?: string; 'payment'?: string }>; 'version'?: number }>;
+  /**
+   * POST /v1/fund/{key}/pick. Makes a batch of approved claims: one payment for each, to its
+   * payee.
+   */
+  fundPick(key: string, fields: { 'account'?: string; 'bank'?: string; 'claims'?: Array<string>; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  /**
+   * POST /v1/fund/{key}/receive. Calls `fund.receive`, and answers with the proven receipt.
+   */
+  fundReceive(key: string, fields: { 'file'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/recheck. Calls `fund.recheck`, and answers with the proven receipt.
+   */
+  fundRecheck(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/reconcile. Calls `fund.reconcile`, and answers with the proven receipt.
+   */
+  fundReconcile(key: string, fields: { 'paid'?: FundsTally; 'reason'?: string; 'unpaid'?: FundsTally; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/release. Calls `fund.release`, and answers with the proven receipt.
+   */
+  fundRelease(key: string, fields: { 'payments'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/removeReader. Calls `fund.removeReader`, and answers with the proven
+   * receipt.
+   */
+  fundRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/report. Calls `fund.report`, and answers with the proven receipt.
+   */
+  fundReport(key: string, fields: { 'results'?: Array<FundsResult> }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/return. Calls `fund.return`, and answers with the proven receipt.
+   */
+  fundReturn(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/review. Calls `fund.review`, and answers with the proven receipt.
+   */
+  fundReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/revoke. Calls `fund.revoke`, and answers with the proven receipt.
+   */
+  fundRevoke(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/fund. Searches by facts, the newest change first. Each hit is proven; some may be
+   * missing.
+   */
+  fundSearch(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }> }>;
+  /**
+   * POST /v1/fund/{key}/setTerms. Calls `fund.setTerms`, and answers with the proven receipt.
+   */
+  fundSetTerms(key: string, fields: { 'account'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/fund/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  fundShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsState }>;
+  /**
+   * POST /v1/fund/{key}/stop. Calls `fund.stop`, and answers with the proven receipt.
+   */
+  fundStop(key: string, fields: { 'payments'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/fund/{key}/table. Makes a batch from a payee table: a workbook or CSV.
+   */
+  fundTable(key: string, file: Uint8Array, parameters?: { 'account'?: string; 'bank'?: string; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  /**
+   * GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events that
+   * are left out.
+   */
+  fundTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/invoice/{key}/addReader. Calls `invoice.addReader`, and answers with the proven
+   * receipt.
+   */
+  invoiceAddReader(key: string, fields: { 'channel'?: string; 'member'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/annul. Calls `invoice.annul`, and answers with the proven receipt.
+   */
+  invoiceAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
+   * proven receipt.
+   */
+  invoiceConfirmPayer(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/exchangePaper. Calls `invoice.exchangePaper`, and answers with the
+   * proven receipt.
+   */
+  invoiceExchangePaper(key: string, fields: { 'paperCode'?: string; 'paperNumber'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/exports/invoice. The same search as CSV or a workbook. The header `Yilian-Cursor`
+   * names the next page.
+   */
+  invoiceExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string }): Promise<Uint8Array>;
+  /**
+   * POST /v1/invoice. Records a file as it is, or those in a ZIP archive. Repeating is safe.
+   */
+  invoiceImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * POST /v1/invoice/{key}/layout. Opens the record, and answers with a layout file that has
+   * its originals inside.
+   */
+  invoiceLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
+   * GET /v1/lists/invoice.matched/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  invoiceListMatched(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }>; 'sums'?: Record<string, any> }>;
+  /**
+   * GET /v1/lists/invoice.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  invoiceListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }>; 'sums'?: { 'amountFen'?: number } }>;
+  /**
+   * POST /v1/invoice/{key}/lock. Calls `invoice.lock`, and answers with the proven receipt.
+   */
+  invoiceLock(key: string, fields: { 'channel'?: string; 'expiresMs'?: number; 'purpose'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or under
+   * an authorisation.
+   */
+  invoiceOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt.
+   */
+  invoicePost(key: string, fields: { 'amountFen'?: number; 'channel'?: string; 'postingId'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/print. Calls `invoice.print`, and answers with the proven receipt.
+   */
+  invoicePrint(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/removeReader. Calls `invoice.removeReader`, and answers with the
+   * proven receipt.
+   */
+  invoiceRemoveReader(key: string, fields: { 'channel'?: string; 'member'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/reportPayment. Calls `invoice.reportPayment`, and answers with the
+   * proven receipt.
+   */
+  invoiceReportPayment(key: string, fields: { 'payment'?: InvoicesPayment; 'postingId'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/invoice. Searches by facts, the newest change first. Each hit is proven; some may
+   * be missing.
+   */
+  invoiceSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }> }>;
+  /**
+   * GET /v1/invoice/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  invoiceShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: InvoicesState }>;
+  /**
+   * GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  invoiceTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: InvoicesState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven receipt.
+   */
+  invoiceUnlock(key: string, fields: { 'channel'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/invoice/{key}/unpost. Calls `invoice.unpost`, and answers with the proven receipt.
+   */
+  invoiceUnpost(key: string, fields: { 'channel'?: string; 'postingId'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/codes. A one-time code that a person shows to a unit that wants to request
+   * consent.
+   */
+  issueCode(fields: { 'person'?: string; 'unit'?: string }): Promise<{ 'code'?: string; 'expiresMs'?: number }>;
+  /**
+   * POST /v1/sessions. Begins a person's session.
+   */
+  logIn(fields: { 'operator'?: string; 'password'?: string }): Promise<{ 'idleSeconds'?: number; 'token'?: string }>;
+  /**
+   * DELETE /v1/sessions. Ends the session.
+   */
+  logOut(): Promise<Record<string, any>>;
+  /**
+   * GET /v1/metrics. Metrics of waiting work, in the text format of Prometheus.
+   */
+  metrics(): Promise<Uint8Array>;
+  /**
+   * POST /v1/months/{key}/approve. Approves each reviewed claim of a month, but for those with
+   * differences.
+   */
+  monthApprove(key: string, fields: { 'despiteDifferences'?: boolean; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions and
+   * insurances.
+   */
+  monthClaim(key: string, fields: { 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
+   * table of institutions.
+   */
+  monthPayees(key: string, file: Uint8Array, parameters?: { 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month.
+   */
+  monthRefuse(key: string, fields: { 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
+   * settlements changed.
+   */
+  monthReturn(key: string, fields: { 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * POST /v1/months/{key}/review. Reviews each assessed claim of a month.
+   */
+  monthReview(key: string, fields: { 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ.
+   */
+  monthShow(key: string, parameters?: { 'institution'?: string; 'insurance'?: string }): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * GET /v1/network. The status that the nodes report, now and each minute of the last day. Not
+   * proven.
+   */
+  network(): Promise<{ 'history'?: Array<Record<string, any>>; 'nodes'?: Array<Record<string, any>>; 'nowMs'?: number; 'projection'?: { 'position'?: number; 'stopped'?: boolean } }>;
+  /**
+   * POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
+   * CHANNEL:SEQUENCE.
+   */
+  packetOpen(key: string, fields: { 'purpose'?: string }): Promise<{ 'businessKey'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'messageType'?: string; 'proof'?: string; 'sender'?: string; 'sourceChain'?: string }>;
+  /**
+   * GET /v1/packets. The newest packets to and from other chains, and those under way. Each is
+   * proven.
+   */
+  packets(): Promise<{ 'chains'?: Record<string, any>; 'proofs'?: Array<string>; 'received'?: Array<{ 'key'?: string; 'value'?: RelayReceivedPacket }>; 'sent'?: Array<{ 'key'?: string; 'value'?: RelaySentPacket }> }>;
+  /**
+   * GET /v1/exports/payment. The same search as CSV or a workbook. The header `Yilian-Cursor`
+   * names the next page.
+   */
+  paymentExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string }): Promise<Uint8Array>;
+  /**
+   * GET /v1/lists/payment.batch/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  paymentListBatch(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
+  /**
+   * GET /v1/lists/payment.institution/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  paymentListInstitution(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
+  /**
+   * GET /v1/lists/payment.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  paymentListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
+  /**
+   * POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or under
+   * an authorisation.
+   */
+  paymentOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
+   * be missing.
+   */
+  paymentSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }> }>;
+  /**
+   * GET /v1/payment/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  paymentShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsPaymentState }>;
+  /**
+   * GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  paymentTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsPaymentState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/todos/{key}/perform. Performs a to-do entry, or retries it.
+   */
+  performTodo(key: string): Promise<{ 'already'?: boolean }>;
+  /**
+   * POST /v1/proposals/{key}. Proposes changes, in the JSON of `yilian governance propose
+   * --changes`.
+   */
+  propose(key: string, fields: { 'changes'?: Array<Record<string, any>>; 'hours'?: number; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/publication/{key}/approve. Calls `publication.approve`, and answers with the
+   * proven receipt.
+   */
+  publicationApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/publication/{key}/assess. Classifies charges by this catalogue, and computes what
+   * a policy pays. Records nothing.
+   */
+  publicationAssess(key: string, fields: { 'charges'?: Array<{ 'amountFen'?: number; 'code'?: string; 'quantity'?: number | string }>; 'codes'?: string; 'date'?: number; 'policy'?: string }): Promise<{ 'charges'?: Array<{ 'code'?: string; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'grade'?: string; 'listed'?: boolean; 'name'?: string; 'overLimitFen'?: number; 'uncoveredFen'?: number }>; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'height'?: number; 'overLimitFen'?: number; 'paidFen'?: number; 'uncoveredFen'?: number }>;
+  /**
+   * GET /v1/exports/publication. The same search as CSV or a workbook. The header `Yilian-
+   * Cursor` names the next page.
+   */
+  publicationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'document'?: string; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'title'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<Uint8Array>;
+  /**
+   * POST /v1/publication. Records a file as it is, or those in a ZIP archive. Repeating is
+   * safe.
+   */
+  publicationImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301 to
+   * 1319). Repeating is safe.
+   */
+  publicationItems(key: string, file: Uint8Array, parameters?: { 'class'?: string; 'classBPercent'?: number; 'fromDate'?: number; 'name'?: string }, idempotencyKey?: string): Promise<{ 'entries'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  /**
+   * POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
+   * under an authorisation.
+   */
+  publicationOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/publication/{key}/publish. Publishes a document for everybody to read, or a new
+   * version of it.
+   */
+  publicationPublish(key: string, file: Uint8Array, parameters?: { 'document'?: string; 'fromDate'?: number; 'published'?: number; 'sort'?: PublicationsFactsSort; 'title'?: string; 'untilDate'?: number }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/publication. Searches by facts, the newest change first. Each hit is proven; some
+   * may be missing.
+   */
+  publicationSearch(parameters?: { 'cursor'?: string; 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'title'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: PublicationsState }> }>;
+  /**
+   * POST /v1/publication/{key}/setItems. Calls `publication.setItems`, and answers with the
+   * proven receipt.
+   */
+  publicationSetItems(key: string, fields: { 'items'?: Array<PublicationsItem> }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  publicationShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: PublicationsState }>;
+  /**
+   * GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
+   * events that are left out.
+   */
+  publicationTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: PublicationsState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/publication/{key}/withdraw. Calls `publication.withdraw`, and answers with the
+   * proven receipt.
+   */
+  publicationWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/files. Identifies which invoice or settlement a file or a picture of a QR code is
+   * about.
+   */
+  recognise(file: Uint8Array): Promise<{ 'blinding'?: string; 'facts'?: Record<string, any>; 'key'?: string; 'kind'?: string }>;
+  /**
+   * GET /v1/rules. The rules by which the desk acts for its member.
+   */
+  rules(): Promise<{ 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }>;
+  /**
+   * POST /v1/applications. Sends an application for reimbursement to its province. Sending it
+   * again is harmless.
+   */
+  sendApplication(fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'number'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'already'?: boolean; 'cause'?: { 'code'?: string; 'remedy'?: string }; 'claim'?: string; 'grantedFen'?: number; 'number'?: string; 'packet'?: string; 'status'?: string }>;
+  /**
+   * POST /v1/identity/codes. Has the provider send a code to a person's phone, for a check by
+   * SMS.
+   */
+  sendSmsCode(fields: { 'name'?: string; 'person'?: string; 'phone'?: string }, idempotencyKey?: string): Promise<{ 'challenge'?: string; 'notice'?: string; 'standIn'?: boolean }>;
+  /**
+   * POST /v1/settlement/{key}/addReader. Calls `settlement.addReader`, and answers with the
+   * proven receipt.
+   */
+  settlementAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/annul. Calls `settlement.annul`, and answers with the proven
+   * receipt.
+   */
+  settlementAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/compareCopy. Calls `settlement.compareCopy`, and answers with the
+   * proven receipt.
+   */
+  settlementCompareCopy(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/confirm. Calls `settlement.confirm`, and answers with the proven
+   * receipt.
+   */
+  settlementConfirm(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/confirmDecision. Calls `settlement.confirmDecision`, and answers
+   * with the proven receipt.
+   */
+  settlementConfirmDecision(key: string, fields: { 'invoice'?: string; 'reason'?: string; 'verdict'?: SettlementsDecideVerdict }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/decide. Calls `settlement.decide`, and answers with the proven
+   * receipt.
+   */
+  settlementDecide(key: string, fields: { 'invoice'?: string; 'reason'?: string; 'verdict'?: SettlementsDecideVerdict }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/exports/settlement. The same search as CSV or a workbook. The header `Yilian-
+   * Cursor` names the next page.
+   */
+  settlementExport(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'invoice'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<Uint8Array>;
+  /**
+   * POST /v1/settlement. Records a file as it is, or those in a ZIP archive. Repeating is safe.
+   */
+  settlementImport(file: Uint8Array, parameters?: { 'carePlace'?: string; 'enrolmentPlace'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'name'?: string; 'owner'?: string; 'revoke'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * POST /v1/settlement/{key}/layout. Opens the record, and answers with a layout file that has
+   * its originals inside.
+   */
+  settlementLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/settlement/{key}/link. Calls `settlement.link`, and answers with the proven
+   * receipt.
+   */
+  settlementLink(key: string, fields: { 'invoice'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/lists/settlement.held/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  settlementListHeld(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
+  /**
+   * GET /v1/lists/settlement.institution/{key}. A list of the ledger with its sums, proven to
+   * be complete.
+   */
+  settlementListInstitution(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
+  /**
+   * GET /v1/lists/settlement.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  settlementListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
+  /**
+   * POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
+   * under an authorisation.
+   */
+  settlementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/refund. Calls `settlement.refund`, and answers with the proven
+   * receipt.
+   */
+  settlementRefund(key: string, fields: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/removeReader. Calls `settlement.removeReader`, and answers with
+   * the proven receipt.
+   */
+  settlementRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/reserve. Calls `settlement.reserve`, and answers with the proven
+   * receipt.
+   */
+  settlementReserve(key: string, fields: { 'invoice'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/revoke. Calls `settlement.revoke`, and answers with the proven
+   * receipt.
+   */
+  settlementRevoke(key: string, fields: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/settlement. Searches by facts, the newest change first. Each hit is proven; some
+   * may be missing.
+   */
+  settlementSearch(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'invoice'?: string; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }> }>;
+  /**
+   * GET /v1/settlement/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  settlementShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: SettlementsState }>;
+  /**
+   * GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
+   * events that are left out.
+   */
+  settlementTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: SettlementsState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded the
+   * invoice; with `revoke` frees it.
+   */
+  settlementUpload(key: string, fields: { 'channel'?: string; 'recipient'?: string; 'revoke'?: boolean }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/settlement/{key}/void. Calls `settlement.void`, and answers with the proven
+   * receipt.
+   */
+  settlementVoid(key: string, fields: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/staff. The operators with their staff numbers; an empty one is none.
+   */
+  staff(): Promise<{ 'operators'?: Array<{ 'operator'?: string; 'staff'?: string }> }>;
+  /**
+   * POST /v1/statement/{key}/addReader. Calls `statement.addReader`, and answers with the
+   * proven receipt.
+   */
+  statementAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/statement/{key}/annul. Calls `statement.annul`, and answers with the proven
+   * receipt.
+   */
+  statementAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
+   * receipt.
+   */
+  statementConfirm(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/statement/{key}/dispute. Calls `statement.dispute`, and answers with the proven
+   * receipt.
+   */
+  statementDispute(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/exports/statement. The same search as CSV or a workbook. The header `Yilian-Cursor`
+   * names the next page.
+   */
+  statementExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string }): Promise<Uint8Array>;
+  /**
+   * POST /v1/statement/{key}/gap. Computes a year's gap and its shares, and issues them as
+   * statements.
+   */
+  statementGap(key: string, fields: { 'baseFen'?: number; 'basis'?: 'accrual' | 'cash' | 'reported'; 'dueDate'?: number; 'governmentFen'?: number; 'insurance'?: string; 'own'?: boolean; 'recipient'?: string; 'region'?: string; 'reports'?: Array<string>; 'shares'?: string; 'update'?: boolean; 'year'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'statements'?: Array<{ 'key'?: string; 'lines'?: Array<{ 'count'?: number; 'fen'?: number; 'item'?: string }>; 'sort'?: string }> }>;
+  /**
+   * POST /v1/statement. Records a file as it is, or those in a ZIP archive. Repeating is safe.
+   */
+  statementImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * GET /v1/lists/statement.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  statementListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }>; 'sums'?: Record<string, any> }>;
+  /**
+   * GET /v1/lists/statement.recipient/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  statementListRecipient(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }>; 'sums'?: Record<string, any> }>;
+  /**
+   * POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or under
+   * an authorisation.
+   */
+  statementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with the
+   * proven receipt.
+   */
+  statementRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/statement. Searches by facts, the newest change first. Each hit is proven; some may
+   * be missing.
+   */
+  statementSearch(parameters?: { 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }> }>;
+  /**
+   * GET /v1/statement/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  statementShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: StatementsState }>;
+  /**
+   * GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  statementTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: StatementsState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven
+   * receipt.
+   */
+  statementUphold(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * POST /v1/statement/{key}/withdraw. Calls `statement.withdraw`, and answers with the proven
+   * receipt.
+   */
+  statementWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven.
+   */
+  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'index' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'attribute' | 'compare' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'batches' | 'results'; 'sinceMs'?: number }> }>;
+  /**
+   * POST /v1/votes/{key}. Casts the vote of the member's organisation. It is final; repeating
+   * is safe.
+   */
+  vote(key: string, fields: { 'approve'?: boolean; 'opinion'?: string }): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/votes. Open governance proposals, with their changes in the caller's language.
+   */
+  votes(): Promise<{ 'height'?: number; 'needed'?: number; 'proposals'?: Array<{ 'ballots'?: Array<{ 'approve'?: boolean; 'organisation'?: string }>; 'changes'?: Array<string>; 'deadlineMs'?: number; 'id'?: string; 'organisation'?: string; 'reason'?: string }> }>;
+}
+
+export type AccountsAdoptFiling = { 'key'?: string; 'record'?: string; 'standing'?: AccountsStanding; 'version'?: number };
+export type AccountsChangeTag = { 'record'?: string; 'tag'?: AccountsTag };
+export type AccountsCheckIdentity = { 'check'?: AccountsIdentityCheck; 'record'?: string };
+export type AccountsFacts = { 'insurance'?: string; 'place'?: string; 'type'?: AccountsFactsType };
+export type AccountsFactsType = 'ID_CARD' | 'PASSPORT' | 'OTHER' | 'UNIT_CODE';
+export type AccountsIdentityCheck = { 'means'?: AccountsIdentityCheckMeans; 'outcome'?: AccountsIdentityCheckOutcome; 'provider'?: string; 'purpose'?: string; 'reference'?: string; 'timeMs'?: number };
+export type AccountsIdentityCheckMeans = 'FACE' | 'CARRIER' | 'SMS' | 'ID_CARD' | 'INSURANCE_CODE';
+export type AccountsIdentityCheckOutcome = 'FAILED' | 'RECOGNISED' | 'VERIFIED';
+export type AccountsOpen = { 'draft'?: RecordsDraft; 'facts'?: AccountsFacts };
+export type AccountsRecordCheck = { 'check'?: AccountsSignedCheck; 'sealed'?: string };
+export type AccountsSetStanding = { 'record'?: string; 'standing'?: AccountsStanding };
+export type AccountsShareStanding = { 'account'?: string; 'key'?: string; 'kind'?: AccountsStandingKind; 'number'?: string };
+export type AccountsShared = { 'account'?: string; 'channel'?: string; 'entry'?: AccountsStanding; 'height'?: number; 'member'?: string; 'packetKey'?: string; 'version'?: number };
+export type AccountsSignedCheck = { 'account'?: string; 'application'?: string; 'authorisation'?: string; 'chain'?: string; 'grantee'?: string; 'id'?: string; 'means'?: AccountsIdentityCheckMeans; 'outcome'?: AccountsIdentityCheckOutcome; 'person'?: string; 'provider'?: string; 'purpose'?: string; 'signature'?: string; 'standIn'?: boolean; 'timeMs'?: number };
+export type AccountsStanding = { 'by'?: string; 'chosen'?: boolean; 'fromDate'?: number; 'institution'?: string; 'kind'?: AccountsStandingKind; 'number'?: string; 'place'?: string; 'scope'?: string; 'status'?: AccountsStandingStatus; 'untilDate'?: number };
+export type AccountsStandingKind = 'ENROLMENT' | 'FILING' | 'BENEFIT' | 'MEDICATION' | 'INSTITUTION' | 'AID' | 'PRESCRIPTION' | 'BLACK' | 'WHITE' | 'SUSPENSION' | 'AGREEMENT' | 'STATION' | 'LICENCE' | 'RIGHT';
+export type AccountsStandingStatus = 'PROPOSED' | 'IN_FORCE' | 'ENDED';
+export type AccountsStandingStep = { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string; 'record'?: string };
+export type AccountsState = { 'changes'?: Array<AccountsStanding>; 'check'?: AccountsIdentityCheck; 'facts'?: AccountsFacts; 'fromRecord'?: boolean; 'head'?: RecordsHead; 'signed'?: AccountsSignedCheck; 'standings'?: Array<AccountsStanding>; 'status'?: AccountsStateStatus; 'tags'?: Array<AccountsTag> };
+export type AccountsStateStatus = 'OPEN' | 'CLOSED' | 'ANNULLED';
+export type AccountsTag = { 'kind'?: AccountsTagKind; 'tag'?: string };
+export type AccountsTagKind = 'PHONE' | 'INSURED_CODE' | 'FORMER';
+export type AccountsTagged = { 'account'?: string };
+export type ArchivesCheck = { 'authentic'?: boolean; 'complete'?: boolean; 'problems'?: Array<string>; 'secure'?: boolean; 'stage'?: ArchivesCheckStage; 'timeMs'?: number; 'usable'?: boolean; 'version'?: number };
+export type ArchivesCheckCall = { 'check'?: ArchivesCheck; 'record'?: string };
+export type ArchivesCheckStage = 'FILING' | 'TRANSFER' | 'PRESERVATION';
+export type ArchivesFacts = { 'category'?: ArchivesFactsCategory; 'date'?: number; 'institution'?: string; 'matter'?: ArchivesMatter; 'years'?: number };
+export type ArchivesFactsCategory = 'INSURED' | 'CONTRIBUTION' | 'TRANSFER' | 'CHANGE' | 'MATTER';
+export type ArchivesHandOver = { 'keys'?: Array<RecordsWrappedKey>; 'operator'?: string; 'owner'?: string; 'reason'?: string; 'record'?: string; 'statement'?: string; 'version'?: number };
+export type ArchivesMatter = { 'channel'?: string; 'outcome'?: string; 'rating'?: number; 'station'?: string };
+export type ArchivesPut = { 'draft'?: RecordsDraft; 'facts'?: ArchivesFacts };
+export type ArchivesState = { 'checks'?: Array<ArchivesCheck>; 'custodian'?: string; 'facts'?: ArchivesFacts; 'head'?: RecordsHead; 'status'?: ArchivesStateStatus };
+export type ArchivesStateStatus = 'FILED' | 'REVOKED' | 'ANNULLED';
+export type AuthorisationsAccept = { 'account'?: string; 'name'?: string; 'records'?: Array<string> };
+export type AuthorisationsAnswer = { 'denied'?: string; 'keys'?: Array<AuthorisationsKey>; 'name'?: string };
+export type AuthorisationsCodeState = { 'authorisation'?: string; 'expiresMs'?: number; 'registrar'?: string };
+export type AuthorisationsDecision = { 'name'?: string; 'reason'?: string };
+export type AuthorisationsFacts = { 'code'?: string; 'custodian'?: string; 'expiresMs'?: number; 'fromDate'?: number; 'grantee'?: string; 'kinds'?: Array<string>; 'levels'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'records'?: Array<string>; 'untilDate'?: number; 'uses'?: number };
+export type AuthorisationsFactsOutlet = 'COUNTER' | 'WIDGET' | 'QR_CODE' | 'APP' | 'TERMINAL';
+export type AuthorisationsGrant = { 'account'?: string; 'facts'?: AuthorisationsFacts; 'name'?: string };
+export type AuthorisationsHit = { 'member'?: string; 'reason'?: AuthorisationsReason; 'records'?: Array<string> };
+export type AuthorisationsHitState = { 'day'?: number; 'operators'?: Array<string> };
+export type AuthorisationsIssueCode = { 'account'?: string; 'name'?: string };
+export type AuthorisationsKey = { 'further'?: Array<RecordsWrappedKey>; 'key'?: RecordsWrappedKey; 'record'?: string };
+export type AuthorisationsReason = { 'operator'?: string; 'purpose'?: string };
+export type AuthorisationsRequest = { 'facts'?: AuthorisationsFacts; 'name'?: string };
+export type AuthorisationsState = { 'approvers'?: Array<string>; 'by'?: string; 'check'?: string; 'facts'?: AuthorisationsFacts; 'grantedMs'?: number; 'provider'?: string; 'registrar'?: string; 'standIn'?: boolean; 'status'?: AuthorisationsStateStatus; 'used'?: number };
+export type AuthorisationsStateStatus = 'REQUESTED' | 'GRANTED' | 'REFUSED' | 'REVOKED';
+export type AuthorisationsUse = { 'authorisation'?: string; 'name'?: string; 'reason'?: AuthorisationsReason; 'records'?: Array<string> };
+export type AuthorisationsUseState = { 'contents'?: Array<string>; 'keys'?: Array<AuthorisationsKey>; 'member'?: string; 'owners'?: Array<string>; 'registrar'?: string; 'status'?: AuthorisationsUseStateStatus; 'timeMs'?: number; 'use'?: AuthorisationsUse };
+export type AuthorisationsUseStateStatus = 'ASKED' | 'ANSWERED' | 'DENIED';
+export type ClaimsAssess = { 'assessment'?: ClaimsAssessment; 'operator'?: string; 'reason'?: string; 'record'?: string; 'version'?: number };
+export type ClaimsAssessment = { 'catalogue'?: string; 'classBFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'items'?: Array<StatementsLine>; 'overLimitFen'?: number; 'uncoveredFen'?: number; 'version'?: number };
+export type ClaimsBasis = { 'claim'?: string };
+export type ClaimsConfirmBasis = { 'operator'?: string; 'reason'?: string; 'record'?: string; 'version'?: number };
+export type ClaimsDecision = { 'invoices'?: Array<string>; 'operator'?: string; 'reviewer'?: string; 'timeMs'?: number; 'version'?: number };
+export type ClaimsFacts = { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'assessment'?: ClaimsAssessment; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'institution'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'period'?: number; 'settlements'?: Array<string>; 'totalFen'?: number };
+export type ClaimsFactsBusiness = 'REMOTE' | 'SCATTERED' | 'MATERNITY' | 'ALLOWANCE' | 'SPECIAL' | 'MAKE_UP' | 'MONTH' | 'CLEARING' | 'PREPAYMENT' | 'REFUND' | 'TRANSFER' | 'ALLOCATION' | 'MANUAL' | 'RECOVERY';
+export type ClaimsNamePayee = { 'commitment'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string; 'sealed'?: RecordsContent; 'treasurers'?: Array<RecordsWrappedKey>; 'version'?: number };
+export type ClaimsPayee = { 'commitment'?: string; 'confirmedBy'?: string; 'enteredBy'?: string; 'late'?: boolean };
+export type ClaimsPayeeState = { 'facts'?: ClaimsPayee; 'head'?: RecordsHead; 'status'?: ClaimsPayeeStateStatus };
+export type ClaimsPayeeStateStatus = 'ENTERED' | 'ANNULLED';
+export type ClaimsRecovery = { 'approvedFen'?: number; 'orderedFen'?: number; 'paidFen'?: number };
+export type ClaimsState = { 'basisConfirmedBy'?: string; 'decision'?: ClaimsDecision; 'facts'?: ClaimsFacts; 'head'?: RecordsHead; 'overpaid'?: Array<string>; 'payee'?: ClaimsPayee; 'payment'?: string; 'recovery'?: ClaimsRecovery; 'shared'?: Array<string>; 'status'?: ClaimsStateStatus; 'workers'?: Array<ClaimsWorker> };
+export type ClaimsStateStatus = 'SUBMITTED' | 'ACCEPTED' | 'ASSESSED' | 'REVIEWED' | 'APPROVED' | 'PAYING' | 'PAID' | 'RECOVERED' | 'REFUSED' | 'WITHDRAWN' | 'ANNULLED';
+export type ClaimsSubmit = { 'draft'?: RecordsDraft; 'facts'?: ClaimsFacts };
+export type ClaimsWorker = { 'member'?: string; 'reviews'?: boolean; 'staff'?: string };
+export type ClaimsYear = { 'claimedFen'?: Array<number>; 'clearings'?: Array<string> };
+export type FundsAdd = { 'payments'?: Array<FundsAddEntry>; 'record'?: string };
+export type FundsAddEntry = { 'amountFen'?: number; 'claims'?: Array<string>; 'name'?: string; 'replaces'?: string };
+export type FundsBudget = { 'leastFen'?: number; 'mostFen'?: number; 'quarterFen'?: Array<number>; 'totalFen'?: number };
+export type FundsBudgetState = { 'facts'?: FundsBudget; 'head'?: RecordsHead; 'paidFen'?: number; 'reservedFen'?: number; 'status'?: FundsBudgetStateStatus };
+export type FundsBudgetStateStatus = 'UNSET' | 'IN_FORCE' | 'ANNULLED';
+export type FundsCorrect = { 'operator'?: string; 'reason'?: string; 'record'?: string; 'result'?: FundsResult };
+export type FundsCustody = { 'bank'?: Array<RecordsReader>; 'packetKey'?: string; 'stopCount'?: number; 'stops'?: string; 'tied'?: boolean };
+export type FundsFacts = { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'date'?: number; 'insurance'?: string; 'summary'?: string; 'totalFen'?: number };
+export type FundsFile = { 'account'?: string; 'commitment'?: string; 'format'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string };
+export type FundsGenerate = { 'draft'?: RecordsDraft; 'facts'?: FundsFacts };
+export type FundsItem = { 'item'?: string; 'paidFen'?: number; 'waitingFen'?: number };
+export type FundsPayment = { 'amountFen'?: number; 'bank'?: string; 'batch'?: string; 'claims'?: Array<string>; 'date'?: number; 'institution'?: string; 'items'?: Array<StatementsLine>; 'line'?: number; 'replaces'?: string };
+export type FundsPaymentState = { 'facts'?: FundsPayment; 'head'?: RecordsHead; 'outOfRange'?: boolean; 'overrideBy'?: string; 'overrideReviewer'?: string; 'proposed'?: FundsResult; 'result'?: FundsResult; 'status'?: FundsPaymentStateStatus; 'stopNumber'?: number; 'suspended'?: boolean; 'unapplied'?: FundsResult };
+export type FundsPaymentStateStatus = 'WAITING' | 'PAID' | 'FAILED' | 'BOUNCED' | 'STOPPED' | 'ANNULLED';
+export type FundsReconcile = { 'operator'?: string; 'paid'?: FundsTally; 'reason'?: string; 'record'?: string; 'unpaid'?: FundsTally; 'version'?: number };
+export type FundsReport = { 'record'?: string; 'results'?: Array<FundsResult> };
+export type FundsResult = { 'amountFen'?: number; 'code'?: string; 'entry'?: string; 'payment'?: string; 'status'?: FundsPaymentStateStatus; 'timeMs'?: number };
+export type FundsSetBudget = { 'budget'?: string; 'facts'?: FundsBudget; 'operator'?: string; 'reason'?: string };
+export type FundsSetTerms = { 'account'?: string; 'bank'?: Array<RecordsAddReader>; 'record'?: string };
+export type FundsState = { 'account'?: string; 'accountUnreviewed'?: boolean; 'bounced'?: FundsTally; 'businesses'?: Array<string>; 'custody'?: FundsCustody; 'facts'?: FundsFacts; 'failed'?: FundsTally; 'head'?: RecordsHead; 'items'?: Array<FundsItem>; 'makers'?: Array<string>; 'nothing'?: Array<string>; 'paid'?: FundsTally; 'receivedBy'?: string; 'status'?: FundsStateStatus; 'stopped'?: FundsTally; 'waiting'?: FundsTally; 'warnings'?: FundsWarnings; 'workers'?: Array<ClaimsWorker> };
+export type FundsStateStatus = 'GENERATED' | 'ACCEPTED' | 'REVIEWED' | 'RECHECKED' | 'APPROVED' | 'ORDERED' | 'ANSWERED' | 'RECONCILED' | 'RETURNED' | 'REVOKED' | 'ANNULLED';
+export type FundsStop = { 'operator'?: string; 'payments'?: Array<string>; 'reason'?: string; 'record'?: string };
+export type FundsSummary = { 'ordered'?: string; 'returned'?: string };
+export type FundsTally = { 'count'?: number; 'fen'?: number };
+export type FundsWarnings = { 'corrections'?: number; 'outOfRange'?: number; 'overBudget'?: Array<string>; 'overrides'?: number; 'suspended'?: number };
+export type InvoicesAsk = { 'checkCode'?: string; 'keeper'?: string; 'name'?: string; 'record'?: string };
+export type InvoicesConfirmPayer = { 'record'?: string };
+export type InvoicesExchangePaper = { 'code'?: string; 'number'?: string; 'paperCode'?: string; 'paperNumber'?: string };
+export type InvoicesFacts = { 'amountFen'?: number; 'code'?: string; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'number'?: string; 'region'?: string; 'settled'?: InvoicesSettled; 'signed'?: InvoicesFactsSigned };
+export type InvoicesFactsSigned = 'NOT_CHECKED' | 'NOT_SIGNED' | 'NOT_CHECKABLE' | 'VERIFIED';
+export type InvoicesHold = { 'chain'?: string; 'expiresMs'?: number; 'holder'?: string; 'passage'?: InvoicesPassage; 'purpose'?: string; 'sinceMs'?: number; 'unit'?: string };
+export type InvoicesLink = { 'accepted'?: Array<string>; 'differing'?: Array<string>; 'ended'?: boolean; 'pooledFen'?: number; 'reserved'?: boolean; 'settlement'?: string };
+export type InvoicesLock = { 'code'?: string; 'expiresMs'?: number; 'number'?: string; 'purpose'?: string };
+export type InvoicesPaper = { 'code'?: string; 'number'?: string; 'timeMs'?: number };
+export type InvoicesPassage = { 'channel'?: string; 'ending'?: boolean; 'sequence'?: number };
+export type InvoicesPayment = { 'amountFen'?: number; 'timeMs'?: number; 'transaction'?: string };
+export type InvoicesPhoneMatch = { 'after'?: number; 'confirmer'?: string; 'former'?: RecordsSubjects; 'payer'?: RecordsSubjects };
+export type InvoicesPlace = { 'name'?: string; 'passage'?: InvoicesPassage; 'paymentSent'?: boolean; 'status'?: InvoicesPlaceStatus };
+export type InvoicesPlaceStatus = 'WAITING' | 'ACKNOWLEDGED' | 'REFUSED' | 'DISPUTED';
+export type InvoicesPost = { 'amountFen'?: number; 'code'?: string; 'number'?: string; 'postingId'?: string };
+export type InvoicesPosting = { 'amountFen'?: number; 'chain'?: string; 'claim'?: string; 'member'?: string; 'passage'?: InvoicesPassage; 'payment'?: InvoicesPayment; 'place'?: InvoicesPlace; 'postingId'?: string; 'timeMs'?: number; 'transfer'?: InvoicesPostingTransfer; 'unit'?: string };
+export type InvoicesPostingTransfer = 'NONE' | 'DUE' | 'OVERPAID';
+export type InvoicesPrint = { 'code'?: string; 'number'?: string };
+export type InvoicesPutBlue = { 'content'?: RecordsContent; 'facts'?: InvoicesFacts; 'owner'?: string; 'subjects'?: RecordsSubjects };
+export type InvoicesPutDetail = { 'code'?: string; 'content'?: RecordsContent; 'number'?: string };
+export type InvoicesPutRed = { 'blueCode'?: string; 'blueNumber'?: string; 'content'?: RecordsContent; 'facts'?: InvoicesFacts; 'owner'?: string; 'subjects'?: RecordsSubjects };
+export type InvoicesQuestion = { 'ask'?: InvoicesAsk; 'member'?: string; 'verdict'?: InvoicesQuestionVerdict };
+export type InvoicesQuestionVerdict = 'OPEN' | 'AGREES' | 'DIFFERS' | 'UNKNOWN';
+export type InvoicesReply = { 'name'?: string; 'verdict'?: InvoicesQuestionVerdict };
+export type InvoicesReportPayment = { 'code'?: string; 'number'?: string; 'payment'?: InvoicesPayment; 'postingId'?: string };
+export type InvoicesSettled = { 'date'?: number; 'id'?: string; 'pooledFen'?: number; 'selfPaidFen'?: number };
+export type InvoicesSharedName = { 'settlements'?: Array<string>; 'spelling'?: string };
+export type InvoicesState = { 'copyLink'?: InvoicesLink; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'link'?: InvoicesLink; 'paper'?: InvoicesPaper; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
+export type InvoicesStateStatus = 'RECORDED' | 'REVERSED' | 'ANNULLED';
+export type InvoicesTurn = { 'chain'?: string; 'count'?: number; 'lockedMs'?: number; 'unit'?: string };
+export type InvoicesUnlock = { 'code'?: string; 'number'?: string };
+export type InvoicesUnpost = { 'code'?: string; 'number'?: string; 'postingId'?: string };
+export type InvoicesUpload = { 'chain'?: string; 'id'?: string; 'pooledFen'?: number };
+export type InvoicesUse = { 'after'?: number; 'annulled'?: boolean; 'events'?: number; 'lockedUntilMs'?: number; 'postedFen'?: number; 'redCode'?: string; 'redNumber'?: string };
+export type Problem = { 'code'?: string; 'field'?: string; 'remedy'?: string; 'status'?: number; 'value'?: string };
+export type PublicationsBenefit = { 'capFen'?: number; 'deductibleFen'?: number; 'tiers'?: Array<PublicationsTier> };
+export type PublicationsCharge = { 'firstSelfPaidBp'?: number; 'grade'?: PublicationsChargeGrade; 'limit'?: number; 'name'?: string };
+export type PublicationsChargeGrade = 'NONE' | 'A' | 'B';
+export type PublicationsFacts = { 'document'?: string; 'fromDate'?: number; 'published'?: number; 'sort'?: PublicationsFactsSort; 'title'?: string; 'untilDate'?: number };
+export type PublicationsFactsSort = 'POLICY' | 'CATALOGUE' | 'STYLE' | 'RULE' | 'CODES' | 'PLAN';
+export type PublicationsItem = { 'code'?: string; 'endedDate'?: number; 'term'?: PublicationsTerm };
+export type PublicationsItemState = { 'code'?: string; 'publication'?: string; 'terms'?: Array<PublicationsTerm>; 'version'?: number };
+export type PublicationsMapping = { 'code'?: string };
+export type PublicationsPut = { 'draft'?: RecordsDraft; 'facts'?: PublicationsFacts };
+export type PublicationsSetItems = { 'items'?: Array<PublicationsItem>; 'record'?: string };
+export type PublicationsState = { 'facts'?: PublicationsFacts; 'head'?: RecordsHead; 'status'?: PublicationsStateStatus };
+export type PublicationsStateStatus = 'PROPOSED' | 'IN_FORCE' | 'WITHDRAWN' | 'ANNULLED';
+export type PublicationsTerm = { 'benefit'?: PublicationsBenefit; 'charge'?: PublicationsCharge; 'fromDate'?: number; 'mapping'?: PublicationsMapping; 'threshold'?: PublicationsThreshold; 'untilDate'?: number };
+export type PublicationsThreshold = { 'least'?: number; 'most'?: number };
+export type PublicationsTier = { 'aboveFen'?: number; 'ratioBp'?: number };
+export type RecordsAddReader = { 'keys'?: Array<RecordsWrappedKey>; 'member'?: string; 'record'?: string };
+export type RecordsAdopt = { 'channel'?: string; 'draft'?: RecordsDraft; 'sequence'?: number };
+export type RecordsAnnul = { 'record'?: string };
+export type RecordsAttach = { 'draft'?: RecordsDraft };
+export type RecordsAttribute = { 'record'?: string; 'subjects'?: RecordsSubjects };
+export type RecordsContent = { 'attachment'?: string; 'commitment'?: string; 'ownerKey'?: RecordsWrappedKey; 'schema'?: number; 'sealer'?: string };
+export type RecordsCopy = { 'channel'?: string; 'content'?: RecordsContent; 'sequence'?: number };
+export type RecordsDestination = { 'after'?: number; 'chain'?: string; 'recipient'?: string };
+export type RecordsDraft = { 'contents'?: Array<RecordsContent>; 'name'?: string; 'operator'?: string; 'owner'?: string; 'subjects'?: RecordsSubjects; 'version'?: number };
+export type RecordsHead = { 'after'?: number; 'contents'?: Array<RecordsContent>; 'copies'?: Array<RecordsCopy>; 'destinations'?: Array<RecordsDestination>; 'hands'?: Array<string>; 'openings'?: Array<RecordsOpenings>; 'origin'?: RecordsOrigin; 'owner'?: string; 'readers'?: Array<RecordsReader>; 'version'?: number };
+export type RecordsListed = { 'record'?: string };
+export type RecordsOpenings = { 'count'?: number; 'organisation'?: string };
+export type RecordsOrigin = { 'adopted'?: boolean; 'chain'?: string; 'channel'?: string; 'contents'?: Array<string>; 'sequence'?: number; 'through'?: string };
+export type RecordsReader = { 'by'?: string; 'chain'?: string; 'keys'?: Array<RecordsWrappedKey>; 'member'?: string; 'sinceMs'?: number };
+export type RecordsRemoveReader = { 'member'?: string; 'record'?: string };
+export type RecordsStep = { 'operator'?: string; 'reason'?: string; 'record'?: string; 'version'?: number };
+export type RecordsSubject = { 'part'?: RecordsSubjectPart; 'tag'?: string };
+export type RecordsSubjectPart = 'PERSON' | 'UNIT' | 'APPLICANT' | 'PAYER' | 'PAYEE';
+export type RecordsSubjects = { 'by'?: string; 'elements'?: string; 'subjects'?: Array<RecordsSubject> };
+export type RecordsTotals = { 'fen'?: Array<number>; 'records'?: number };
+export type RecordsWrappedKey = { 'keyId'?: string; 'recipient'?: string; 'wrapped'?: string };
+export type RelayAcknowledgement = { 'failure'?: RelayFailure; 'height'?: number; 'open'?: boolean; 'result'?: string };
+export type RelayFailure = 'FAILURE_NONE' | 'FAILURE_TIMED_OUT' | 'FAILURE_MESSAGE_TYPE' | 'FAILURE_BODY' | 'FAILURE_UNKNOWN_RECIPIENT' | 'FAILURE_BUSINESS_KEY' | 'FAILURE_OTHER_PACKET' | 'FAILURE_CONTENT' | 'FAILURE_REFUSED' | 'FAILURE_UNDECIDED' | 'FAILURE_EFFECT';
+export type RelayPacket = { 'body'?: string; 'businessKey'?: string; 'channel'?: string; 'commitment'?: string; 'destinationChain'?: string; 'messageType'?: string; 'organisation'?: string; 'policy'?: string; 'purpose'?: string; 'recipient'?: string; 'schema'?: number; 'schemaVersion'?: number; 'sender'?: string; 'sentMs'?: number; 'sequence'?: number; 'sourceChain'?: string; 'timeoutMs'?: number; 'told'?: string; 'version'?: number };
+export type RelayReceivedPacket = { 'outcome'?: RelayAcknowledgement; 'packet'?: RelayPacket; 'records'?: Array<RelayReencryption>; 'sealed'?: RelaySealed };
+export type RelayReencryption = { 'body'?: string; 'signature'?: string };
+export type RelaySealed = { 'attachment'?: string; 'keys'?: Array<RecordsWrappedKey> };
+export type RelaySentPacket = { 'givenUp'?: Array<string>; 'outcome'?: RelayAcknowledgement; 'packet'?: RelayPacket; 'sealed'?: RelaySealed; 'state'?: RelaySentPacketState };
+export type RelaySentPacketState = 'SENT' | 'ACKNOWLEDGED' | 'FAILED' | 'TIMED_OUT' | 'COMPENSATED';
+export type SettlementsCompareCopy = { 'record'?: string };
+export type SettlementsDecide = { 'invoice'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string; 'verdict'?: SettlementsDecideVerdict };
+export type SettlementsDecideVerdict = 'NONE' | 'ACCEPT' | 'RELEASE';
+export type SettlementsFacts = { 'accountFen'?: number; 'carePlace'?: string; 'cashFen'?: number; 'date'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number; 'voucher'?: string };
+export type SettlementsLink = { 'invoice'?: string; 'record'?: string };
+export type SettlementsNumber = { 'copy'?: string; 'invoice'?: string; 'settlement'?: string };
+export type SettlementsPair = { 'differing'?: Array<string>; 'distinct'?: boolean; 'invoice'?: string; 'linked'?: boolean; 'named'?: string; 'proposal'?: SettlementsDecide; 'proposer'?: string; 'refusedAtOrigin'?: boolean; 'released'?: Array<string>; 'reservedAtOrigin'?: boolean };
+export type SettlementsPut = { 'draft'?: RecordsDraft; 'facts'?: SettlementsFacts };
+export type SettlementsState = { 'claims'?: Array<string>; 'facts'?: SettlementsFacts; 'head'?: RecordsHead; 'invoice'?: string; 'pair'?: SettlementsPair; 'status'?: SettlementsStateStatus };
+export type SettlementsStateStatus = 'SETTLED' | 'CONFIRMED' | 'VOID' | 'REVOKED' | 'REFUNDED' | 'ANNULLED';
+export type StatementsFacts = { 'date'?: number; 'dueMs'?: number; 'insurance'?: string; 'lines'?: Array<StatementsLine>; 'period'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort };
+export type StatementsFactsSort = 'LEDGER' | 'PAYMENT_FORM' | 'FUND_REPORT' | 'COLLECTION' | 'GAP' | 'GAP_SHARE' | 'FINDING' | 'GROUPING' | 'LIST' | 'HAND_OVER';
+export type StatementsIssue = { 'draft'?: RecordsDraft; 'facts'?: StatementsFacts };
+export type StatementsLine = { 'count'?: number; 'fen'?: number; 'item'?: string };
+export type StatementsState = { 'claims'?: Array<string>; 'differing'?: Array<string>; 'facts'?: StatementsFacts; 'head'?: RecordsHead; 'status'?: StatementsStateStatus; 'transferred'?: number };
+export type StatementsStateStatus = 'ISSUED' | 'CONFIRMED' | 'DISPUTED' | 'UPHELD' | 'WITHDRAWN' | 'ANNULLED';

@@ -1,0 +1,894 @@
+// DO NOT EDIT. Written by scripts/generate-clients.
+// routes.d.ts documents the interface.
+
+export class Routes {
+  #caller;
+
+  constructor(caller) {
+    this.#caller = caller;
+  }
+
+  accountAddTag(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/addTag', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountAdoptFiling(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/adoptFiling', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountAnnul(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountCheckIdentity(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/checkIdentity', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountClose(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/close', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountConfirmStanding(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/confirmStanding', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountEndStanding(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/endStanding', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountEndTag(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/endTag', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountExport(parameters) {
+    return this.#caller.file('GET', 'exports/account', { parameters });
+  }
+
+  accountImport(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account', { file, parameters, idempotencyKey, once: true });
+  }
+
+  accountListListed(key) {
+    return this.#caller.json('GET', 'lists/account.listed/{key}', { key });
+  }
+
+  accountListOpen(key, fields) {
+    return this.#caller.json('POST', 'lists/account.listed/{key}/open', { key, fields });
+  }
+
+  accountMoveEnrolment(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/moveEnrolment', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountName(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/name', { key, fields, idempotencyKey, once: true });
+  }
+
+  accountOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  accountSearch(parameters) {
+    return this.#caller.json('GET', 'account', { parameters });
+  }
+
+  accountSetStanding(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'account/{key}/setStanding', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  accountShow(key) {
+    return this.#caller.json('GET', 'account/{key}', { key });
+  }
+
+  accountTemplate() {
+    return this.#caller.file('GET', 'templates/account', {  });
+  }
+
+  accountTrail(key) {
+    return this.#caller.json('GET', 'account/{key}/trail', { key });
+  }
+
+  aidCheck(fields) {
+    return this.#caller.json('POST', 'aid', { fields });
+  }
+
+  application(key) {
+    return this.#caller.json('GET', 'applications/{key}', { key });
+  }
+
+  archiveAddReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/addReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  archiveAnnul(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  archiveCheck(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/check', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  archiveExport(parameters) {
+    return this.#caller.file('GET', 'exports/archive', { parameters });
+  }
+
+  archiveImport(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'archive', { file, parameters, idempotencyKey, once: true });
+  }
+
+  archiveLayout(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'archive/{key}/layout', { key, fields, idempotencyKey, once: true });
+  }
+
+  archiveListPerson(key) {
+    return this.#caller.json('GET', 'lists/archive.person/{key}', { key });
+  }
+
+  archiveOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  archiveRemoveReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/removeReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  archiveRevoke(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/revoke', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  archiveSearch(parameters) {
+    return this.#caller.json('GET', 'archive', { parameters });
+  }
+
+  archiveShow(key) {
+    return this.#caller.json('GET', 'archive/{key}', { key });
+  }
+
+  archiveTrail(key) {
+    return this.#caller.json('GET', 'archive/{key}/trail', { key });
+  }
+
+  assignStaff(fields) {
+    return this.#caller.json('POST', 'staff', { fields });
+  }
+
+  authorisationAccept(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'authorisation/{key}/accept', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  authorisationApprove(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'authorisation/{key}/approve', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  authorisationExport(parameters) {
+    return this.#caller.file('GET', 'exports/authorisation', { parameters });
+  }
+
+  authorisationGrant(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'authorisation/{key}/grant', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  authorisationListPerson(key) {
+    return this.#caller.json('GET', 'lists/authorisation.person/{key}', { key });
+  }
+
+  authorisationRefuse(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'authorisation/{key}/refuse', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  authorisationRequest(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'authorisation/{key}/request', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  authorisationRevoke(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'authorisation/{key}/revoke', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  authorisationSearch(parameters) {
+    return this.#caller.json('GET', 'authorisation', { parameters });
+  }
+
+  authorisationShow(key) {
+    return this.#caller.json('GET', 'authorisation/{key}', { key });
+  }
+
+  authorisationTrail(key) {
+    return this.#caller.json('GET', 'authorisation/{key}/trail', { key });
+  }
+
+  budgetExport(parameters) {
+    return this.#caller.file('GET', 'exports/budget', { parameters });
+  }
+
+  budgetOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'budget/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  budgetSearch(parameters) {
+    return this.#caller.json('GET', 'budget', { parameters });
+  }
+
+  budgetShow(key) {
+    return this.#caller.json('GET', 'budget/{key}', { key });
+  }
+
+  budgetTrail(key) {
+    return this.#caller.json('GET', 'budget/{key}/trail', { key });
+  }
+
+  changeRules(fields) {
+    return this.#caller.json('POST', 'rules', { fields });
+  }
+
+  changes(parameters) {
+    return this.#caller.json('GET', 'changes', { parameters });
+  }
+
+  checkPerson(fields, idempotencyKey) {
+    return this.#caller.json('POST', 'identity/checks', { fields, idempotencyKey, once: true });
+  }
+
+  claimAccept(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/accept', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimAddReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/addReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimAnnul(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimAnnulReview(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/annulReview', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimApprove(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/approve', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimAssess(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/assess', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimComplete(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/complete', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimConfirmBasis(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/confirmBasis', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimDecide(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/decide', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimExport(parameters) {
+    return this.#caller.file('GET', 'exports/claim', { parameters });
+  }
+
+  claimImport(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim', { file, parameters, idempotencyKey, once: true });
+  }
+
+  claimListAgency(key) {
+    return this.#caller.json('GET', 'lists/claim.agency/{key}', { key });
+  }
+
+  claimListInstitution(key) {
+    return this.#caller.json('GET', 'lists/claim.institution/{key}', { key });
+  }
+
+  claimListPerson(key) {
+    return this.#caller.json('GET', 'lists/claim.person/{key}', { key });
+  }
+
+  claimNamePayee(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/namePayee', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  claimRefuse(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/refuse', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimRemoveReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/removeReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimReturn(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/return', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimReview(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/review', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimSearch(parameters) {
+    return this.#caller.json('GET', 'claim', { parameters });
+  }
+
+  claimShow(key) {
+    return this.#caller.json('GET', 'claim/{key}', { key });
+  }
+
+  claimTemplate() {
+    return this.#caller.file('GET', 'templates/claim', {  });
+  }
+
+  claimTrail(key) {
+    return this.#caller.json('GET', 'claim/{key}/trail', { key });
+  }
+
+  claimWithdraw(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/withdraw', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  declineTodo(key) {
+    return this.#caller.json('POST', 'todos/{key}/decline', { key });
+  }
+
+  describe() {
+    return this.#caller.json('GET', 'desk', {  });
+  }
+
+  drawCode(fields) {
+    return this.#caller.json('POST', 'qr', { fields });
+  }
+
+  events(parameters) {
+    return this.#caller.stream('GET', 'events', { parameters });
+  }
+
+  findPerson(fields) {
+    return this.#caller.json('POST', 'persons', { fields });
+  }
+
+  fundAccept(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/accept', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundAdd(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/add', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundAddReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/addReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundAnnul(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundAnswer(key, file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/answer', { key, file, parameters, idempotencyKey, once: true });
+  }
+
+  fundApprove(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/approve', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundCorrect(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/correct', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundExport(parameters) {
+    return this.#caller.file('GET', 'exports/fund', { parameters });
+  }
+
+  fundForward(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/forward', { key, fields, idempotencyKey, once: true });
+  }
+
+  fundImport(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund', { file, parameters, idempotencyKey, once: true });
+  }
+
+  fundListBank(key) {
+    return this.#caller.json('GET', 'lists/fund.bank/{key}', { key });
+  }
+
+  fundListPerson(key) {
+    return this.#caller.json('GET', 'lists/fund.person/{key}', { key });
+  }
+
+  fundOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  fundOrder(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/order', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundOrderFile(key, fields) {
+    return this.#caller.json('POST', 'fund/{key}/orderFile', { key, fields });
+  }
+
+  fundOverride(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/override', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundPayees(key, fields) {
+    return this.#caller.json('POST', 'fund/{key}/payees', { key, fields });
+  }
+
+  fundPick(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/pick', { key, fields, idempotencyKey, once: true });
+  }
+
+  fundReceive(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/receive', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundRecheck(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/recheck', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundReconcile(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/reconcile', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundRelease(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/release', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundRemoveReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/removeReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundReport(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/report', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundReturn(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/return', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundReview(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/review', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundRevoke(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/revoke', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundSearch(parameters) {
+    return this.#caller.json('GET', 'fund', { parameters });
+  }
+
+  fundSetTerms(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/setTerms', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundShow(key) {
+    return this.#caller.json('GET', 'fund/{key}', { key });
+  }
+
+  fundStop(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/stop', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundTable(key, file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'fund/{key}/table', { key, file, parameters, idempotencyKey, once: true });
+  }
+
+  fundTrail(key) {
+    return this.#caller.json('GET', 'fund/{key}/trail', { key });
+  }
+
+  invoiceAddReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/addReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceAnnul(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceConfirmPayer(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/confirmPayer', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceExchangePaper(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/exchangePaper', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceExport(parameters) {
+    return this.#caller.file('GET', 'exports/invoice', { parameters });
+  }
+
+  invoiceImport(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice', { file, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceLayout(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'invoice/{key}/layout', { key, fields, idempotencyKey, once: true });
+  }
+
+  invoiceListMatched(key) {
+    return this.#caller.json('GET', 'lists/invoice.matched/{key}', { key });
+  }
+
+  invoiceListPerson(key) {
+    return this.#caller.json('GET', 'lists/invoice.person/{key}', { key });
+  }
+
+  invoiceLock(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/lock', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  invoicePost(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/post', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoicePrint(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/print', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceRemoveReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/removeReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceReportPayment(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/reportPayment', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceSearch(parameters) {
+    return this.#caller.json('GET', 'invoice', { parameters });
+  }
+
+  invoiceShow(key) {
+    return this.#caller.json('GET', 'invoice/{key}', { key });
+  }
+
+  invoiceTrail(key) {
+    return this.#caller.json('GET', 'invoice/{key}/trail', { key });
+  }
+
+  invoiceUnlock(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/unlock', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceUnpost(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/unpost', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  issueCode(fields) {
+    return this.#caller.json('POST', 'codes', { fields });
+  }
+
+  logIn(fields) {
+    return this.#caller.json('POST', 'sessions', { fields });
+  }
+
+  logOut() {
+    return this.#caller.json('DELETE', 'sessions', {  });
+  }
+
+  metrics() {
+    return this.#caller.file('GET', 'metrics', {  });
+  }
+
+  monthApprove(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/approve', { key, fields, idempotencyKey, once: true });
+  }
+
+  monthClaim(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/claim', { key, fields, idempotencyKey, once: true });
+  }
+
+  monthPayees(key, file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/payees', { key, file, parameters, idempotencyKey, once: true });
+  }
+
+  monthRefuse(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/refuse', { key, fields, idempotencyKey, once: true });
+  }
+
+  monthReturn(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/return', { key, fields, idempotencyKey, once: true });
+  }
+
+  monthReview(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/review', { key, fields, idempotencyKey, once: true });
+  }
+
+  monthShow(key, parameters) {
+    return this.#caller.json('GET', 'months/{key}', { key, parameters });
+  }
+
+  network() {
+    return this.#caller.json('GET', 'network', {  });
+  }
+
+  packetOpen(key, fields) {
+    return this.#caller.json('POST', 'packets/{key}/open', { key, fields });
+  }
+
+  packets() {
+    return this.#caller.json('GET', 'packets', {  });
+  }
+
+  paymentExport(parameters) {
+    return this.#caller.file('GET', 'exports/payment', { parameters });
+  }
+
+  paymentListBatch(key) {
+    return this.#caller.json('GET', 'lists/payment.batch/{key}', { key });
+  }
+
+  paymentListInstitution(key) {
+    return this.#caller.json('GET', 'lists/payment.institution/{key}', { key });
+  }
+
+  paymentListPerson(key) {
+    return this.#caller.json('GET', 'lists/payment.person/{key}', { key });
+  }
+
+  paymentOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'payment/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  paymentSearch(parameters) {
+    return this.#caller.json('GET', 'payment', { parameters });
+  }
+
+  paymentShow(key) {
+    return this.#caller.json('GET', 'payment/{key}', { key });
+  }
+
+  paymentTrail(key) {
+    return this.#caller.json('GET', 'payment/{key}/trail', { key });
+  }
+
+  performTodo(key) {
+    return this.#caller.json('POST', 'todos/{key}/perform', { key });
+  }
+
+  propose(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'proposals/{key}', { key, fields, idempotencyKey, once: true });
+  }
+
+  publicationApprove(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'publication/{key}/approve', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  publicationAssess(key, fields) {
+    return this.#caller.json('POST', 'publication/{key}/assess', { key, fields });
+  }
+
+  publicationExport(parameters) {
+    return this.#caller.file('GET', 'exports/publication', { parameters });
+  }
+
+  publicationImport(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'publication', { file, parameters, idempotencyKey, once: true });
+  }
+
+  publicationItems(key, file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'publication/{key}/items', { key, file, parameters, idempotencyKey, once: true });
+  }
+
+  publicationOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'publication/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  publicationPublish(key, file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'publication/{key}/publish', { key, file, parameters, idempotencyKey, once: true });
+  }
+
+  publicationSearch(parameters) {
+    return this.#caller.json('GET', 'publication', { parameters });
+  }
+
+  publicationSetItems(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'publication/{key}/setItems', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  publicationShow(key) {
+    return this.#caller.json('GET', 'publication/{key}', { key });
+  }
+
+  publicationTrail(key) {
+    return this.#caller.json('GET', 'publication/{key}/trail', { key });
+  }
+
+  publicationWithdraw(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'publication/{key}/withdraw', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  recognise(file) {
+    return this.#caller.json('POST', 'files', { file });
+  }
+
+  rules() {
+    return this.#caller.json('GET', 'rules', {  });
+  }
+
+  sendApplication(fields) {
+    return this.#caller.json('POST', 'applications', { fields });
+  }
+
+  sendSmsCode(fields, idempotencyKey) {
+    return this.#caller.json('POST', 'identity/codes', { fields, idempotencyKey, once: true });
+  }
+
+  settlementAddReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/addReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementAnnul(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementCompareCopy(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/compareCopy', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementConfirm(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/confirm', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementConfirmDecision(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/confirmDecision', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementDecide(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/decide', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementExport(parameters) {
+    return this.#caller.file('GET', 'exports/settlement', { parameters });
+  }
+
+  settlementImport(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement', { file, parameters, idempotencyKey, once: true });
+  }
+
+  settlementLayout(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'settlement/{key}/layout', { key, fields, idempotencyKey, once: true });
+  }
+
+  settlementLink(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/link', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementListHeld(key) {
+    return this.#caller.json('GET', 'lists/settlement.held/{key}', { key });
+  }
+
+  settlementListInstitution(key) {
+    return this.#caller.json('GET', 'lists/settlement.institution/{key}', { key });
+  }
+
+  settlementListPerson(key) {
+    return this.#caller.json('GET', 'lists/settlement.person/{key}', { key });
+  }
+
+  settlementOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  settlementRefund(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/refund', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementRemoveReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/removeReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementReserve(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/reserve', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementRevoke(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/revoke', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementSearch(parameters) {
+    return this.#caller.json('GET', 'settlement', { parameters });
+  }
+
+  settlementShow(key) {
+    return this.#caller.json('GET', 'settlement/{key}', { key });
+  }
+
+  settlementTrail(key) {
+    return this.#caller.json('GET', 'settlement/{key}/trail', { key });
+  }
+
+  settlementUpload(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/upload', { key, fields, idempotencyKey, once: true });
+  }
+
+  settlementVoid(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/void', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  staff() {
+    return this.#caller.json('GET', 'staff', {  });
+  }
+
+  statementAddReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/addReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  statementAnnul(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  statementConfirm(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/confirm', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  statementDispute(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/dispute', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  statementExport(parameters) {
+    return this.#caller.file('GET', 'exports/statement', { parameters });
+  }
+
+  statementGap(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/gap', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  statementImport(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement', { file, parameters, idempotencyKey, once: true });
+  }
+
+  statementListPerson(key) {
+    return this.#caller.json('GET', 'lists/statement.person/{key}', { key });
+  }
+
+  statementListRecipient(key) {
+    return this.#caller.json('GET', 'lists/statement.recipient/{key}', { key });
+  }
+
+  statementOpen(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  statementRemoveReader(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/removeReader', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  statementSearch(parameters) {
+    return this.#caller.json('GET', 'statement', { parameters });
+  }
+
+  statementShow(key) {
+    return this.#caller.json('GET', 'statement/{key}', { key });
+  }
+
+  statementTrail(key) {
+    return this.#caller.json('GET', 'statement/{key}/trail', { key });
+  }
+
+  statementUphold(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/uphold', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  statementWithdraw(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'statement/{key}/withdraw', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  todos() {
+    return this.#caller.json('GET', 'todos', {  });
+  }
+
+  vote(key, fields) {
+    return this.#caller.json('POST', 'votes/{key}', { key, fields });
+  }
+
+  votes() {
+    return this.#caller.json('GET', 'votes', {  });
+  }
+}

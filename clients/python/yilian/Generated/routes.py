@@ -1,0 +1,1056 @@
+# DO NOT EDIT. Written by scripts/generate-clients.
+"""A method for each route of the desk. Answers are the desk's word: nothing is proven here."""
+
+from collections.abc import Iterator
+
+
+class Routes:
+    def __init__(self, caller):
+        self._caller = caller
+
+    def account_add_tag(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/addTag. Calls `account.addTag`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "account/{key}/addTag", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_adopt_filing(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/adoptFiling. Calls `account.adoptFiling`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "account/{key}/adoptFiling", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_annul(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/annul. Calls `account.annul`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "account/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_check_identity(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/checkIdentity. Calls `account.checkIdentity`, and answers with
+        the proven receipt."""
+        return self._caller.json("POST", "account/{key}/checkIdentity", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_close(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/close. Calls `account.close`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "account/{key}/close", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_confirm_standing(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/confirmStanding. Calls `account.confirmStanding`, and answers
+        with the proven receipt."""
+        return self._caller.json("POST", "account/{key}/confirmStanding", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_end_standing(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/endStanding. Calls `account.endStanding`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "account/{key}/endStanding", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_end_tag(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/endTag. Calls `account.endTag`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "account/{key}/endTag", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/account. The same search as CSV or a workbook. The header `Yilian-
+        Cursor` names the next page."""
+        return self._caller.file("GET", "exports/account", parameters=parameters)
+
+    def account_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
+        return self._caller.json("POST", "account", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_list_listed(self, key: str) -> dict:
+        """GET /v1/lists/account.listed/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/account.listed/{key}", key=key)
+
+    def account_list_open(self, key: str, fields: dict) -> dict:
+        """POST /v1/lists/account.listed/{key}/open. The entries in force of black:REGION or
+        white:REGION, with their owners' names."""
+        return self._caller.json("POST", "lists/account.listed/{key}/open", key=key, fields=fields)
+
+    def account_move_enrolment(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/moveEnrolment. Calls `account.moveEnrolment`, and answers with
+        the proven receipt."""
+        return self._caller.json("POST", "account/{key}/moveEnrolment", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_name(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/name. Seals the name of the account's person or unit, or a new
+        one."""
+        return self._caller.json("POST", "account/{key}/name", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def account_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/open. Opens the record's files, by the member's own right or
+        under an authorisation."""
+        return self._caller.json("POST", "account/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def account_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some
+        may be missing."""
+        return self._caller.json("GET", "account", parameters=parameters)
+
+    def account_set_standing(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/account/{key}/setStanding. Calls `account.setStanding`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "account/{key}/setStanding", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def account_show(self, key: str) -> dict:
+        """GET /v1/account/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "account/{key}", key=key)
+
+    def account_template(self) -> bytes:
+        """GET /v1/templates/account. An empty workbook with the columns that the import reads."""
+        return self._caller.file("GET", "templates/account")
+
+    def account_trail(self, key: str) -> dict:
+        """GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts
+        events that are left out."""
+        return self._caller.json("GET", "account/{key}/trail", key=key)
+
+    def aid_check(self, fields: dict) -> dict:
+        """POST /v1/aid. Lists the aided persons whose own share of a year is over their identity's
+        line."""
+        return self._caller.json("POST", "aid", fields=fields)
+
+    def application(self, key: str) -> dict:
+        """GET /v1/applications/{key}. The progress of the organisation's application with this
+        number."""
+        return self._caller.json("GET", "applications/{key}", key=key)
+
+    def archive_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive/{key}/addReader. Calls `archive.addReader`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "archive/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def archive_annul(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive/{key}/annul. Calls `archive.annul`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "archive/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def archive_check(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive/{key}/check. Calls `archive.check`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "archive/{key}/check", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def archive_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/archive. The same search as CSV or a workbook. The header `Yilian-
+        Cursor` names the next page."""
+        return self._caller.file("GET", "exports/archive", parameters=parameters)
+
+    def archive_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
+        return self._caller.json("POST", "archive", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def archive_layout(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/archive/{key}/layout. Opens the record, and answers with a layout file that has
+        its originals inside."""
+        return self._caller.file("POST", "archive/{key}/layout", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def archive_list_person(self, key: str) -> dict:
+        """GET /v1/lists/archive.person/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/archive.person/{key}", key=key)
+
+    def archive_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or
+        under an authorisation."""
+        return self._caller.json("POST", "archive/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def archive_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive/{key}/removeReader. Calls `archive.removeReader`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "archive/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def archive_revoke(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive/{key}/revoke. Calls `archive.revoke`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "archive/{key}/revoke", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def archive_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/archive. Searches by facts, the newest change first. Each hit is proven; some
+        may be missing."""
+        return self._caller.json("GET", "archive", parameters=parameters)
+
+    def archive_show(self, key: str) -> dict:
+        """GET /v1/archive/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "archive/{key}", key=key)
+
+    def archive_trail(self, key: str) -> dict:
+        """GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts
+        events that are left out."""
+        return self._caller.json("GET", "archive/{key}/trail", key=key)
+
+    def assign_staff(self, fields: dict) -> dict:
+        """POST /v1/staff. Assigns a staff number to an operator; an empty one removes it."""
+        return self._caller.json("POST", "staff", fields=fields)
+
+    def authorisation_accept(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/authorisation/{key}/accept. Calls `authorisation.accept`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "authorisation/{key}/accept", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def authorisation_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/authorisation/{key}/approve. Calls `authorisation.approve`, and answers with
+        the proven receipt."""
+        return self._caller.json("POST", "authorisation/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def authorisation_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/authorisation. The same search as CSV or a workbook. The header `Yilian-
+        Cursor` names the next page."""
+        return self._caller.file("GET", "exports/authorisation", parameters=parameters)
+
+    def authorisation_grant(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/authorisation/{key}/grant. Calls `authorisation.grant`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "authorisation/{key}/grant", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def authorisation_list_person(self, key: str) -> dict:
+        """GET /v1/lists/authorisation.person/{key}. A list of the ledger with its sums, proven to
+        be complete."""
+        return self._caller.json("GET", "lists/authorisation.person/{key}", key=key)
+
+    def authorisation_refuse(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/authorisation/{key}/refuse. Calls `authorisation.refuse`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "authorisation/{key}/refuse", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def authorisation_request(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/authorisation/{key}/request. Calls `authorisation.request`, and answers with
+        the proven receipt."""
+        return self._caller.json("POST", "authorisation/{key}/request", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def authorisation_revoke(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/authorisation/{key}/revoke. Calls `authorisation.revoke`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "authorisation/{key}/revoke", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def authorisation_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/authorisation. Searches by facts, the newest change first. Each hit is proven;
+        some may be missing."""
+        return self._caller.json("GET", "authorisation", parameters=parameters)
+
+    def authorisation_show(self, key: str) -> dict:
+        """GET /v1/authorisation/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "authorisation/{key}", key=key)
+
+    def authorisation_trail(self, key: str) -> dict:
+        """GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
+        events that are left out."""
+        return self._caller.json("GET", "authorisation/{key}/trail", key=key)
+
+    def budget_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/budget. The same search as CSV or a workbook. The header `Yilian-Cursor`
+        names the next page."""
+        return self._caller.file("GET", "exports/budget", parameters=parameters)
+
+    def budget_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under
+        an authorisation."""
+        return self._caller.json("POST", "budget/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def budget_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may
+        be missing."""
+        return self._caller.json("GET", "budget", parameters=parameters)
+
+    def budget_show(self, key: str) -> dict:
+        """GET /v1/budget/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "budget/{key}", key=key)
+
+    def budget_trail(self, key: str) -> dict:
+        """GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
+        that are left out."""
+        return self._caller.json("GET", "budget/{key}/trail", key=key)
+
+    def change_rules(self, fields: dict) -> dict:
+        """POST /v1/rules. Changes the named rules, immediately and permanently, and returns all
+        rules."""
+        return self._caller.json("POST", "rules", fields=fields)
+
+    def changes(self, parameters: dict | None = None) -> dict:
+        """GET /v1/changes. Searches the trails of records, the newest event first. Each hit is
+        proven."""
+        return self._caller.json("GET", "changes", parameters=parameters)
+
+    def check_person(self, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/identity/checks. Has the provider check a person, and records its signed
+        outcome, a failure too."""
+        return self._caller.json("POST", "identity/checks", fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def claim_accept(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/accept. Calls `claim.accept`, and answers with the proven receipt."""
+        return self._caller.json("POST", "claim/{key}/accept", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/addReader. Calls `claim.addReader`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "claim/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_annul(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/annul. Calls `claim.annul`, and answers with the proven receipt."""
+        return self._caller.json("POST", "claim/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_annul_review(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/annulReview. Calls `claim.annulReview`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "claim/{key}/annulReview", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/approve. Calls `claim.approve`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "claim/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_assess(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt."""
+        return self._caller.json("POST", "claim/{key}/assess", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_complete(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "claim/{key}/complete", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_confirm_basis(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/confirmBasis. Calls `claim.confirmBasis`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "claim/{key}/confirmBasis", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_decide(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt."""
+        return self._caller.json("POST", "claim/{key}/decide", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/claim. The same search as CSV or a workbook. The header `Yilian-Cursor`
+        names the next page."""
+        return self._caller.file("GET", "exports/claim", parameters=parameters)
+
+    def claim_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
+        return self._caller.json("POST", "claim", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_list_agency(self, key: str) -> dict:
+        """GET /v1/lists/claim.agency/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/claim.agency/{key}", key=key)
+
+    def claim_list_institution(self, key: str) -> dict:
+        """GET /v1/lists/claim.institution/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/claim.institution/{key}", key=key)
+
+    def claim_list_person(self, key: str) -> dict:
+        """GET /v1/lists/claim.person/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/claim.person/{key}", key=key)
+
+    def claim_name_payee(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "claim/{key}/namePayee", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under
+        an authorisation."""
+        return self._caller.json("POST", "claim/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def claim_refuse(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/refuse. Calls `claim.refuse`, and answers with the proven receipt."""
+        return self._caller.json("POST", "claim/{key}/refuse", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/removeReader. Calls `claim.removeReader`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "claim/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_return(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/return. Calls `claim.return`, and answers with the proven receipt."""
+        return self._caller.json("POST", "claim/{key}/return", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_review(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/review. Calls `claim.review`, and answers with the proven receipt."""
+        return self._caller.json("POST", "claim/{key}/review", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/claim. Searches by facts, the newest change first. Each hit is proven; some may
+        be missing."""
+        return self._caller.json("GET", "claim", parameters=parameters)
+
+    def claim_show(self, key: str) -> dict:
+        """GET /v1/claim/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "claim/{key}", key=key)
+
+    def claim_template(self) -> bytes:
+        """GET /v1/templates/claim. An empty workbook with the columns that the import reads."""
+        return self._caller.file("GET", "templates/claim")
+
+    def claim_trail(self, key: str) -> dict:
+        """GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
+        that are left out."""
+        return self._caller.json("GET", "claim/{key}/trail", key=key)
+
+    def claim_withdraw(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "claim/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def decline_todo(self, key: str) -> dict:
+        """POST /v1/todos/{key}/decline. Drops it from the list. A use is denied."""
+        return self._caller.json("POST", "todos/{key}/decline", key=key)
+
+    def describe(self) -> dict:
+        """GET /v1/desk. The member, the operator, the rules, and the declarations of all kinds."""
+        return self._caller.json("GET", "desk")
+
+    def draw_code(self, fields: dict) -> dict:
+        """POST /v1/qr. The modules of a QR code."""
+        return self._caller.json("POST", "qr", fields=fields)
+
+    def events(self, parameters: dict | None = None) -> Iterator[dict]:
+        """GET /v1/events. Server-sent events about records, from now on or from a position. Not
+        proven."""
+        return self._caller.stream("GET", "events", parameters=parameters)
+
+    def find_person(self, fields: dict) -> dict:
+        """POST /v1/persons. The key of a person's or unit's account, and their lists of the last
+        30 years."""
+        return self._caller.json("POST", "persons", fields=fields)
+
+    def fund_accept(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/accept. Calls `fund.accept`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/accept", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_add(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/add. Calls `fund.add`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/add", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/addReader. Calls `fund.addReader`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "fund/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_annul(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/annul. Calls `fund.annul`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_answer(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/answer. Records the bank's answer to an order, from its file."""
+        return self._caller.json("POST", "fund/{key}/answer", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/approve. Calls `fund.approve`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_correct(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/correct. Calls `fund.correct`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/correct", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/fund. The same search as CSV or a workbook. The header `Yilian-Cursor`
+        names the next page."""
+        return self._caller.file("GET", "exports/fund", parameters=parameters)
+
+    def fund_forward(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/forward. Sends a batch's trail with its proof to a member of another
+        chain."""
+        return self._caller.json("POST", "fund/{key}/forward", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def fund_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
+        return self._caller.json("POST", "fund", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_list_bank(self, key: str) -> dict:
+        """GET /v1/lists/fund.bank/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/fund.bank/{key}", key=key)
+
+    def fund_list_person(self, key: str) -> dict:
+        """GET /v1/lists/fund.person/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/fund.person/{key}", key=key)
+
+    def fund_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under
+        an authorisation."""
+        return self._caller.json("POST", "fund/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def fund_order(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/order", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_order_file(self, key: str, fields: dict) -> dict:
+        """POST /v1/fund/{key}/orderFile. Orders a batch if it is approved, and gives the bank's
+        file until the bank answers."""
+        return self._caller.json("POST", "fund/{key}/orderFile", key=key, fields=fields)
+
+    def fund_override(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/override. Calls `fund.override`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "fund/{key}/override", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_payees(self, key: str, fields: dict) -> dict:
+        """POST /v1/fund/{key}/payees. Opens a batch's payee table, checks it against the ledger,
+        and lists the payees."""
+        return self._caller.json("POST", "fund/{key}/payees", key=key, fields=fields)
+
+    def fund_pick(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/pick. Makes a batch of approved claims: one payment for each, to its
+        payee."""
+        return self._caller.json("POST", "fund/{key}/pick", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def fund_receive(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/receive. Calls `fund.receive`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/receive", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_recheck(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/recheck. Calls `fund.recheck`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/recheck", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_reconcile(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/reconcile. Calls `fund.reconcile`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "fund/{key}/reconcile", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_release(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/release. Calls `fund.release`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/release", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/removeReader. Calls `fund.removeReader`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "fund/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_report(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/report. Calls `fund.report`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/report", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_return(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/return. Calls `fund.return`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/return", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_review(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/review. Calls `fund.review`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/review", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_revoke(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/revoke. Calls `fund.revoke`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/revoke", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/fund. Searches by facts, the newest change first. Each hit is proven; some may
+        be missing."""
+        return self._caller.json("GET", "fund", parameters=parameters)
+
+    def fund_set_terms(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/setTerms. Calls `fund.setTerms`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "fund/{key}/setTerms", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_show(self, key: str) -> dict:
+        """GET /v1/fund/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "fund/{key}", key=key)
+
+    def fund_stop(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/stop. Calls `fund.stop`, and answers with the proven receipt."""
+        return self._caller.json("POST", "fund/{key}/stop", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_table(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/fund/{key}/table. Makes a batch from a payee table: a workbook or CSV."""
+        return self._caller.json("POST", "fund/{key}/table", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_trail(self, key: str) -> dict:
+        """GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events
+        that are left out."""
+        return self._caller.json("GET", "fund/{key}/trail", key=key)
+
+    def invoice_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/addReader. Calls `invoice.addReader`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "invoice/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_annul(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/annul. Calls `invoice.annul`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "invoice/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_confirm_payer(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "invoice/{key}/confirmPayer", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_exchange_paper(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/exchangePaper. Calls `invoice.exchangePaper`, and answers with
+        the proven receipt."""
+        return self._caller.json("POST", "invoice/{key}/exchangePaper", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/invoice. The same search as CSV or a workbook. The header `Yilian-
+        Cursor` names the next page."""
+        return self._caller.file("GET", "exports/invoice", parameters=parameters)
+
+    def invoice_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
+        return self._caller.json("POST", "invoice", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_layout(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/invoice/{key}/layout. Opens the record, and answers with a layout file that has
+        its originals inside."""
+        return self._caller.file("POST", "invoice/{key}/layout", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def invoice_list_matched(self, key: str) -> dict:
+        """GET /v1/lists/invoice.matched/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/invoice.matched/{key}", key=key)
+
+    def invoice_list_person(self, key: str) -> dict:
+        """GET /v1/lists/invoice.person/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/invoice.person/{key}", key=key)
+
+    def invoice_lock(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/lock. Calls `invoice.lock`, and answers with the proven receipt."""
+        return self._caller.json("POST", "invoice/{key}/lock", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or
+        under an authorisation."""
+        return self._caller.json("POST", "invoice/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def invoice_post(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt."""
+        return self._caller.json("POST", "invoice/{key}/post", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_print(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/print. Calls `invoice.print`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "invoice/{key}/print", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/removeReader. Calls `invoice.removeReader`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "invoice/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_report_payment(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/reportPayment. Calls `invoice.reportPayment`, and answers with
+        the proven receipt."""
+        return self._caller.json("POST", "invoice/{key}/reportPayment", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/invoice. Searches by facts, the newest change first. Each hit is proven; some
+        may be missing."""
+        return self._caller.json("GET", "invoice", parameters=parameters)
+
+    def invoice_show(self, key: str) -> dict:
+        """GET /v1/invoice/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "invoice/{key}", key=key)
+
+    def invoice_trail(self, key: str) -> dict:
+        """GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts
+        events that are left out."""
+        return self._caller.json("GET", "invoice/{key}/trail", key=key)
+
+    def invoice_unlock(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "invoice/{key}/unlock", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_unpost(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/unpost. Calls `invoice.unpost`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "invoice/{key}/unpost", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def issue_code(self, fields: dict) -> dict:
+        """POST /v1/codes. A one-time code that a person shows to a unit that wants to request
+        consent."""
+        return self._caller.json("POST", "codes", fields=fields)
+
+    def log_in(self, fields: dict) -> dict:
+        """POST /v1/sessions. Begins a person's session."""
+        return self._caller.json("POST", "sessions", fields=fields)
+
+    def log_out(self) -> dict:
+        """DELETE /v1/sessions. Ends the session."""
+        return self._caller.json("DELETE", "sessions")
+
+    def metrics(self) -> bytes:
+        """GET /v1/metrics. Metrics of waiting work, in the text format of Prometheus."""
+        return self._caller.file("GET", "metrics")
+
+    def month_approve(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/approve. Approves each reviewed claim of a month, but for those
+        with differences."""
+        return self._caller.json("POST", "months/{key}/approve", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def month_claim(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions
+        and insurances."""
+        return self._caller.json("POST", "months/{key}/claim", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def month_payees(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
+        table of institutions."""
+        return self._caller.json("POST", "months/{key}/payees", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def month_refuse(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month."""
+        return self._caller.json("POST", "months/{key}/refuse", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def month_return(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
+        settlements changed."""
+        return self._caller.json("POST", "months/{key}/return", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def month_review(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/review. Reviews each assessed claim of a month."""
+        return self._caller.json("POST", "months/{key}/review", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def month_show(self, key: str, parameters: dict | None = None) -> dict:
+        """GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ."""
+        return self._caller.json("GET", "months/{key}", key=key, parameters=parameters)
+
+    def network(self) -> dict:
+        """GET /v1/network. The status that the nodes report, now and each minute of the last day.
+        Not proven."""
+        return self._caller.json("GET", "network")
+
+    def packet_open(self, key: str, fields: dict) -> dict:
+        """POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
+        CHANNEL:SEQUENCE."""
+        return self._caller.json("POST", "packets/{key}/open", key=key, fields=fields)
+
+    def packets(self) -> dict:
+        """GET /v1/packets. The newest packets to and from other chains, and those under way. Each
+        is proven."""
+        return self._caller.json("GET", "packets")
+
+    def payment_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/payment. The same search as CSV or a workbook. The header `Yilian-
+        Cursor` names the next page."""
+        return self._caller.file("GET", "exports/payment", parameters=parameters)
+
+    def payment_list_batch(self, key: str) -> dict:
+        """GET /v1/lists/payment.batch/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/payment.batch/{key}", key=key)
+
+    def payment_list_institution(self, key: str) -> dict:
+        """GET /v1/lists/payment.institution/{key}. A list of the ledger with its sums, proven to
+        be complete."""
+        return self._caller.json("GET", "lists/payment.institution/{key}", key=key)
+
+    def payment_list_person(self, key: str) -> dict:
+        """GET /v1/lists/payment.person/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/payment.person/{key}", key=key)
+
+    def payment_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or
+        under an authorisation."""
+        return self._caller.json("POST", "payment/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def payment_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some
+        may be missing."""
+        return self._caller.json("GET", "payment", parameters=parameters)
+
+    def payment_show(self, key: str) -> dict:
+        """GET /v1/payment/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "payment/{key}", key=key)
+
+    def payment_trail(self, key: str) -> dict:
+        """GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts
+        events that are left out."""
+        return self._caller.json("GET", "payment/{key}/trail", key=key)
+
+    def perform_todo(self, key: str) -> dict:
+        """POST /v1/todos/{key}/perform. Performs a to-do entry, or retries it."""
+        return self._caller.json("POST", "todos/{key}/perform", key=key)
+
+    def propose(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/proposals/{key}. Proposes changes, in the JSON of `yilian governance propose
+        --changes`."""
+        return self._caller.json("POST", "proposals/{key}", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def publication_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication/{key}/approve. Calls `publication.approve`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "publication/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def publication_assess(self, key: str, fields: dict) -> dict:
+        """POST /v1/publication/{key}/assess. Classifies charges by this catalogue, and computes
+        what a policy pays. Records nothing."""
+        return self._caller.json("POST", "publication/{key}/assess", key=key, fields=fields)
+
+    def publication_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/publication. The same search as CSV or a workbook. The header `Yilian-
+        Cursor` names the next page."""
+        return self._caller.file("GET", "exports/publication", parameters=parameters)
+
+    def publication_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication. Records a file as it is, or those in a ZIP archive. Repeating is
+        safe."""
+        return self._caller.json("POST", "publication", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def publication_items(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301
+        to 1319). Repeating is safe."""
+        return self._caller.json("POST", "publication/{key}/items", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def publication_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
+        under an authorisation."""
+        return self._caller.json("POST", "publication/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def publication_publish(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication/{key}/publish. Publishes a document for everybody to read, or a new
+        version of it."""
+        return self._caller.json("POST", "publication/{key}/publish", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def publication_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/publication. Searches by facts, the newest change first. Each hit is proven;
+        some may be missing."""
+        return self._caller.json("GET", "publication", parameters=parameters)
+
+    def publication_set_items(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication/{key}/setItems. Calls `publication.setItems`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "publication/{key}/setItems", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def publication_show(self, key: str) -> dict:
+        """GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "publication/{key}", key=key)
+
+    def publication_trail(self, key: str) -> dict:
+        """GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
+        events that are left out."""
+        return self._caller.json("GET", "publication/{key}/trail", key=key)
+
+    def publication_withdraw(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication/{key}/withdraw. Calls `publication.withdraw`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "publication/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def recognise(self, file: bytes) -> dict:
+        """POST /v1/files. Identifies which invoice or settlement a file or a picture of a QR code
+        is about."""
+        return self._caller.json("POST", "files", file=file)
+
+    def rules(self) -> dict:
+        """GET /v1/rules. The rules by which the desk acts for its member."""
+        return self._caller.json("GET", "rules")
+
+    def send_application(self, fields: dict) -> dict:
+        """POST /v1/applications. Sends an application for reimbursement to its province. Sending
+        it again is harmless."""
+        return self._caller.json("POST", "applications", fields=fields)
+
+    def send_sms_code(self, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/identity/codes. Has the provider send a code to a person's phone, for a check
+        by SMS."""
+        return self._caller.json("POST", "identity/codes", fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def settlement_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/addReader. Calls `settlement.addReader`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "settlement/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_annul(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/annul. Calls `settlement.annul`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "settlement/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_compare_copy(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/compareCopy. Calls `settlement.compareCopy`, and answers with
+        the proven receipt."""
+        return self._caller.json("POST", "settlement/{key}/compareCopy", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_confirm(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/confirm. Calls `settlement.confirm`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "settlement/{key}/confirm", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_confirm_decision(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/confirmDecision. Calls `settlement.confirmDecision`, and
+        answers with the proven receipt."""
+        return self._caller.json("POST", "settlement/{key}/confirmDecision", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_decide(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/decide. Calls `settlement.decide`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "settlement/{key}/decide", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/settlement. The same search as CSV or a workbook. The header `Yilian-
+        Cursor` names the next page."""
+        return self._caller.file("GET", "exports/settlement", parameters=parameters)
+
+    def settlement_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement. Records a file as it is, or those in a ZIP archive. Repeating is
+        safe."""
+        return self._caller.json("POST", "settlement", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_layout(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/settlement/{key}/layout. Opens the record, and answers with a layout file that
+        has its originals inside."""
+        return self._caller.file("POST", "settlement/{key}/layout", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def settlement_link(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/link. Calls `settlement.link`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "settlement/{key}/link", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_list_held(self, key: str) -> dict:
+        """GET /v1/lists/settlement.held/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/settlement.held/{key}", key=key)
+
+    def settlement_list_institution(self, key: str) -> dict:
+        """GET /v1/lists/settlement.institution/{key}. A list of the ledger with its sums, proven
+        to be complete."""
+        return self._caller.json("GET", "lists/settlement.institution/{key}", key=key)
+
+    def settlement_list_person(self, key: str) -> dict:
+        """GET /v1/lists/settlement.person/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/settlement.person/{key}", key=key)
+
+    def settlement_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
+        under an authorisation."""
+        return self._caller.json("POST", "settlement/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def settlement_refund(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/refund. Calls `settlement.refund`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "settlement/{key}/refund", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/removeReader. Calls `settlement.removeReader`, and answers
+        with the proven receipt."""
+        return self._caller.json("POST", "settlement/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_reserve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/reserve. Calls `settlement.reserve`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "settlement/{key}/reserve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_revoke(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/revoke. Calls `settlement.revoke`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "settlement/{key}/revoke", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/settlement. Searches by facts, the newest change first. Each hit is proven; some
+        may be missing."""
+        return self._caller.json("GET", "settlement", parameters=parameters)
+
+    def settlement_show(self, key: str) -> dict:
+        """GET /v1/settlement/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "settlement/{key}", key=key)
+
+    def settlement_trail(self, key: str) -> dict:
+        """GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
+        events that are left out."""
+        return self._caller.json("GET", "settlement/{key}/trail", key=key)
+
+    def settlement_upload(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded
+        the invoice; with `revoke` frees it."""
+        return self._caller.json("POST", "settlement/{key}/upload", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def settlement_void(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/void. Calls `settlement.void`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "settlement/{key}/void", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def staff(self) -> dict:
+        """GET /v1/staff. The operators with their staff numbers; an empty one is none."""
+        return self._caller.json("GET", "staff")
+
+    def statement_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/addReader. Calls `statement.addReader`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "statement/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_annul(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/annul. Calls `statement.annul`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "statement/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_confirm(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "statement/{key}/confirm", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_dispute(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/dispute. Calls `statement.dispute`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "statement/{key}/dispute", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_export(self, parameters: dict | None = None) -> bytes:
+        """GET /v1/exports/statement. The same search as CSV or a workbook. The header `Yilian-
+        Cursor` names the next page."""
+        return self._caller.file("GET", "exports/statement", parameters=parameters)
+
+    def statement_gap(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/gap. Computes a year's gap and its shares, and issues them as
+        statements."""
+        return self._caller.json("POST", "statement/{key}/gap", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement. Records a file as it is, or those in a ZIP archive. Repeating is
+        safe."""
+        return self._caller.json("POST", "statement", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_list_person(self, key: str) -> dict:
+        """GET /v1/lists/statement.person/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/statement.person/{key}", key=key)
+
+    def statement_list_recipient(self, key: str) -> dict:
+        """GET /v1/lists/statement.recipient/{key}. A list of the ledger with its sums, proven to
+        be complete."""
+        return self._caller.json("GET", "lists/statement.recipient/{key}", key=key)
+
+    def statement_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or
+        under an authorisation."""
+        return self._caller.json("POST", "statement/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def statement_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with
+        the proven receipt."""
+        return self._caller.json("POST", "statement/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_search(self, parameters: dict | None = None) -> dict:
+        """GET /v1/statement. Searches by facts, the newest change first. Each hit is proven; some
+        may be missing."""
+        return self._caller.json("GET", "statement", parameters=parameters)
+
+    def statement_show(self, key: str) -> dict:
+        """GET /v1/statement/{key}. The record, proven. A 404 has the proof of its absence."""
+        return self._caller.json("GET", "statement/{key}", key=key)
+
+    def statement_trail(self, key: str) -> dict:
+        """GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts
+        events that are left out."""
+        return self._caller.json("GET", "statement/{key}/trail", key=key)
+
+    def statement_uphold(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "statement/{key}/uphold", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_withdraw(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/statement/{key}/withdraw. Calls `statement.withdraw`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "statement/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def todos(self) -> dict:
+        """GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven."""
+        return self._caller.json("GET", "todos")
+
+    def vote(self, key: str, fields: dict) -> dict:
+        """POST /v1/votes/{key}. Casts the vote of the member's organisation. It is final;
+        repeating is safe."""
+        return self._caller.json("POST", "votes/{key}", key=key, fields=fields)
+
+    def votes(self) -> dict:
+        """GET /v1/votes. Open governance proposals, with their changes in the caller's language."""
+        return self._caller.json("GET", "votes")
