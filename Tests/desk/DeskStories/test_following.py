@@ -313,11 +313,13 @@ class Databases(Story):
         eventually(lambda: self.found() == set(self.keys))
 
     def test_searches_say_how_far_they_are_and_are_refused_while_nothing_can_be_written(self):
-        answer = self.desk.done("/v1/invoice")["projection"]
-        self.assertEqual(answer["position"], answer["logSize"])
-        for path in self.PATHS:
-            headers = self.desk.ask(path).headers
-            self.assertEqual(headers["yilian-projection-position"], str(answer["position"]), path)
+        def all_say_the_end_of_the_log():
+            # The log grows past the invoice's own event, and the projection follows a moment later.
+            answer = self.desk.done("/v1/invoice")["projection"]
+            said = {self.desk.ask(path).headers["yilian-projection-position"] for path in self.PATHS}
+            return said == {str(answer["position"])} == {str(answer["logSize"])}
+
+        eventually(all_say_the_end_of_the_log)
         self.sql("ALTER SYSTEM SET default_transaction_read_only = on", "SELECT pg_reload_conf()")
         eventually(lambda: self.sql("SHOW transaction_read_only") == ["on"])
         self.keys += self.record(1)
