@@ -2,10 +2,12 @@
 
 import os
 import re
+import shutil
+import unittest
 from importlib.resources import files
 from pathlib import Path
 
-from playwright.sync_api import expect
+from playwright.sync_api import expect, sync_playwright
 
 import network
 
@@ -25,18 +27,42 @@ FINDINGS = """async () => {
   return [...found, ...tooWide.map((box) => `${box.tagName} scrolls sideways`)];
 }"""
 # Only a failing test waits so long.
-PATIENCE_MS = 60_000
+PATIENCE_MS = int(os.environ.get("WORKBENCH_PATIENCE_MS", 60_000))
 expect.set_options(timeout=PATIENCE_MS)
+WIDE, PHONE = 1440, 390
+SOURCES = network.FIXTURES.parents[1] / "Sources/desk/CWorkbench/files"
+
+
+def from_sources(route):
+    """Serves a script or style as it is on the disk, so that trying a change needs no build."""
+    file = SOURCES / route.request.url.split("/static/", 1)[1]
+    return route.fulfill(path=file) if file.exists() else route.fallback()
+
+
+class Story(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        driver = cls.enterClassContext(sync_playwright())
+        cls.browser = driver.chromium.launch(executable_path=shutil.which("chromium"))
+
+    def clerk(self, member, language="en", width=WIDE):
+        clerk = Clerk(self.browser, member, language, width)
+        self.addCleanup(clerk.page.close)
+        self.addCleanup(lambda: self.assertFalse(clerk.errors))
+        return clerk
 
 
 class Clerk:
     def __init__(self, browser, member, language, width):
+        """`member` has a desk in network.py, or is the address of any other page."""
         self.member, self.language, self.width = member, language, width
         self.page = browser.new_page(
-            base_url=network.address(member), locale=language,
+            base_url=member if "/" in member else network.address(member), locale=language,
             viewport={"width": width, "height": 900},
             color_scheme="dark" if language == "en" else "light")
         self.page.set_default_timeout(PATIENCE_MS)
+        if os.environ.get("WORKBENCH_SOURCES"):
+            self.page.route("**/static/**", from_sources)
         self.errors = []
         self.page.on("pageerror", lambda error: self.errors.append(str(error)))
         self.page.on("console", lambda line: line.type == "error" and self.errors.append(line.text))
@@ -49,9 +75,9 @@ class Clerk:
     def front(self):
         return self.page.locator("main, dialog[open]").last
 
-    def logs_in(self, address="/"):
+    def logs_in(self, address="/", operator="admin", password=None):
         self.page.goto(address)
-        self.fills(operator="admin", password=network.password(self.member))
+        self.fills(operator=operator, password=password or network.password(self.member))
         self.presses("登录|Log in")
         self.page.locator("main:not(.login) h1").wait_for()
         return self

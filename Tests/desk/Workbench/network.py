@@ -1,5 +1,6 @@
 """The network of the stories: four nodes, three desks, and the sample records."""
 
+import functools
 import json
 import os
 import random
@@ -44,9 +45,11 @@ def free_base():
     return next(base for base in bases if all(is_free(base + offset) for offset in offsets))
 
 
+@functools.cache
 def start():
     base = free_base()
-    yilian("network", "create", "--nodes", "4", "--suite", "sm", "--base-port", str(base))
+    nodes = os.environ.get("WORKBENCH_NODES", "4")
+    yilian("network", "create", "--nodes", nodes, "--suite", "sm", "--base-port", str(base))
     yilian("network", "start")
     yilian("invoice", "import", FIXTURES / "invoices")
     yilian("settlement", "import", FIXTURES / "settlements")

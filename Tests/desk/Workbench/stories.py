@@ -3,21 +3,18 @@
 import json
 import os
 import re
-import shutil
 import signal
 import time
-import unittest
 import zipfile
 from base64 import b64decode, b64encode
 
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import expect
 
 import network
 import vectors
-from clerk import Clerk
+from clerk import PHONE, WIDE, Story
 from network import FIXTURES, PERSON
 
-WIDE, PHONE = 1440, 390
 # The person's invoice. The fund paid 161.09 of 292.90.
 INVOICE = "46060225:7766385917"
 INVOICE_FILE = FIXTURES / "invoices/0011-blue-46060225-7766385917.xml"
@@ -26,18 +23,11 @@ DIFFERING_INVOICE = "46060125:0719279514"
 SETTLEMENT = "460000:4600202509065721519345"
 
 
-class Stories(unittest.TestCase):
+class Stories(Story):
     @classmethod
     def setUpClass(cls):
         network.start()
-        driver = cls.enterClassContext(sync_playwright())
-        cls.browser = driver.chromium.launch(executable_path=shutil.which("chromium"))
-
-    def clerk(self, member, language="en", width=WIDE):
-        clerk = Clerk(self.browser, member, language, width)
-        self.addCleanup(clerk.page.close)
-        self.addCleanup(lambda: self.assertFalse(clerk.errors))
-        return clerk
+        super().setUpClass()
 
     def test_consent_opens_an_invoice_until_it_is_revoked(self):
         self.play_consent(self.clerk("insurer", "zh", WIDE), self.clerk("insurance", "en", PHONE))
@@ -634,7 +624,3 @@ class Stories(unittest.TestCase):
         clerk.goes_to("Health")
         clerk.sees("one more failure would stop it", "Missing: node-3", "node-3does not answer")
         clerk.inspect("missing")
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -11,11 +11,11 @@ internal import Wording
 
 // The way of a request: who asks, which route, whether they may, and only then the body.
 extension Desk {
-  static let routes =
-    deskRoutes + [metricsRoute] + ruleRoutes + todoRoutes + voteRoutes + [
-      Packets.route, Packets.openRoute, Changes.route,
-    ]
-    + staffRoutes + domainRoutes + Kind.all.flatMap(\.routes)
+  static let routes: [Route] = [
+    deskRoutes, [metricsRoute], ruleRoutes, todoRoutes, voteRoutes,
+    [Packets.route, Packets.openRoute, Changes.route], staffRoutes, reportRoutes, findingRoutes,
+    explorerRoutes, domainRoutes, Kind.all.flatMap(\.routes),
+  ].flatMap(\.self)
 
   private static let bodyBytes = (login: 1 << 10, json: 128 << 10, file: OriginalFiles.bytesMax)
 

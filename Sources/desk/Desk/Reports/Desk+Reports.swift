@@ -1,0 +1,3 @@
+extension Desk {
+  static let reportRoutes: [Route] = []
+}
