@@ -74,6 +74,14 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
   public var dialects: [String]?
   /// The service that checks identities.
   public var provider: ProviderAccess?
+  /// The page for insured persons, on a listener of its own.
+  public var patientPage: PatientPageConfiguration?
+  /// Further members of the organisation that this desk acts for, each with a home of its own.
+  public var posts: [String]?
+  /// What staff call the member's post, such as 初审岗.
+  public var title: String?
+  /// Whom to call about a validator that is silent, by organisation.
+  public var contacts: [String: String]?
   public var rules = Rules()
   public var webhooks: [Webhook]?
 

@@ -75,6 +75,7 @@ function navigation() {
   const plain = { look: 'plain' };
   return h('nav.side', { 'aria-label': t('全部页面', 'All pages') }, h('div.places',
     link('/', h('span', t('待办', 'To do')), h('small.count')), link('/find', t('查询', 'Find')),
+    link('/reports', t('统计', 'Reports')),
     note(t('业务', 'Records')), entries(false), note(t('人与授权', 'People')), entries(true),
     link('/readings', t('查阅记录', 'Reading log')), note(t('网络', 'Network')),
     ['clerk', 'keeper'].some(hasRole) && link('/packets', t('跨链', 'Packets')),

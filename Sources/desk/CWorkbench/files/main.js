@@ -5,17 +5,21 @@ import { $, fill, h } from './dom.js';
 import { domains } from './Domains/index.js';
 import { applyPreferences, drawFrame, watchFrame } from './frame.js';
 import { listenToKeys } from './keys.js';
+import { blockPage } from './Pages/block.js';
 import { findPage } from './Pages/find.js';
 import { healthPage } from './Pages/health.js';
 import { helpPage } from './Pages/help.js';
+import { importsPage } from './Pages/imports.js';
 import { jobPage } from './Pages/job.js';
 import { listPage } from './Pages/list.js';
 import { showLogin } from './Pages/login.js';
 import { packetsPage } from './Pages/packets.js';
 import { readingsPage } from './Pages/readings.js';
 import { recordPage } from './Pages/record.js';
+import { reportsPage } from './Pages/reports.js';
 import { rulesPage } from './Pages/rules.js';
 import { todoPage } from './Pages/todo.js';
+import { transactionPage } from './Pages/transaction.js';
 import { votesPage } from './Pages/votes.js';
 import { failure } from './parts.js';
 import { trust } from './Proofs/ledger.js';
@@ -27,7 +31,9 @@ async function enter() {
   await trust(desk.genesis);
   pages.set('', todoPage).set('find', findPage).set('votes', votesPage)
     .set('packets', packetsPage).set('network', healthPage).set('help', helpPage)
-    .set('rules', rulesPage).set('todo', jobPage).set('readings', readingsPage);
+    .set('rules', rulesPage).set('todo', jobPage).set('readings', readingsPage)
+    .set('reports', reportsPage).set('imports', importsPage).set('block', blockPage)
+    .set('transaction', transactionPage);
   const place = ({ name }) => [...Object.keys(domains), name].indexOf(name);
   for (const kind of desk.kinds.sort((a, b) => place(a) - place(b))) {
     Object.assign(kind, { recordPage, listPage }, domains[kind.name]);
