@@ -32,6 +32,10 @@ extension Desk {
   /// How long a search waits for the next try of a follower.
   private static let retryTime: Duration = .seconds(10)
 
+  /// The tables of the projection.
+  static let projectedTables: [Projection.Table] =
+    Kind.all.map(\.table) + Packets.both.map(\.table) + [Changes.table]
+
   /// The name of the follower of the rows, or of a kind's texts.
   static func projector(ofTexts kind: String? = nil) -> String {
     kind.map { "index-\($0)" } ?? "projection"
