@@ -276,7 +276,7 @@ extension Desk {
 }
 
 extension Kind {
-  fileprivate func filters(of call: Call) throws(Problem) -> [Projection.Filter] {
+  func filters(of call: Call) throws(Problem) -> [Projection.Filter] {
     var filters: [Projection.Filter] = []
     for (name, field, _) in columns {
       if !field.isInteger, let text = call.query[name]?.text {
