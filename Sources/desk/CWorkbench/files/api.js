@@ -1,7 +1,7 @@
 // Calls to the desk. What they return is unproven; records come through Proofs/ledger.js.
 
 import { hex } from './verifier/src/bytes.js';
-import { t } from './words.js';
+import { glossary, t, yuan } from './words.js';
 
 /** The desk's declaration (`GET /v1/desk`), filled at login. */
 export const desk = { schemas: {} };
@@ -26,9 +26,97 @@ export class Problem extends Error {
   }
 }
 
+/** The ledger states amounts in fen. These refusals have some though their field does not say so. */
+const WITH_AMOUNTS = /sums_differ|other_amount|not_posted|over_recovered|message\.no_decision/;
+const hasAmounts = ({ code, field = '' }) => WITH_AMOUNTS.test(code)
+  || /(\b|_)fen$|Fen$|^(recovery|facts\.assessment)$/.test(field);
+
+/** A refusal's value for its small line. Several amounts are said in its sentence, or not at all. */
+export function valueForClerks(problem) {
+  if (!hasAmounts(problem)) return problem.value;
+  return /^-?\d+$/.test(problem.value) && yuan(Number(problem.value));
+}
+
+/** The sentence of a refusal whose value compares amounts. */
+function comparison({ code, value = '' }) {
+  const numbers = (String(value).match(/-?\d+/g) ?? []).map(Number);
+  const [first, second, third] = numbers.map(yuan);
+  const gap = yuan(Math.abs(numbers[0] - numbers[1]));
+  const sentences = [
+    [/^\d+, -?\d+ remain of/, `要入账 ${first}，但这张 ${third}的票据只剩 ${second}可报。`,
+      `${first} is too much: ${second} of ${third} remain.`],
+    [/^\d+, \d+ are granted/, `票据上入账 ${first}，核定的是 ${second}。`,
+      `${first} is posted on the invoices, but ${second} is granted.`],
+    [/^-?\d+, the (shares|quarters) make/,
+      `各项相加比总额${numbers[1] < numbers[0] ? '少' : '多'} ${gap}。`,
+      `The shares are ${gap} ${numbers[1] < numbers[0] ? 'below' : 'above'} the total.`],
+    [/^-?\d+, the total is/, `其中一项是 ${first}，总额只有 ${second}。`,
+      `One share is ${first} of a total of ${second}.`],
+    [/^\d+, \d+ are posted of/, `统筹支付 ${first}，但这张 ${third}的票据已入账 ${second}。`,
+      `The fund pays ${first}, but ${second} of ${third} is posted already.`],
+    [/^-?\d+, its claims grant/, `付款 ${first}，核定的是 ${second}。`,
+      `The payment is ${first}, but ${second} is granted.`],
+    [/^-?\d+, -?\d+ were ordered/, `银行回盘 ${first}，下达的是 ${second}。`,
+      `The bank reports ${first}, but ${second} was ordered.`],
+    [/^\d+ for -?\d+, the payments are/,
+      `写的是 ${numbers[0]} 笔 ${second}，明细是 ${numbers[2]} 笔 ${yuan(numbers[3])}。`,
+      `${numbers[0]} for ${second} are stated; there are ${numbers[2]} for ${yuan(numbers[3])}.`],
+    [/^-?\d+, the blue one has/, `红票 ${first}，蓝票 ${second}。`,
+      `The red invoice has ${first}, the blue one ${second}.`],
+    [/^\d+, -?\d+ are (not claimed|left of)/, `要报 ${first}，可报的只有 ${second}。`,
+      `${first} is asked, but only ${second} is left.`],
+  ];
+  const [, ...words] = (code && sentences.find(([form]) => form.test(value))) || [];
+  return words.length > 0 && t(...words);
+}
+
 // The desk's remedies for these are meant for programs and administrators.
-function forClerks({ code, value }) {
+function forClerks({ code, value, remedy }) {
+  const compared = comparison({ code, value });
+  if (compared) return [compared, t('请核对金额后再办。', 'Check the amounts, then try again.')];
   switch (code) {
+    case 'record.same_member':
+      return [t('本岗位已经办过这一件。', 'Your post handled this already.'),
+        t('请另一个岗位办理这一步。', 'Another post must take this step.')];
+    case 'desk.same_person': case 'claim.same_staff':
+      return [t('您经手过这一件。', 'You handled this already.'),
+        t('请另一位同事办理这一步，换岗位也不行。', 'A colleague must take this step, whatever your posts.')];
+    case 'record.newer_version':
+      return [t('有人刚改过。', 'Somebody changed it just now.'),
+        t('请看新内容再办。', 'Read it again first.')];
+    case 'record.wrong_status':
+      return [t('这一件的状态变了，不能再办这一步。', 'Its status has changed, and no longer allows this step.'),
+        t('可能有同事刚办过。请看现在的状态。', 'A colleague may have been first. Look at it again.')];
+    case 'record.not_reader':
+      return [t('本岗位没有获准调阅这一件。', 'Your post may not open this.'),
+        t('请保管方准许调阅，或请本人授权。', "Ask its owner for the right, or the person for consent.")];
+    case 'invoice.posted_in_full':
+      return [t('已全部报销，不能再报。', 'Reimbursed in full; nothing is left.'),
+        t('票据页列有每一笔报销。', "The invoice's page lists who paid.")];
+    case 'invoice.red_flushed':
+      return [t('票据已冲红，不能使用。', 'The invoice is reversed; it cannot be used.'),
+        t('请向出具单位索取新票。', 'Ask who issued it for the new one.')];
+    case 'invoice.locked':
+      return [t('票据被其他单位锁定。', 'Another unit has locked the invoice.'),
+        t('请等解锁或与其联系。', 'Wait, or ask them.')];
+    case 'claim.in_claim':
+      return [t(`已在报销单 ${value} 中报销。`, `Claim ${value} has this already.`),
+        t('不能重复报销。请查看那张报销单。', 'It cannot be claimed twice. Look at that claim.')];
+    case 'claim.listed':
+      return [t('此人或此机构在黑名单上，不能办理。', 'The person or institution is on the blacklist.'),
+        t('依据在其账户页。', 'Their account has the ground.')];
+    case 'record.no_subject':
+      return [t('这条记录还没有归属人。', 'The record belongs to nobody yet.'),
+        t('请先补归属。', 'Attribute it first.')];
+    case 'authorisation.expired':
+      return [t('授权已撤回或已过期，不能再打开。', 'The consent was revoked or has ended.'),
+        t('请重新申请授权。', 'Ask for a new one.')];
+    case 'authorisation.outside_scope':
+      return [t('授权不包括这条记录。', 'The consent does not cover this record.'),
+        t('请另行申请授权。', 'Ask for another one.')];
+    case 'desk.not_permitted':
+      return [t('您的岗位不能办这件事。', 'Your post may not do this.'),
+        remedy?.replace(/[a-z]+/g, (role) => t(glossary[role]?.[0], null) ?? role)];
     case 'registry.no_index_key':
       return [t('本单位不能按证件号查人。', 'Your unit cannot look up persons by their number.'),
         t('请按票据号码查询，或请本人出示授权码。',
@@ -62,6 +150,7 @@ export async function request(method, path, body, more = {}) {
   const isFile = body instanceof Blob;
   const headers = { 'Accept-Language': t('zh', 'en'), ...more };
   if (token) headers.Authorization = `Bearer ${token}`;
+  if (sessionStorage.post) headers['Yilian-Post'] = sessionStorage.post;
   if (body) headers['Content-Type'] = isFile ? 'application/octet-stream' : 'application/json';
   const options = { method, headers, body: isFile ? body : JSON.stringify(body) };
   options.redirect = 'error'; // A redirect would carry the body to another server.

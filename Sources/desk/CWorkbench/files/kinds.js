@@ -2,9 +2,10 @@
 
 import { desk } from './api.js';
 import { h, joined } from './dom.js';
+import { typeInWords } from './messages.js';
 import { ageWarning, link, recorded, table } from './parts.js';
 import { fieldOf, fieldsOf, isEnum, isMessage } from './Proofs/schemas.js';
-import { amount, day, t, time, word, yuan } from './words.js';
+import { amount, day, glossary, purposeWord, t, time, word, yuan } from './words.js';
 
 export const kindNamed = (name) => desk.kinds.find((kind) => kind.name === name);
 export const pluralOf = (kind) => t(word(kind.name), `${word(kind.name)}s`);
@@ -12,17 +13,55 @@ export const factsOf = (kind) => fieldsOf(fieldOf(kind.value, 'facts')?.type);
 export const labelOf = (field) => word(field.name, field.label);
 export const statusOf = ({ kind, value }) => shown(fieldOf(kind.value, 'status'), value.status);
 export const titleOf = ({ kind, key }) => kind.title?.(key) ?? key;
-export const linkTo = (record) => link(addressOf(record), titleOf(record));
+export const linkTo = (record) => link(addressOf(record), recorded(titleOf(record)));
 
 export const addressOf = ({ kind, key }) =>
   `/${kind.name}/${kind.handle?.(key) ?? encodeURIComponent(key).replaceAll('%3A', ':')}`;
 
 export const organisation = (id) => recorded(desk.organisations[id] ?? id);
 
+/** An object's own entry: names come from the ledger, and `constructor` is a possible one. */
+const entry = (object, name) => (Object.keys(object ?? {}).includes(name) ? object[name] : '');
+
+/** A member by its organisation and the title of its post. Its id is the tooltip. */
 export function member(id) {
-  const of = desk.members[id];
-  return of ? [organisation(of), ` (${id})`] : id;
+  const of = entry(desk.members, id);
+  if (!of) return id === 'governance' ? t('共同决定', 'A joint decision') : recorded(id);
+  const title = entry(desk.titles, id);
+  return h('span', { title: id }, organisation(of), title && [' ', recorded(title)]);
 }
+
+/**
+ * The person behind the operator that `actor` recorded. A staff number means the same in the whole
+ * organisation, a login only at this desk: another desk's `admin` is not ours.
+ */
+export function personOf(operator, actor) {
+  if (!operator || operator === actor) return '';
+  if (operator === 'desk') return t('工作台自动办理', 'the desk by itself');
+  const number = /^staff:(.+)$/.exec(operator)?.[1];
+  const isOurs = number ? entry(desk.members, actor) === desk.organisation
+    : actor === desk.member || Boolean(entry(desk.titles, actor));
+  return recorded(isOurs && entry(desk.people, operator))
+    || (number ? [t('工号 ', 'staff no. '), recorded(number)] : recorded(operator));
+}
+
+export function purposeOf(purpose) {
+  if (/^[a-z]+\.[a-z]+$/.test(purpose)) return typeInWords(purpose);
+  const [words, number] = t(purposeWord(purpose), null) ?? [];
+  return words ? [words, number && [' ', recorded(number)]] : recorded(purpose);
+}
+
+/** An insurance by its name. A place may have codes of its own. */
+export const insuranceOf = (code) =>
+  (/^\d+$/.test(code) && glossary[code] ? word(code) : recorded(code));
+
+/** Texts that are ids or codes, by the names of their fields. */
+const NAMED = {
+  grantee: organisation, custodian: organisation, organisation, registrar: organisation,
+  member, owner: member, reviewer: member, proposer: member, bank: member, by: member,
+  recipient: (id) => (entry(desk.organisations, id) ? organisation(id) : member(id)),
+  operator: (name) => personOf(name), purpose: purposeOf, insurance: insuranceOf,
+};
 
 /** Schemas have plain integers; a field's name says what it counts. */
 export function unitOf({ name, type, unit }) {
@@ -43,7 +82,7 @@ export function shown(field, value) {
   if (isMessage(field.type)) return inLine(fieldsOf(field.type), value);
   if (field.type === 'bool') return value ? t('是', 'yes') : t('否', 'no');
   if (unitOf(field) === 'fen') return yuan(value);
-  if (['grantee', 'custodian'].includes(field.name)) return organisation(value);
+  if (value && field.type === 'string' && NAMED[field.name]) return NAMED[field.name](value);
   return value ? ({ ms: time, day, count: String }[unitOf(field)] ?? recorded)(value) : '';
 }
 

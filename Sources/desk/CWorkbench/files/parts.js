@@ -1,9 +1,9 @@
 // What pages are made of.
 
-import { Problem } from './api.js';
+import { Problem, valueForClerks } from './api.js';
 import { $, download, fill, h, joined, svg } from './dom.js';
 import { NotProven } from './verifier/index.js';
-import { listed, t, time } from './words.js';
+import { t, time } from './words.js';
 
 export const icon = (name) =>
   svg(`svg.icon.${name}`, { 'aria-hidden': 'true' }, svg('use', { href: `#icon-${name}` }));
@@ -55,7 +55,7 @@ export function table(heads, rows) {
 export function badge(grade, text) {
   const words = {
     original: t('原件相符', 'Original'), proven: t('已证明', 'Proven'),
-    reported: t('仅工作台称', 'Reported'),
+    reported: t('未经核验', 'Reported'),
     sent: t('已发送，等上链', 'Sent, not final yet'), mismatch: t('不符', 'Mismatch'),
   };
   return h(`span.badge.${grade}`, icon(grade), text ?? words[grade]);
@@ -64,13 +64,15 @@ export function badge(grade, text) {
 export const signedBy = ({ signers, validators }) =>
   t(`${validators} 家中 ${signers.length} 家签名`, `${signers.length} of ${validators} signed`);
 
+export const blockLink = (height) => link(`/block/${height}`, String(height));
+
 export const proofButton = (proof, look) => button(t('证明文件', 'Proof file'),
   () => download(`proof-${proof.height}.bundle`, proof.bytes), { key: 'D', look });
 
 export const proofBadge = (proof, text) => button(badge('proven', text), () =>
   dialog(t('本浏览器核对了这份证明', 'This browser checked the proof'), pairs([
-    [t('区块', 'Block'), `${proof.height} · ${time(proof.timeMs)}`],
-    [signedBy(proof), listed(proof.signers)],
+    [t('区块', 'Block'), [blockLink(proof.height), ` · ${time(proof.timeMs)}`]],
+    [signedBy(proof), joined(proof.signers.map(recorded), t('、', ', '))],
     [t('区块摘要', 'Digest of the block'), h('code', proof.digest)],
   ]), h('div.actions', proofButton(proof))), { look: 'plain' });
 
@@ -94,6 +96,12 @@ export function ageWarning(proofs) {
       + 'check the health of the chain and the clock of this computer.'));
 }
 
+/** The desk's Chinese quotes commands, fields and values, which are set apart as such. */
+const withCode = (text) => (typeof text === 'string' && /\p{sc=Han}/u.test(text)
+  ? text.split(/([\w-]*[A-Za-z][!-~]*(?: [!-~]+)*)/).map((part, index) =>
+    (index % 2 ? h('code', part) : part))
+  : text);
+
 export function failure(error) {
   const box = (...content) => h('div.message.bad', { role: 'alert', tabindex: -1 }, content);
   if (error instanceof NotProven) {
@@ -106,8 +114,8 @@ export function failure(error) {
   const remedy = error.remedy || t('请把下面的代码告知管理员。', 'Give your administrator this code.');
   const code = error.remedy ? error.code : error.code ?? error.status ?? error.name;
   // A long run of digits may be a person's number or tag.
-  const value = !/[\da-f]{11}/i.test(error.value) && error.value;
-  return box(error.what && h('strong', error.what), h('p.remedy', remedy),
+  const value = !/[\da-f]{11}/i.test(error.value) && valueForClerks(error);
+  return box(error.what && h('strong', withCode(error.what)), h('p.remedy', withCode(remedy)),
     code && note(h('code', joined([code, error.field, value]))));
 }
 

@@ -15,12 +15,34 @@ export const glossary = {
   approve: ['审批', 'Approve', 'Approved'], withdraw: ['废止', 'Withdraw', 'Withdrawn'],
   revoke: ['撤销', 'Revoke', 'Revoked'], confirm: ['确认', 'Confirm', 'Confirmed'], adopt: ['收录'],
   annul: ['共同决定作废'], attribute: ['补归属'], use: ['调阅', 'Reading'], receive: ['收到'],
-  addReader: ['添加长期读者'], removeReader: ['移除长期读者'], ANNULLED: ['已作废'],
+  addReader: ['添加长期授权单位'], removeReader: ['移除长期授权单位'], ANNULLED: ['已作废'],
   index: ['全文检索', 'Full text'], feedback: ['反馈入账情况', 'Report postings'], manager: ['管理岗'],
   governor: ['治理岗'], clerk: ['经办岗'], opener: ['查阅岗'], keeper: ['保管岗'], issuer: ['开票岗'],
   reimburser: ['报销岗'], settler: ['结算岗'], publisher: ['发布岗'], registrar: ['登记岗'],
-  handler: ['受理岗'], reviewer: ['复审岗'], archivist: ['档案岗'], auditor: ['审计岗'],
+  handler: ['受理岗'], reviewer: ['审核岗'], archivist: ['档案岗'], auditor: ['审计岗'],
+  sender: ['跨链发送岗'], router: ['跨链路由'], reader: ['查询岗'], application: ['报销申请'],
+  send: ['发往他链', 'Send', 'Sent'], acknowledge: ['他链已回执', 'Acknowledge', 'Acknowledged'],
+  compensate: ['他链未收，已撤回', 'Undo', 'Undone'], settle: ['已办结', 'Settle', 'Settled'],
+  attach: ['附加文件', 'Attach', 'File attached'], answer: ['答复调阅', 'Answer', 'Answered'],
+  hit: ['检索命中', 'Search hit'], open: ['打开'], vote: ['表决'], propose: ['提案'],
 };
+
+/** Purposes that programs record where no person gives one. */
+const PURPOSES = new Map([
+  ['index', '建立全文检索'], ['search', '全文检索'], ['attribute', '补归属'], ['adopt', '收录他链记录'],
+  ['reimbursement', '报销'], ['information', '通知'], ['identity', '身份互认'], ['bench', '性能测试'],
+  ['read', '查阅'], ['carry', '跨链转交'], ['incident', '排查故障'], ['account show', '查看账户'],
+  ['to have it shared again', '请求重新共享'],
+]);
+
+/** The Chinese for a program's purpose; nothing for one that a person wrote. */
+export function purposeWord(purpose) {
+  const [, about, number] = /^(application|answer to request) (\S+)$/.exec(purpose) ?? [];
+  if (number) return [about === 'application' ? '办理报销申请' : '答复索取', number];
+  const imported = glossary[/^(\w+) import$/.exec(purpose)?.[1]]?.[0];
+  if (imported) return [`导入${imported}`];
+  return PURPOSES.has(purpose) ? [PURPOSES.get(purpose)] : null;
+}
 
 /** A name in words: from the schema's label or the glossary, or else spelled out. */
 export function word(name, label) {

@@ -2,7 +2,7 @@
 
 import { call, pathOf } from '../api.js';
 import { control, form } from '../forms.js';
-import { announce, badge, button, chooseFiles, dialog, note } from '../parts.js';
+import { announce, badge, button, chooseFiles, dialog, note, recorded } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { isPermitted } from '../steps.js';
@@ -15,7 +15,7 @@ function catalogueDialog({ kind, key }, [file]) {
     name: 'classBPercent', type: 'uint32', attributes: { max: 100 },
     title: t('乙类先自付（%），用于没有写明的条目', 'Paid first of class B (%), where entries do not say'),
   }, 0);
-  const box = dialog(title(), note(file.name), form([classB], t('上链', 'Record'),
+  const box = dialog(title(), note(recorded(file.name)), form([classB], t('上链', 'Record'),
     async (options, say) => {
       say(badge('sent'));
       const query = new URLSearchParams({ ...options, name: file.name });
@@ -31,7 +31,7 @@ function catalogueDialog({ kind, key }, [file]) {
 }
 
 export const publication = {
-  words: { publication: ['公布件'], setItems: ['设置条目'] },
+  words: { publication: ['目录与政策'], setItems: ['设置条目'] },
   actions: (record) => isPermitted(record.kind, 'setItems')
     && ['CATALOGUE', 'CODES'].includes(record.value.facts.sort)
     && button(title(), () => chooseFiles((files) => catalogueDialog(record, files)), { key: 'I' }),

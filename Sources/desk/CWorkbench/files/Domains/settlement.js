@@ -1,9 +1,13 @@
 // Settlements, and the daily reconciliation of an institution's books with its proven list.
 
+import { joined } from '../dom.js';
 import { control, form } from '../forms.js';
-import { factsOf, kindNamed, labelOf, linkTo, recordTable, statusOf } from '../kinds.js';
 import {
-  ageWarning, columns, failure, heading, link, listBadge, note, pairs, printButton, section,
+  factsOf, insuranceOf, kindNamed, labelOf, linkTo, member, recordTable, statusOf,
+} from '../kinds.js';
+import {
+  ageWarning, columns, failure, heading, link, listBadge, note, pairs, printButton, recorded,
+  section,
 } from '../parts.js';
 import { list } from '../Proofs/ledger.js';
 import { go } from '../router.js';
@@ -69,7 +73,7 @@ async function reconciliation(kind, { query }) {
   return [
     found.records.length === 0 && ageWarning([found.proof]),
     heading({
-      above: `${query.institution} · ${word(query.insurance)} · ${day(query.date)}`,
+      above: joined([recorded(query.institution), insuranceOf(query.insurance), day(query.date)]),
       ...comparison(found, query.totalFen), actions: printButton(),
     }),
     section(t('当日结算', 'Settlements of the day'), listBadge(found),
@@ -93,7 +97,7 @@ export const settlement = {
     otherSettlement: ['票据已有另一笔结算', 'Another settlement has the invoice'],
     invoiceEnded: ['票据已冲红或其结算已撤销', 'The invoice is reversed, or its settlement has ended'],
     refusedAtOrigin: ['票据来源链拒绝上传', "The invoice's origin refused its upload"],
-    numberTwice: ['结算ID重复', 'Another settlement has its number'],
+    numberTwice: ['结算编号重复', 'Another settlement has its number'],
     linkLate: ['关联后到的结算', 'Link late settlements'],
     pooledFen: ['统筹基金支付', 'Pooled fund'], selfPaidFen: ['个人自付', 'Self-paid'],
     ...INSURANCES,
@@ -107,7 +111,7 @@ export const settlement = {
       [t('不符的票据', 'Invoice that differs'),
         !invoice && pair?.invoice && linkTo({ kind: kindNamed('invoice'), key: pair.invoice })],
       [t('待复核的意见', 'Proposed decision'), pair?.proposer
-        && `${word(pair.proposal.verdict)} ${pair.proposal.invoice} (${pair.proposer})`],
+        && joined([word(pair.proposal.verdict), pair.proposal.invoice, member(pair.proposer)])],
       [word('reconciliation'), link(address({ institution, insurance, date }), day(date))],
     ])),
   offers: (step, { value: { pair } }) => ({

@@ -3,7 +3,7 @@
 import { call, desk, Problem } from '../api.js';
 import { h, joined } from '../dom.js';
 import { form } from '../forms.js';
-import { kindNamed, linkTo, member, organisation, titleOf } from '../kinds.js';
+import { kindNamed, linkTo, member, organisation, purposeOf, titleOf } from '../kinds.js';
 import {
   announce, badge, button, dialog, failure, heading, link, note, pairs, recorded, section,
 } from '../parts.js';
@@ -25,8 +25,11 @@ function wordsOf({ rule, details, problem }) {
 
 export const taskOf = (job) => ({
   address: `/todo/${job.id}`, act: word(job.rule), grade: 'reported',
-  about: [joined(recordsOf(job).slice(0, 2).map((one) => `${word(one.kind.name)} ${titleOf(one)}`)),
-    h(`small.${job.problem ? 'wait' : ''}`, wordsOf(job)[0])],
+  about: [
+    joined(recordsOf(job).slice(0, 2)
+      .map((one) => [word(one.kind.name), ' ', recorded(titleOf(one))])),
+    h(`small.${job.problem ? 'wait' : ''}`, wordsOf(job)[0]),
+  ],
 });
 
 export async function jobPage({ key }) {
@@ -57,7 +60,7 @@ export async function jobPage({ key }) {
     section(t('情况', 'What it is about'), badge('reported'), pairs([
       ...recordsOf(job).map((record) => [word(record.kind.name), linkTo(record)]),
       details.member && [t('谁要看', 'Who'), member(details.member)],
-      [word('purpose'), recorded(details.purpose)],
+      [word('purpose'), details.purpose && purposeOf(details.purpose)],
       details.registrar && [t('登记同意的机构', 'Consent registered by'),
         organisation(details.registrar)],
       [t('等了多久', 'Waiting for'), `${duration(Date.now() - job.sinceMs)} · ${time(job.sinceMs)}`],

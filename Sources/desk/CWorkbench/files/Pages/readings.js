@@ -3,10 +3,8 @@
 import { desk } from '../api.js';
 import { h, joined, svg } from '../dom.js';
 import { control, form } from '../forms.js';
-import { linkTo, member, pluralOf } from '../kinds.js';
-import {
-  button, dialog, heading, link, note, printButton, recorded, section, table,
-} from '../parts.js';
+import { linkTo, member, personOf, pluralOf, purposeOf } from '../kinds.js';
+import { button, dialog, heading, link, note, printButton, section, table } from '../parts.js';
 import { changes } from '../Proofs/ledger.js';
 import { decode } from '../Proofs/schemas.js';
 import { go } from '../router.js';
@@ -47,7 +45,7 @@ export async function readingsPage({ query }) {
   return h('div.list',
     heading({
       title: all ? t('谁办了什么', 'Who did what') : t('谁调阅了什么', 'Who read what'),
-      below: t('本成员看得到的记录。某个人的完整清单在其账户页。',
+      below: t('本岗位看得到的记录。某个人的完整清单在其账户页。',
         "Of the records that this member sees. A person's complete list is in their account."),
       actions: [button(t('筛选', 'Filter'), () => filterDialog(query), { key: 'F' }), printButton()],
     }),
@@ -62,7 +60,7 @@ export async function readingsPage({ query }) {
         [t('记录', 'Record'), t('谁，为什么', 'Who and why'), t('时间', 'When')],
         found.map(({ record, event }) => [
           named(record),
-          [joined([member(event.actor), all && happened(event.operation)]),
+          [joined([member(event.actor), all && happened(event.operation, record.kind)]),
             h('small', detailsOf(record.kind, event))],
           time(event.timeMs),
         ])),
@@ -100,7 +98,8 @@ export function readerTable(uses, nowMs) {
       const operators = distinct(group.map(({ operator }) => operator), String);
       const [first, rest] = [records.slice(0, LINKS_MAX), records.slice(LINKS_MAX)];
       return [
-        [member(event.actor), h('small', joined([purpose, ...operators].map(recorded)))],
+        [member(event.actor), h('small', joined([purposeOf(purpose),
+          ...operators.map((one) => personOf(one, event.actor))]))],
         [first.map((record) => h('div', named(record))), rest.length > 0 && h('details',
           h('summary', t(`另 ${rest.length} 条`, `${rest.length} more`)),
           rest.map((record) => h('div', named(record))))],

@@ -4,7 +4,8 @@ import { call, desk, hasRole } from '../api.js';
 import { h, joined } from '../dom.js';
 import { control, form, valuesOf } from '../forms.js';
 import { organisation, pluralOf } from '../kinds.js';
-import { announce, heading, note, pairs, section } from '../parts.js';
+import { otherChainOf } from '../messages.js';
+import { announce, heading, note, pairs, recorded, section } from '../parts.js';
 import { redraw } from '../router.js';
 import { listed, t, word } from '../words.js';
 
@@ -25,7 +26,7 @@ export function rulesInWords() {
     [t('收录他链转来的记录', 'Adopt from other chains'), kinds(adopt)],
     [word('index'), kinds(index)],
     [word('feedback'), feedback
-      ? t(`经 ${feedback.channel} 告知 ${feedback.member}`,
+      ? t([`告知${otherChainOf(feedback.channel)}的 `, recorded(feedback.member)],
         `to ${feedback.member} over ${feedback.channel}`) : off],
   ]);
 }
@@ -66,7 +67,7 @@ function controls() {
   const kinds = (can) => Object.fromEntries(
     desk.kinds.filter((kind) => kind[can]).map((kind) => [kind.name, pluralOf(kind)]));
   return [
-    toggle('answerUses', t('本人同意后，把记录的钥匙交给调阅方。关闭后每次调阅等保管岗决定。',
+    toggle('answerUses', t('本人同意后，准许对方调阅本单位的记录。关闭后每次调阅等保管岗决定。',
       'Releases the keys of our records under a consent. If off, each use waits for a keeper.')),
     choice('registrars', word('registrars'),
       t('只认这些机构登记的同意，其余拒绝。都不选则全认。',
