@@ -13,7 +13,7 @@ struct Search {
 
   func hits(before: Int64, limit: Int) throws(ProjectionFault) -> [Projection.Hit] {
     guard filters.count + text.terms.count <= Limits.conditions else { throw .searchTooCostly }
-    let facts = try conditionsByColumn()
+    let facts = try table.conditions(of: filters, connection.dialect)
     let all = facts + (text.terms.isEmpty ? [] : [table.condition(for: text, connection.dialect)])
     let withText = try positionsOfRareText()
     let starts = try integers(
@@ -31,24 +31,6 @@ struct Search {
       }
     }
     return hits
-  }
-
-  /// One condition for each filtered column, so that both ends of a range meet in its index.
-  private func conditionsByColumn() throws(ProjectionFault) -> [String] {
-    var conditions: [String: [String]] = [:]
-    for filter in filters {
-      guard let column = table.columns.first(where: { $0.name == filter.column }),
-        let value = connection.dialect.literal(filter.value, for: column)
-      else { throw .unfit(name: filter.column) }
-      let sign =
-        switch filter.comparison {
-        case .equal: "="
-        case .atLeast: ">="
-        case .atMost: "<="
-        }
-      conditions[column.name, default: []].append("\(column.identifier) \(sign) \(value)")
-    }
-    return conditions.values.map { $0.joined(separator: " AND ") }.sorted()
   }
 
   /// The rows that may have the text; `nil` if it is common or left to the filters.

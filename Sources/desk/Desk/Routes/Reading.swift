@@ -20,12 +20,7 @@ extension Kind {
     let many: JSON = [
       "records": .array(.shape(record)), "proofs": .array(.file), "complete": .boolean,
     ]
-    var filters: JSON = ["limit": .whole, "cursor": .string, "text": .string]
-    for column in columns {
-      for ending in column.field.isInteger ? ["", ".min", ".max"] : [""] {
-        filters[column.name + ending] = .schema(of: column.field)
-      }
-    }
+    var filters = filterParameters + ["limit": .whole, "cursor": .string, "text": .string]
     if hasComparison {
       filters[Self.comparison] = [
         "type": "string", "enum": .texts(InvoiceVerdict.allCases.map(\.rawValue)),
@@ -276,6 +271,17 @@ extension Desk {
 }
 
 extension Kind {
+  /// The parameters that `filters(of:)` reads, each with its JSON Schema.
+  var filterParameters: JSON {
+    var parameters: JSON = [:]
+    for column in columns {
+      for ending in column.field.isInteger ? ["", ".min", ".max"] : [""] {
+        parameters[column.name + ending] = .schema(of: column.field)
+      }
+    }
+    return parameters
+  }
+
   func filters(of call: Call) throws(Problem) -> [Projection.Filter] {
     var filters: [Projection.Filter] = []
     for (name, field, _) in columns {
