@@ -39,11 +39,13 @@ public final class Desk: Service {
   let invoices: InvoiceParser
   /// The service that checks identities, if the configuration names one.
   let provider: IdentityProvider?
-  let started = ContinuousClock.now
   /// Set while the desk listens.
   let listener: Mutex<APIServer?> = Mutex(nil)
-  let sessions = Mutex(Sessions())
-  private let operatorFiles = Mutex(())
+  let logins: Logins
+  /// The further members that it acts for. They share its listener and its logins.
+  let posts: [Desk]
+  /// The invoices of the claims that are being made at the counter right now.
+  let atCounter: Mutex<Set<String>> = Mutex([])
   let refusals = Mutex(RefusalCounts())
   let health = Mutex(Health())
   /// Each takes one of the few streams that a node gives an address.
@@ -55,9 +57,23 @@ public final class Desk: Service {
 
   /// Opens the key and the projection of a home. No node need be up.
   /// - Throws: What is wrong with a file, or with the database.
-  package init(home: URL, logger: Logger, clock: ProgramClock) throws {
+  package convenience init(home: URL, logger: Logger, clock: ProgramClock) throws {
+    try self.init(home: home, logger: logger, clock: clock, postWith: nil)
+    try checkPosts()
+  }
+
+  /// - Parameter bureau: The logins of the desk in which this one is a post.
+  private init(home: URL, logger: Logger, clock: ProgramClock, postWith bureau: Logins?) throws {
     let nowMs = clock.nowMs
     let configuration = try DeskConfiguration(home: home)
+    let homes = bureau == nil ? configuration.posts ?? [] : []
+    let logins = bureau ?? Logins(home: home, hasPosts: !homes.isEmpty)
+    self.logins = logins
+    posts = try homes.map { path in
+      var logger = logger
+      logger[metadataKey: "post"] = "\(path)"
+      return try Desk(home: home.resolving(path), logger: logger, clock: clock, postWith: logins)
+    }
     (self.home, self.configuration, self.logger) = (home, configuration, logger)
     self.clock = clock
     invoices = InvoiceParser(
@@ -82,7 +98,7 @@ public final class Desk: Service {
     }
     projection = try Projection(
       database, source: "\(genesis.chainID.hex):\(identity.member)",
-      tables: Kind.all.map(\.table) + Packets.both.map(\.table) + [Changes.table])
+      tables: Self.projectedTables)
     renderer = LayoutRenderer(
       styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
     attempts = Attempts(folder: home.resolving("attempts"), nowMs: nowMs)
@@ -98,7 +114,6 @@ public final class Desk: Service {
       ledger, file: home.resolving("positions/log-\(genesis.chainID.hex.prefix(8))"),
       logger: logger)
     provider = try configuration.provider.map { try IdentityProvider($0, home: home) }
-    readOperators()
     // Left by a desk that was killed.
     try? FileManager.default.removeItem(at: incoming)
   }
@@ -108,24 +123,33 @@ public final class Desk: Service {
     let outcome: Result<Void, any Error> = await withTaskGroup(of: Void.self) { tasks in
       defer { tasks.cancelAll() }
       tasks.addTask {
-        await self.every(.seconds(1)) { await ThreadLane.home.run(self.readOperators) }
+        await self.every(.seconds(1)) { await ThreadLane.home.run(self.logins.reread) }
       }
+      tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
+      for post in allPosts { tasks.addTask { await post.work() } }
+      do { return .success(try await listen()) } catch { return .failure(error) }
+    }
+    logOmittedRefusals()
+    for post in allPosts {
+      await post.ledger.connection.close()
+      await post.provider?.close()
+    }
+    try outcome.get()
+  }
+
+  /// Does all that the member's desk does unasked, until it is cancelled.
+  private func work() async {
+    await withDiscardingTaskGroup { tasks in
       tasks.addTask { await self.every(.seconds(3_600)) { await onThread(self.attempts.expire) } }
       tasks.addTask { await self.every(Health.interval, self.watchNodes) }
       for rule in Rule.all {
         tasks.addTask { await self.every(.seconds(1)) { await self.reviewTodos(of: rule) } }
       }
-      tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
       tasks.addTask { await self.watchLog() }
       // A failover of the database is noticed also while nothing is written or searched.
       tasks.addTask { await self.every(.seconds(2)) { _ = try? await self.checkedPosition() } }
       tasks.addTask { await self.follow() }
-      do { return .success(try await listen()) } catch { return .failure(error) }
     }
-    logOmittedRefusals()
-    await ledger.connection.close()
-    await provider?.close()
-    try outcome.get()
   }
 
   var today: CalendarDate { session.today }
@@ -135,14 +159,6 @@ public final class Desk: Service {
 
   /// Where files are while they are read.
   var incoming: URL { home.resolving("incoming") }
-
-  func readOperators() {
-    // One after the other, so that an older reading never replaces a newer one.
-    operatorFiles.withLock { _ in
-      let all = DeskOperator.all(home: home)
-      sessions.withLock { $0.allow(all) }
-    }
-  }
 
   private func every(_ interval: Duration, _ work: () async -> Void) async {
     while !Task.isCancelled {

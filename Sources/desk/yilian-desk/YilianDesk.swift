@@ -83,9 +83,12 @@ struct Run: AsyncParsableCommand {
     do {
       try HomeOwner(ofForeign: home.url)?.refuseRoot()
       // Two desks in one home would each take a step under the same idempotency key.
-      guard flock(open(try home.existing().path, O_RDONLY | O_CLOEXEC), LOCK_EX | LOCK_NB) == 0
-      else {
-        throw LayoutFault.unwritable(path: home.url.path, reason: "another desk runs there")
+      let posts = try DeskConfiguration(home: home.url).posts ?? []
+      for url in [home.url] + posts.map({ URL(filePath: $0, relativeTo: home.url).absoluteURL }) {
+        _ = try DeskConfiguration(home: url)
+        guard flock(open(url.path, O_RDONLY | O_CLOEXEC), LOCK_EX | LOCK_NB) == 0 else {
+          throw LayoutFault.unwritable(path: url.path, reason: "another desk runs there")
+        }
       }
       let desk = try Desk(home: home.url, logger: logger, clock: .system)
       rotation.reload = { await desk.reload() }
@@ -124,6 +127,8 @@ struct Operator: ParsableCommand {
         (default: the one it has)
         """)
     var staff: String?
+    @Option(help: "A member whose post the user holds at a desk with posts. Repeat it for others.")
+    var post: [String] = []
 
     func run() throws {
       let roles = roles.split(separator: ",").map(String.init)
@@ -132,9 +137,10 @@ struct Operator: ParsableCommand {
       guard !roles.isEmpty, known.isSuperset(of: roles) else {
         throw ValidationError("--roles takes \(known.sorted().joined(separator: ", ")).")
       }
-      print(
-        try DeskOperator.add(
-          name, roles: roles, isProgram: program, staff: staff, home: home.existing()))
+      let secret = try DeskOperator.add(
+        name, roles: roles, isProgram: program, staff: staff, posts: post.isEmpty ? nil : post,
+        home: home.existing())
+      print(secret)
     }
   }
 

@@ -76,12 +76,14 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
   public var provider: ProviderAccess?
   /// The page for insured persons, on a listener of its own.
   public var patientPage: PatientPageConfiguration?
-  /// Further members of the organisation that this desk acts for, each with a home of its own.
+  /// The homes of further members that this desk acts for. Their ports and logins are not used.
   public var posts: [String]?
-  /// What staff call the member's post, such as 初审岗.
+  /// The name of the member's post for staff, such as 初审岗.
   public var title: String?
-  /// Whom to call about a validator that is silent, by organisation.
+  /// The contact for a validator that is silent, by organisation.
   public var contacts: [String: String]?
+  /// The organisation that runs each validator, by the validator's name.
+  public var validators: [String: String]?
   public var rules = Rules()
   public var webhooks: [Webhook]?
 

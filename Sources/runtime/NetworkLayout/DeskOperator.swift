@@ -20,13 +20,17 @@ public struct DeskOperator: Codable, Hashable, Sendable {
   /// A staff number or a post: trails keep it for ever.
   public let name: String
   /// Those above, and those of the chain.
-  public let roles: [String]
+  public internal(set) var roles: [String]
   /// A program sends its secret with each request; a person logs in with it.
   public let isProgram: Bool
   /// Of the secret.
-  public let digest: String
+  public internal(set) var digest: String
   /// The number that a manager assigned to the person behind this login, who may have several.
-  public private(set) var staff: String?
+  public internal(set) var staff: String?
+  /// The person's name, which only the desk knows.
+  public var fullName: String?
+  /// The members as which the operator acts at a desk with posts; without them the desk's own.
+  public var posts: [String]?
 
   /// The name under which the ledger has the operator's steps. Contracts compare staff numbers,
   /// and no login name can look like one.
@@ -45,17 +49,18 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     try add(name, roles: roles, isProgram: isProgram, staff: nil, home: home)
   }
 
-  /// The same with a staff number. An empty one removes it, and `nil` keeps the one it has.
+  /// The same with a staff number and posts. An empty number removes it, and `nil` keeps either.
   public static func add(
-    _ name: String, roles: [String], isProgram: Bool, staff: String?, home: URL
+    _ name: String, roles: [String], isProgram: Bool, staff: String?, posts: [String]? = nil,
+    home: URL
   ) throws(LayoutFault) -> String {
     let file = try file(of: name, home: home)
     let former = try? Files.decode(Self.self, from: file)
-    let secret =
-      isProgram
-      ? randomBytes(32).hex : (0..<6).map { _ in randomBytes(2).hex }.joined(separator: "-")
-    try DeskOperator(name: name, roles: roles, isProgram: isProgram, digest: digest(of: secret))
-      .write(staff: staff ?? former?.staff ?? "", home: home)
+    var user = DeskOperator(name: name, roles: roles, isProgram: isProgram, digest: "")
+    user.fullName = former?.fullName
+    user.posts = posts ?? former?.posts
+    let secret = user.drawSecret()
+    try user.write(staff: staff ?? former?.staff ?? "", home: home)
     return secret
   }
 
@@ -93,7 +98,7 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     }
   }
 
-  private static func file(of name: String, home: URL) throws(LayoutFault) -> URL {
+  static func file(of name: String, home: URL) throws(LayoutFault) -> URL {
     guard name.wholeMatch(of: #/[A-Za-z0-9_-]{1,32}/#) != nil else {
       throw .malformed(
         path: name, reason: "a name has 1 to 32 letters, digits, dashes or underscores")

@@ -26,6 +26,10 @@ public struct Participants: Codable, Hashable, Sendable {
     /// The flows of its desk, and the parties that they report to.
     public var flows: [String]?
     public var partners: [String: DeskConfiguration.Recipient]?
+    /// The member at whose desk this one is a post.
+    public var desk: String?
+    /// The name of its post for staff.
+    public var title: String?
   }
 
   /// An organisation that records everything of a kind whose name begins alike.

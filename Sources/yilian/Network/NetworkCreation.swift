@@ -116,8 +116,15 @@ struct NetworkCreation {
         $0.organisation == member.organisation && $0.roles.contains("governor")
       }
       try DeskProcess(of: member.id, in: folder).create(
-        for: member, governor: governor?.id,
+        for: member,
+        posts: participants.members.filter { $0.desk == member.id && !desks.contains($0.id) },
+        governor: governor?.id,
         nodes: (0..<nodes).map { configuration(of: $0).apiURL },
+        validators: Dictionary(
+          uniqueKeysWithValues: (0..<nodes).map {
+            let owners = participants.organisations
+            return (configuration(of: $0).name, owners[$0 % owners.count].id)
+          }),
         port: (deskPort ?? basePort + DeskProcess.portOffset) + index, provider: provider)
     }
     let document = Genesis.document(genesis)

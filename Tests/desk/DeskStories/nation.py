@@ -12,8 +12,18 @@ import tempfile
 from world import ROOT, Desk, eventually, run
 
 
-def manifest():
+def shipped():
     return json.loads((ROOT / "network/nation.json").read_text("utf-8"))
+
+
+def manifest():
+    """With a desk for each post, so that stories can end and restart them one by one."""
+    whole = shipped()
+    for each in whole["chains"]:
+        each["desks"] += [
+            one["id"] for one in each["participants"]["members"] if one.pop("desk", None)
+        ]
+    return whole
 
 
 def chain(whole, name):

@@ -24,7 +24,7 @@ package struct Application: Encodable, Sendable {
   let region: String
   /// The kind of insurance (险种).
   let insurance: String
-  let invoices: [String]
+  package let invoices: [String]
   let settlements: [String]
   let payee: Payee
   package var check: ApplicationCheck?

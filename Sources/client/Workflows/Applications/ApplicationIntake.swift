@@ -17,6 +17,8 @@ package struct ApplicationIntake: Sendable {
   /// The way on which vouchers are asked for.
   let hub: Crossing?
   let publications: Listing
+  /// The handler at the counter; `nil` for a flow.
+  var person: String?
 
   package init(_ release: InvoiceRelease, hub: Crossing?, publications: @escaping Listing) {
     self.release = release
@@ -51,14 +53,29 @@ package struct ApplicationIntake: Sendable {
       }
       guard let state, digest == application.digest.bytes || digest.isEmpty && !state.awaitsIntake
       else { throw LedgerClientFault(ApplicationCause.numberTaken, "number", application.number) }
-      guard state.awaitsIntake else { return }
-      if state.status == .submitted { try await accept(state, named: name, application) }
-      try await assess(name, of: application.summary)
+      try await finish(state, named: name, application)
     }
   }
 
+  /// Takes a claim from its submission to its assessment.
+  /// - Parameter own: A handler's amount in the place of the calculated one, and the reason.
+  func finish(
+    _ state: ClaimState, named name: String, _ application: Application,
+    own: (fen: Int64, reason: String)? = nil
+  ) async throws {
+    guard state.awaitsIntake else { return }
+    if state.status == .submitted { try await accept(state, named: name, application) }
+    let summary = application.summary
+    let use = try await session.open(summary.invoices.map(InvoiceRelease.asset), for: summary)
+    var assessing = try await assessing(name, state.facts, in: summary.region, under: use)
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    guard claim.awaitsIntake else { return }
+    assessing.decide(by: person, basedOn: claim.head.version, own: own)
+    try await session.submit(assessing.prepare(in: session).plan)
+  }
+
   /// A claim, and the digest of the application from which it was made.
-  private func claim(_ name: String) async throws -> (state: ClaimState?, digest: [UInt8]) {
+  func claim(_ name: String) async throws -> (state: ClaimState?, digest: [UInt8]) {
     guard AssetID(named: "\(Claims.name)/\(name)") != nil else { return (nil, []) }
     let (state, answer) = try await ledger.message(ClaimState.self, of: Claims.asset(name))
     return (state, answer.fact?.subjects?.elements.octets ?? [])
@@ -76,21 +93,38 @@ package struct ApplicationIntake: Sendable {
     try await ledger.verifyCheck(
       of: summary, sentAtMs: arrival.packet.sentMs, madeOn: arrival.sender.chain)
     let invoices = try await release.obtain(summary.invoices, for: summary, arrival)
+    var facts = try await facts(of: invoices, summary)
+    facts.business = .remote
+    facts.date = CalendarDate(atMs: arrival.packet.sentMs).number
+    facts.application = arrival.packet.document.key
+    try await submit(application, json, as: name, facts)
+  }
+
+  /// The facts of a claim for these invoices, but for its business and its day.
+  func facts(of invoices: [InvoiceState], _ summary: ApplicationSummary) async throws -> ClaimFacts
+  {
+    var facts = ClaimFacts()
+    facts.agency = try await session.member().organisation
+    facts.insurance = summary.insurance
+    facts.invoices = summary.invoices
+    facts.settlements = try await settlements(of: invoices, summary)
+    facts.totalFen = invoices.reduce(0) { $0 + $1.facts.amountFen }
+    facts.askedFen =
+      try await facts.totalFen - ledger.fundFen(of: invoices, settledBy: facts.settlements)
+    return facts
+  }
+
+  func submit(_ application: Application, _ json: [UInt8], as name: String, _ facts: ClaimFacts)
+    async throws
+  {
+    let member = try await session.member()
     var call = ClaimSubmit()
     call.draft.name = name
+    call.draft.operator = person ?? ""
     let index = try await ledger.blindIndex(for: session.identity)
-    call.draft.subjects = RecordSubjects(index.person(summary.identityNumber))
+    call.draft.subjects = RecordSubjects(index.person(application.applicant.identityNumber))
     call.draft.subjects.elements = application.digest.bytes.data
-    call.facts.business = .remote
-    call.facts.agency = member.organisation
-    call.facts.insurance = summary.insurance
-    call.facts.date = CalendarDate(atMs: arrival.packet.sentMs).number
-    call.facts.application = arrival.packet.document.key
-    call.facts.invoices = summary.invoices
-    call.facts.settlements = try await settlements(of: invoices, summary)
-    call.facts.totalFen = invoices.reduce(0) { $0 + $1.facts.amountFen }
-    let paid = try await ledger.fundFen(of: invoices, settledBy: call.facts.settlements)
-    call.facts.askedFen = call.facts.totalFen - paid
+    call.facts = facts
     let content = PlainContent(schema: Claims.contentSchema ?? SealedContent.furtherFile, json)
     let prepared = try ledger.prepare(
       "submit", of: Claims.name, call, sealing: [content], owner: member, by: session.identity)
@@ -105,35 +139,46 @@ package struct ApplicationIntake: Sendable {
   private func accept(_ claim: ClaimState, named name: String, _ application: Application)
     async throws
   {
+    let decision = Decision(by: person)
     if !claim.hasPayee {
       let payee = application.payee
       let entry = try PayeeEntry(claim: name, name: payee.name, account: payee.account)
-      try await session.submit(session.namePayee(entry, Decision(), replaces: false).plan)
+      try await session.submit(session.namePayee(entry, decision, replaces: false).plan)
     }
-    try await Claims.share([name], on: ledger, by: session.identity)
+    let papers = [Claims.asset(name)] + claim.facts.invoices.map(InvoiceRelease.asset)
+    try await ledger.letReviewersRead(papers, by: session.identity)
     let now = try await ledger.existing(ClaimState.self, Claims.asset(name))
     guard now.status == .submitted, now.awaitsIntake else { return }
-    try await session.submit(session.step("accept", with: Claims.asset(name), now.head, Decision()))
+    try await session.submit(session.step("accept", with: Claims.asset(name), now.head, decision))
   }
 
-  private func assess(_ name: String, of summary: ApplicationSummary) async throws {
-    let assets = summary.invoices.map(InvoiceRelease.asset)
-    let use = try await session.open(assets, for: summary)
+  /// The assessment of a claim by the catalogue and the policy that apply to its invoices.
+  func assessing(_ name: String, _ facts: ClaimFacts, in region: String, under use: AssetID)
+    async throws -> AssessClaim
+  {
     var invoices: [Invoice] = []
-    for asset in assets {
+    for asset in facts.invoices.map(InvoiceRelease.asset) {
       invoices.append(try await session.invoice(asset, under: use, readBy: release.parser))
     }
     let choice = try await PublicationChoice(
-      among: publications(), for: summary.region, invoices, on: ledger)
-    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
-    guard claim.awaitsIntake else { return }
+      among: publications(), for: region, invoices, on: ledger)
     var assessing = AssessClaim(name)
     assessing.costs = .catalogue(try await choice.catalogue(), codes: nil, release.parser)
-    let policy = try await choice.policy(for: summary.insurance)
-    assessing.grant = .policy(policy)
+    assessing.grant = .policy(try await choice.policy(for: facts.insurance))
     assessing.use = use
-    assessing.decision = Decision(reason: "policy \(policy)", basedOn: claim.head.version)
-    try await session.submit(assessing.prepare(in: session).plan)
+    return assessing
+  }
+}
+
+extension AssessClaim {
+  /// Names the policy as the reason, unless the handler grants an amount of their own.
+  mutating func decide(
+    by person: String?, basedOn version: UInt32, own: (fen: Int64, reason: String)?
+  ) {
+    var reason = own?.reason
+    if case .policy(let policy) = grant { reason = reason ?? "policy \(policy)" }
+    if let own { grant = .amount(fen: own.fen) }
+    decision = Decision(reason: reason, by: person, basedOn: version)
   }
 }
 

@@ -51,8 +51,9 @@ package struct InvoiceRelease: Sendable {
   }
 
   /// The invoices, once all are here and the applicant's. It asks for those that are missing.
+  /// - Parameter arrival: The packet that asks for them; `nil` at the counter.
   func obtain(
-    _ names: [String], for summary: ApplicationSummary, _ arrival: Arrival
+    _ names: [String], for summary: ApplicationSummary, _ arrival: Arrival?
   ) async throws -> [InvoiceState] {
     var invoices: [InvoiceState] = []
     var missing: [String] = []
@@ -111,22 +112,25 @@ package struct InvoiceRelease: Sendable {
 
   /// Asks the next chain on the way to the invoice's origin, unless that was done.
   /// - Throws: The cause that the other chain has told.
-  private func ask(for name: String, _ summary: ApplicationSummary, _ arrival: Arrival) async throws
+  private func ask(for name: String, _ summary: ApplicationSummary, _ arrival: Arrival?)
+    async throws
   {
     let source = try await ledger.standing().registers.register(InvoiceContract.name, for: name)?
       .source
     // A request is never sent back, so none runs in a circle.
-    let isBack = Arrival.isRequest(arrival.asset) && source == arrival.packet.sourceChain.octets
+    let isBack =
+      arrival.map { Arrival.isRequest($0.asset) && source == $0.packet.sourceChain.octets } ?? false
     guard let source, !source.isEmpty, !isBack else {
       throw LedgerClientFault(ApplicationCause.unknownInvoice, "invoices", name)
     }
     guard let way = try await session.way(to: source, among: ways) else {
       throw LedgerClientFault(ApplicationCause.noChannel, "invoices", name)
     }
+    guard let check = summary.check else {
+      throw LedgerClientFault(ApplicationCause.noCheck, "invoices", name)
+    }
     // The salt is sealed, so no stranger can use the key up beforehand.
-    let digest = Digest(ofLines: [
-      arrival.packet.commitment.octets.hex, summary.check?.salt ?? "", name,
-    ])
+    let digest = Digest(ofLines: [arrival?.packet.commitment.octets.hex ?? "", check.salt, name])
     let key = "\(Arrival.requestMatter):\(digest.hex.prefix(32))"
     let known = try await session.sentNotice(key)
     if let known, known.status != .undelivered {

@@ -6,6 +6,18 @@ internal import Wording
 
 extension ClaimAssess: StepArguments {}
 
+/// An assessment with the figures that lead to it. Those of the policy are 0 without one.
+package struct ClaimCalculation: Sendable {
+  package var assessment: ClaimAssessment = ClaimAssessment()
+  package var lines: [DividedLine] = []
+  package var policy: String = ""
+  package var deductibleFen: Int64 = 0
+  /// The policy's payment for the eligible part.
+  package var benefitFen: Int64 = 0
+  /// The pooled fund's payment at the hospital.
+  package var pooledFen: Int64 = 0
+}
+
 /// Says what the agency grants for a claim (核定).
 package struct AssessClaim: Sendable {
   /// The source of the part of the costs that is eligible.
@@ -40,20 +52,7 @@ package struct AssessClaim: Sendable {
     plan: Plan, assessment: ClaimAssessment
   ) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
-    let invoices = try await session.ledger.invoices(of: state)
-    var assessment = ClaimAssessment()
-    switch costs {
-    case .catalogue(let catalogue, let codes, let parser):
-      assessment = try await divide(invoices, by: catalogue, codes, parser, in: session)
-    case .figures(let overLimit, let classB, let uncovered):
-      assessment.overLimitFen = overLimit
-      assessment.classBFen = classB
-      assessment.uncoveredFen = uncovered
-      assessment.eligibleFen = state.facts.totalFen - overLimit - classB - uncovered
-    case .whole: assessment.eligibleFen = invoices.isEmpty ? 0 : state.facts.totalFen
-    }
-    assessment.grantedFen = try await granted(state, assessment, invoices, on: session.ledger)
-    assessment.items = items.map { StatementLine($0, fen: $1) }
+    let assessment = try await calculate(state, in: session).assessment
     let plan = ClaimMethods.assess {
       decision.fill(&$0, claim, state.head)
       $0.assessment = assessment
@@ -61,11 +60,34 @@ package struct AssessClaim: Sendable {
     return (plan, assessment)
   }
 
+  /// - Parameter state: Only its facts count, so the claim need not exist yet.
+  func calculate(_ state: ClaimState, in session: Session) async throws -> ClaimCalculation {
+    let invoices = try await session.ledger.invoices(of: state)
+    var result = ClaimCalculation()
+    var assessment = ClaimAssessment()
+    switch costs {
+    case .catalogue(let catalogue, let codes, let parser):
+      (assessment, result.lines) = try await divide(
+        invoices, by: catalogue, codes, parser, in: session)
+    case .figures(let overLimit, let classB, let uncovered):
+      assessment.overLimitFen = overLimit
+      assessment.classBFen = classB
+      assessment.uncoveredFen = uncovered
+      assessment.eligibleFen = state.facts.totalFen - overLimit - classB - uncovered
+    case .whole: assessment.eligibleFen = invoices.isEmpty ? 0 : state.facts.totalFen
+    }
+    assessment.items = items.map { StatementLine($0, fen: $1) }
+    result.assessment = assessment
+    let fen = try await granted(state, &result, invoices, on: session.ledger)
+    result.assessment.grantedFen = fen
+    return result
+  }
+
   /// Divides the sealed files, not copies that somebody brings.
   private func divide(
     _ invoices: [InvoiceState], by catalogue: String, _ codes: String?, _ parser: InvoiceParser,
     in session: Session
-  ) async throws -> ClaimAssessment {
+  ) async throws -> (ClaimAssessment, [DividedLine]) {
     guard !invoices.isEmpty else { throw Objection.usage("\(claim) names no invoices") }
     let ledger = session.ledger
     var assessment = ClaimAssessment()
@@ -80,19 +102,22 @@ package struct AssessClaim: Sendable {
         try await session.open(invoices.map(\.asset), for: "claim/\(claim)", by: decision.person)
       }
     var sum = Deduction()
+    var lines: [DividedLine] = []
     for invoice in invoices {
       let file = try await session.invoice(invoice.asset, under: use, readBy: parser)
-      sum = try await sum + ledger.divide(file, by: catalogue, codes: codes).sum
+      let divided = try await ledger.divide(file, by: catalogue, codes: codes)
+      sum = sum + divided.sum
+      lines += divided.lines
     }
     assessment.overLimitFen = sum.overLimitFen
     assessment.classBFen = sum.firstSelfPaidFen
     assessment.uncoveredFen = sum.uncoveredFen
     assessment.eligibleFen = sum.eligibleFen
-    return assessment
+    return (assessment, lines)
   }
 
   private func granted(
-    _ state: ClaimState, _ assessment: ClaimAssessment, _ invoices: [InvoiceState],
+    _ state: ClaimState, _ result: inout ClaimCalculation, _ invoices: [InvoiceState],
     on ledger: RemoteLedger
   ) async throws -> Int64 {
     let firstDay = invoices.map(\.facts.issueDate).min().flatMap(CalendarDate.init(number:))
@@ -105,10 +130,14 @@ package struct AssessClaim: Sendable {
       return state.facts.askedFen
     case .policy(let policy):
       guard let firstDay else { throw Objection.usage("\(claim) names no invoices") }
-      let benefit = try await ledger.benefit(policy, on: firstDay).paid(of: assessment.eligibleFen)
-      let due = try await benefit - ledger.fundFen(of: invoices, settledBy: state.facts.settlements)
+      let benefit = try await ledger.benefit(policy, on: firstDay)
+      let eligible = result.assessment.eligibleFen
+      result.policy = policy
+      result.deductibleFen = min(benefit.deductibleFen, eligible)
+      result.benefitFen = benefit.paid(of: eligible)
+      result.pooledFen = try await ledger.fundFen(of: invoices, settledBy: state.facts.settlements)
       let left = invoices.reduce(0) { $0 + $1.postableFen + $1.postedFen(for: claim) }
-      return max(0, min(due, left))
+      return max(0, min(result.benefitFen - result.pooledFen, left))
     }
   }
 }

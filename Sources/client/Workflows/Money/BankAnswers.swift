@@ -47,6 +47,13 @@ extension Session {
     }
   }
 
+  /// The results that `report` would record from a file. Nothing changes but the reading log.
+  package func results(in file: [UInt8], for batch: String, needsNumber: Bool) async throws
+    -> [FundResult]
+  {
+    try await newResults(in: file, named: "the file", of: batch, needsNumber: needsNumber)
+  }
+
   /// Takes an order file that came by hand (签收), as the bank. The ledger takes each batch once.
   /// - Throws: If the reviewed table does not make these very bytes.
   package func receive(order file: [UInt8], of name: String, _ decision: Decision) async throws

@@ -5,7 +5,7 @@ package import LedgerModel
 internal import Wording
 
 /// A line of an invoice with the part of it that is eligible.
-package struct DividedLine: Encodable {
+package struct DividedLine: Encodable, Sendable {
   package var code: String
   package var name: String
   package var yuan: String

@@ -13,12 +13,8 @@ extension Desk {
       summary:
         "Sends an application for reimbursement to its province. Sending it again is harmless.",
       roles: [["clerk"], ["sender"]],
-      body: .fields([
-        "number": .string, "applicant": .shape(["name": .string, "identityNumber": .string]),
-        "region": .string, "insurance": .string, "invoices": .array(.string),
-        "settlements": .array(.string), "payee": .shape(["name": .string, "account": .string]),
-        "check": .shape(["outcome": .shape([:]), "salt": .string]), "verify": .shape(evidence),
-      ]), answer: .shape(progressFields + ["already": .boolean]), bodyBytes: evidenceBytes
+      body: .fields(applicationFields + ["number": .string]),
+      answer: .shape(progressFields + ["already": .boolean]), bodyBytes: evidenceBytes
     ) { try await $0.sendApplication($1) },
     Route(
       method: "GET", path: "/v1/applications/{key}", name: "application",
@@ -31,6 +27,12 @@ extension Desk {
     },
   ]
 
+  static let applicationFields: JSON = [
+    "applicant": .shape(["name": .string, "identityNumber": .string]), "region": .string,
+    "insurance": .string, "invoices": .array(.string), "settlements": .array(.string),
+    "payee": .shape(["name": .string, "account": .string]),
+    "check": .shape(["outcome": .shape([:]), "salt": .string]), "verify": .shape(evidence),
+  ]
   private static let evidence: JSON = [
     "means": .choice(["face", "carrier", "sms", "idCard"]), "phone": .string,
     "challenge": .string, "code": .string, "picture": .file,
@@ -51,7 +53,7 @@ extension Desk {
   }
 
   /// Answers a fault of the format with 400.
-  private static func asRequest<Value>(_ work: () async throws -> Value) async throws -> Value {
+  static func asRequest<Value>(_ work: () async throws -> Value) async throws -> Value {
     do { return try await work() } catch LedgerClientFault.refused(
       ApplicationCause.malformed.name, let field, let value, let remedy)
     {

@@ -53,6 +53,16 @@ extension Desk {
       return WebResponse(answer)
     },
     Route(
+      method: "POST", path: "/v1/fund/{key}/readAnswer", name: "fundReadAnswer",
+      summary: "Compares the bank's file with the order, and counts its new results. Records none.",
+      roles: [Funds.contract.method("report")?.roles ?? []],
+      parameters: ["withoutNumber": .boolean], body: .file,
+      answer: .shape([
+        "paid": .whole, "paidFen": .whole, "failed": .whole, "failedFen": .whole,
+        "notes": .array(.string),
+      ])
+    ) { try await $0.readAnswer($1) },
+    Route(
       method: "POST", path: "/v1/fund/{key}/forward", name: "fundForward",
       summary: "Sends a batch's trail with its proof to a member of another chain.",
       roles: [[FundContract.treasurer]], body: .fields(["channel": .string, "recipient": .string]),
@@ -114,6 +124,23 @@ extension Desk {
       ) { written, _ in file = written }
     }
     answer["file"] = file.map(JSON.base64)
+    return WebResponse(answer)
+  }
+
+  private func readAnswer(_ call: Call) async throws -> WebResponse {
+    let notes = Mutex<[String]>([])
+    var session = session(for: call)
+    session.notify = { note in notes.withLock { $0.append("\(note)") } }
+    let results = try await offThePool {
+      try await session.results(
+        in: call.body, for: call.key, needsNumber: !call.flag("withoutNumber"))
+    }
+    var answer: JSON = ["notes": .texts(notes.withLock { $0 })]
+    for (name, isPaid) in [("paid", true), ("failed", false)] {
+      let own = results.filter { ($0.status == .paid) == isPaid }
+      answer[name] = .number(own.count)
+      answer[name + "Fen"] = .number(own.reduce(0) { $0 + $1.amountFen })
+    }
     return WebResponse(answer)
   }
 

@@ -28,6 +28,7 @@ extension Kind {
     case Claims.name:
       (kind.importer, kind.roles) = (Importer(withTables: Claims.self), Self.money)
       kind.steps = steps.map(\.ofClaim)
+      kind.furtherRoutes = Desk.counterRoutes
     case Funds.name:
       (kind.importer, kind.roles) = (Importer(Funds.self), Self.money)
       kind.steps = steps.compactMap(\.ofBatch)
@@ -41,6 +42,7 @@ extension Kind {
       // These are about questions to a keeper, not about an invoice.
       kind.steps = steps.filter { !["ask", "reply"].contains($0.method.name) }.map(\.crossing)
         .map(\.tellingGrants)
+      kind.furtherRoutes = [Desk.invoiceClaimsRoute]
     case AuthorisationContract.name:
       kind.steps = steps.compactMap(\.ofConsent)
       // Their purposes say something of persons.

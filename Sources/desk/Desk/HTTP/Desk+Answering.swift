@@ -22,13 +22,15 @@ extension Desk {
   func answer(_ request: WebRequest) async -> WebResponse {
     let isChinese = request.header("accept-language")?.hasPrefix("zh") ?? false
     var response = await Language.$current.withValue(isChinese ? .chinese : .english) {
-      let node = ledger.connection
+      let nodes = allPosts.map(\.ledger.connection)
       do {
         return try await route(request)
       } catch {
         if let fault = error as? LedgerClientFault, fault.isLie {
-          logger.error("a node's answer is not proven", metadata: ["node": "\(node.url)"])
-          ledger.leave(node)
+          for (post, node) in zip(allPosts, nodes) {
+            post.logger.error("a node's answer is not proven", metadata: ["node": "\(node.url)"])
+            post.ledger.leave(node)
+          }
         }
         let problem = Problem(error)
         // Without the path: it may name a person's account.
@@ -38,7 +40,7 @@ extension Desk {
           let route = Self.routes.first {
             $0.method == request.method && $0.key(in: segments) != nil
           }
-          let name = sessions.withLock { $0.name(behind: request.token) }
+          let name = logins.sessions.withLock { $0.name(behind: request.token) }
           log(refusal: problem, of: name, route: route?.name ?? "(unknown)")
         }
         return WebResponse(problem: problem ?? .failed)
@@ -93,17 +95,22 @@ extension Desk {
           "content-type", "", remedy: "send the file itself as the body, not a form")
       }
       let call = try Call(request, to: route, by: user, key: key, body: body)
-      guard let once = route.once else { return try await route.handler(self, call) }
-      return try await attempts.once(
-        call, keeping: once, restores: watch.restores, logSize: { ledger.provenLogSize }
-      ) {
-        try await route.handler(self, $0)
+      let post = try route.isOfBureau ? self : post(of: user, for: request)
+      func answer(_ call: Call) async throws -> WebResponse {
+        try await checkOnePost(call, of: route, at: post)
+        return try await route.handler(post, call)
       }
+      guard let once = route.once else { return try await answer(call) }
+      return try await post.attempts.once(
+        call, keeping: once, restores: post.watch.restores, logSize: { post.ledger.provenLogSize },
+        answer)
     }
   }
 
   func admit(_ request: WebRequest, isActivity: Bool) throws -> DeskOperator {
-    try sessions.withLock { try $0.admit(request.token, isActivity: isActivity, atMs: steadyMs) }
+    try logins.sessions.withLock {
+      try $0.admit(request.token, isActivity: isActivity, atMs: logins.steadyMs)
+    }
   }
 
   private func logIn(_ request: WebRequest) async throws -> WebResponse {
@@ -112,22 +119,21 @@ extension Desk {
       let fields = JSON.read(body)
       let name = fields?["operator"]?.text ?? ""
       do {
-        try sessions.withLock {
+        try logins.sessions.withLock {
           try $0.logIn(
             name, password: fields?["password"]?.text ?? "", token: token,
-            atMs: steadyMs)
+            atMs: logins.steadyMs)
         }
       } catch let problem as Problem {
-        let isKnown = sessions.withLock { $0.isOperator(name) }
+        let isKnown = logins.sessions.withLock { $0.isOperator(name) }
         log(refusal: problem, of: isKnown ? name : nil, route: "logIn")
         return WebResponse(problem: problem)
       }
+      try await blocking(on: .home) { [logins, nowMs] in logins.noteLogin(of: name, atMs: nowMs()) }
       logger.info("logged in", metadata: ["operator": "\(name)"])
       return WebResponse(["token": .text(token), "idleSeconds": .number(Sessions.idleMs / 1_000)])
     }
   }
-
-  private var steadyMs: UInt64 { UInt64((ContinuousClock.now - started) / .milliseconds(1)) }
 }
 
 extension WebRequest {

@@ -41,7 +41,15 @@ struct Route: Sendable {
   var once: Once?
   /// Most bytes of a body in JSON that carries a file.
   var bodyBytes: Int?
+  /// Whether the desk that listens answers it, and not the operator's post.
+  var isOfBureau: Bool = false
   let handler: @Sendable (Desk, Call) async throws -> WebResponse
+
+  var ofBureau: Route {
+    var route = self
+    route.isOfBureau = true
+    return route
+  }
 
   /// - Returns: What stands for `{key}`, empty without one; `nil` if the path is another.
   func key(in segments: [String]) -> String? {

@@ -18,7 +18,7 @@ extension Desk {
       method: "DELETE", path: "/v1/sessions", name: "logOut", summary: "Ends the session.",
       answer: .shape([:])
     ) { desk, call in
-      desk.sessions.withLock { $0.logOut(call.request.token) }
+      desk.logins.sessions.withLock { $0.logOut(call.request.token) }
       return WebResponse([:])
     },
     Route(
@@ -28,10 +28,12 @@ extension Desk {
         "member": .string, "organisation": .string, "organisations": .shape([:]), "chain": .string,
         "genesis": .file, "operator": .string, "roles": .array(.string),
         "rules": .shape(Rules.schema), "votes": .boolean, "members": .shape([:]),
-        "heartbeatMs": .whole,
+        "heartbeatMs": .whole, "rulesVersion": .whole, "region": .string, "person": .string,
+        "people": .shape([:]), "titles": .shape([:]), "memberRoles": .shape([:]),
+        "posts": .array(.string), "allPosts": .array(.string), "hasProvider": .boolean,
         "kinds": .array(.shape([:])), "schemas": .shape([:]),
       ])
-    ) { try await $0.describe(to: $1.user) },
+    ) { try await $0.describe(to: $1.user, at: $0.post(of: $1.user, for: $1.request)) }.ofBureau,
     Route(
       method: "GET", path: "/v1/network", name: "network",
       summary: "The status that the nodes report, now and each minute of the last day. Not proven.",
@@ -69,8 +71,9 @@ extension Desk {
       return (message, .list(fields))
     })
 
-  private func describe(to user: DeskOperator) async throws -> WebResponse {
-    let member = try await ledger.member(identity.member)
+  private func describe(to user: DeskOperator, at post: Desk) async throws -> WebResponse {
+    let member = try await ledger.member(post.identity.member)
+    let settings = try await ledger.standing().settings
     let roster = try await ledger.roster()
     let ids = roster.active + roster.suspended
     let organisations = try await ledger.messages(
@@ -79,13 +82,26 @@ extension Desk {
     let members = zip(ids, organisations).flatMap { id, record in
       (record?.members ?? []).map { ($0, JSON.text(id)) }
     }
+    let people = logins.all.flatMap { user in
+      user.fullName.map { [(user.name, JSON.text($0)), (user.person, .text($0))] } ?? []
+    }
+    let titles = allPosts.compactMap { post in
+      post.configuration.title.map { (post.identity.member, JSON.text($0)) }
+    }
     return WebResponse([
       "members": JSON(members), "heartbeatMs": .number(try await ledger.settings().heartbeatMs),
       "member": .text(member.id), "organisation": .text(member.organisation),
       "organisations": JSON(zip(ids, organisations).map { ($0, .text($1?.name ?? $0)) }),
       "chain": .text(ledger.genesis.chainID.hex), "genesis": .base64(ledger.genesis.document),
       "operator": .text(user.name), "roles": .texts(user.roles),
-      "rules": rules.current.json, "votes": .flag(user.has([["governor"]]) && votes(as: member)),
+      "rules": post.rules.current.json,
+      "votes": .flag(user.has([["governor"]]) && post.votes(as: member)),
+      "rulesVersion": .number(settings.rulesVersion), "region": .text(member.region.code),
+      "person": .text(user.person), "people": JSON(people), "titles": JSON(titles),
+      "memberRoles": JSON(try await ledger.members().map { ($0.id, .texts($0.roles.sorted())) }),
+      "posts": .texts(posts(of: user).map(\.identity.member)),
+      "allPosts": .texts(allPosts.map(\.identity.member)),
+      "hasProvider": .flag(post.provider != nil),
       "kinds": .list(kinds.map { $0.declaration(for: user, of: member) }), "schemas": Self.schemas,
     ])
   }

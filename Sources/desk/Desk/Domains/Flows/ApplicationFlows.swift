@@ -25,11 +25,11 @@ extension Rule {
     name: "application", role: .clerk, retries: true, isAutomatic: { $0.runs("applications") },
     isDue: { desk, job in
       guard let arrival = try await desk.arrival(of: job) else { return false }
-      return try await desk.intake(arrival).isOpen(arrival)
+      return try await desk.intake(at: arrival.position).isOpen(arrival)
     },
     perform: { desk, job in
       guard let arrival = try await desk.arrival(of: job) else { return }
-      try await desk.intake(arrival).take(arrival)
+      try await desk.intake(at: arrival.position).take(arrival)
     }, decline: { try await $0.declineArrival($1) })
 
   /// Shares an invoice that another chain needs for an application.
@@ -41,7 +41,7 @@ extension Rule {
     },
     perform: { desk, job in
       guard let arrival = try await desk.arrival(of: job) else { return }
-      try await desk.invoiceRelease.serve(arrival)
+      try await desk.release(in: desk.session).serve(arrival)
     }, decline: { try await $0.declineArrival($1) })
 }
 
@@ -52,14 +52,15 @@ extension Desk {
   private static let usualWaitMs: UInt64 = 30_000
   private static let publicationsMax: Int = 100_000
 
-  fileprivate var invoiceRelease: InvoiceRelease {
+  fileprivate func release(in session: Session) -> InvoiceRelease {
     InvoiceRelease(in: session, parser: invoices, over: rules.current.neighbours)
   }
 
-  fileprivate func intake(_ arrival: Arrival) -> ApplicationIntake {
+  /// - Parameter position: Publications from before it in the log are all considered.
+  func intake(at position: UInt64, in session: Session? = nil) -> ApplicationIntake {
     let hub = rules.current[.national].map { Crossing(over: $0.channel, to: $0.member) }
-    return ApplicationIntake(invoiceRelease, hub: hub) { [self] in
-      try await publications(upTo: arrival.position)
+    return ApplicationIntake(release(in: session ?? self.session), hub: hub) { [self] in
+      try await publications(upTo: position)
     }
   }
 

@@ -1,0 +1,235 @@
+package import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Documents
+package import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+internal import Wording
+
+/// A handler's and a reviewer's work on one claim with invoices, with the applicant's papers at
+/// hand (窗口受理). Each operation can be repeated, and resumes where it was stopped.
+package struct Counter: Sendable {
+  /// The papers of a claim, and its calculation by today's catalogue and policy.
+  package struct Papers: Sendable {
+    package var facts: ClaimFacts
+    /// The payers as the invoices' own files name them.
+    package var payers: [String] = []
+    package var payee: (name: String, account: String)?
+    package var calculation: ClaimCalculation?
+    /// The reason why there is no calculation.
+    package var obstacle: LedgerClientFault?
+  }
+
+  /// An amount in the place of the calculated one needs a reason.
+  package typealias Grant = (fen: Int64, reason: String?)
+
+  private let intake: ApplicationIntake
+  private let name: String
+
+  package init(_ intake: ApplicationIntake, claim name: String, by person: String) {
+    var intake = intake
+    intake.person = person
+    self.intake = intake
+    self.name = name
+  }
+
+  private var session: Session { intake.session }
+  private var ledger: RemoteLedger { intake.ledger }
+
+  /// Has the provider check an applicant, which lets other chains release the invoices.
+  package func check(_ order: ApplicationOrder, at provider: IdentityProvider) async throws
+    -> ApplicationCheck?
+  {
+    guard let evidence = order.evidence else { return nil }
+    var application = order.application
+    application.check = try await session.checkApplicant(
+      evidence, of: application.digest, at: provider)
+    try await ledger.verifyCheck(of: application.summary, sentAtMs: session.clock.nowMs())
+    return application.check
+  }
+
+  /// Fetches the invoices and vouchers that the chain lacks, and calculates without a claim.
+  /// - Throws: `application.waiting` while another chain has not answered.
+  package func calculate(_ application: Application) async throws -> Papers {
+    let summary = application.summary
+    if summary.check != nil {
+      try await ledger.verifyCheck(of: summary, sentAtMs: session.clock.nowMs())
+    }
+    let invoices = try await intake.release.obtain(summary.invoices, for: summary, nil)
+    for invoice in invoices {
+      let key = invoice.asset.key
+      if let other = try await session.claims(naming: key).first(where: { $0 != name }) {
+        throw LedgerClientFault(ApplicationCause.claimedInvoice, key, other)
+      }
+      guard invoice.postableFen > 0 else {
+        throw LedgerClientFault(ApplicationCause.usedInvoice, "invoices", key)
+      }
+    }
+    var facts = try await intake.facts(of: invoices, summary)
+    facts.business = .scattered
+    facts.date = session.today.number
+    let use = try await open(invoices.map(\.asset))
+    return try await papers(facts, in: summary.region, under: use).papers
+  }
+
+  /// Makes the claim, enters its payee, accepts and assesses it.
+  /// - Parameter grant: The amount that the handler saw.
+  package func submit(_ application: Application, granting grant: Grant) async throws {
+    var (state, digest) = try await intake.claim(name)
+    if state == nil {
+      let papers = try await calculate(application)
+      _ = try papers.own(grant)
+      try await intake.submit(application, application.sortedJSON(), as: name, papers.facts)
+      (state, digest) = try await intake.claim(name)
+    }
+    guard let state, digest == application.digest.bytes else {
+      throw LedgerClientFault(ApplicationCause.numberTaken, "number", application.number)
+    }
+    let own = grant.reason.map { (fen: grant.fen, reason: $0) }
+    try await intake.finish(state, named: name, application, own: own)
+  }
+
+  /// Opens the papers of the recorded claim, and calculates it again.
+  package func inspect() async throws -> Papers {
+    try await inspect(ledger.existing(ClaimState.self, Claims.asset(name))).papers
+  }
+
+  /// Accepts the recorded claim if that is due, and assesses it by catalogue and policy.
+  package func assess(granting grant: Grant, basedOn version: UInt32?) async throws {
+    var claim = try await current(version)
+    let (papers, work) = try await inspect(claim)
+    let own = try papers.own(grant)
+    guard var work else { return }
+    let assets = [Claims.asset(name)] + claim.facts.invoices.map(InvoiceRelease.asset)
+    try await ledger.letReviewersRead(assets, by: session.identity)
+    if claim.status == .submitted {
+      let decision = Decision(by: intake.person, basedOn: claim.head.version)
+      try await session.submit(session.step("accept", with: assets[0], claim.head, decision))
+      claim = try await current(nil)
+    }
+    work.decide(by: intake.person, basedOn: claim.head.version, own: own)
+    try await session.submit(work.prepare(in: session).plan)
+  }
+
+  /// Confirms the payee that the reviewer read in the papers, and takes the first review.
+  package func review(confirming payee: PayeeEntry?, reason: String?, basedOn version: UInt32?)
+    async throws
+  {
+    var claim = try await current(version)
+    if let payee, claim.payee.confirmedBy.isEmpty {
+      let decision = Decision(by: intake.person, basedOn: claim.head.version)
+      try await session.submit(session.namePayee(payee, decision, replaces: false).plan)
+      claim = try await current(nil)
+    }
+    try await session.checkMonth(of: claim, before: "review")
+    let decision = Decision(reason: reason, by: intake.person, basedOn: claim.head.version)
+    try await session.submit(session.step("review", with: Claims.asset(name), claim.head, decision))
+  }
+
+  private func current(_ version: UInt32?) async throws -> ClaimState {
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    guard version ?? claim.head.version == claim.head.version else {
+      throw LedgerClientFault.foreseen("record.newer_version", "version", "\(claim.head.version)")
+    }
+    return claim
+  }
+
+  private func inspect(_ claim: ClaimState) async throws -> (papers: Papers, work: AssessClaim?) {
+    let own = Claims.asset(name)
+    let invoices = try await ledger.invoices(of: claim)
+    func isReadable(_ head: RecordHead) -> Bool {
+      !head.contents(readableBy: session.identity.member).isEmpty
+    }
+    let readable = (isReadable(claim.head) ? [own] : [])
+    let files = invoices.allSatisfy { isReadable($0.head) } ? invoices.map(\.asset) : []
+    var result: (papers: Papers, work: AssessClaim?) = (Papers(facts: claim.facts), nil)
+    if files.isEmpty {
+      result.papers.obstacle = .foreseen("record.not_reader", "member", session.identity.member)
+    }
+    guard !(readable + files).isEmpty else { return result }
+    let use = try await open(readable + files)
+    let content = readable.isEmpty ? [] : try await session.content(of: own, under: use)
+    let application = try? Application(json: content)
+    if !files.isEmpty {
+      let region = application?.region ?? String(name.prefix(6))
+      result = try await papers(claim.facts, in: region, under: use)
+    }
+    result.papers.payee = application.map { ($0.payee.name, $0.payee.account) }
+    return result
+  }
+
+  private func papers(_ facts: ClaimFacts, in region: String, under use: AssetID) async throws
+    -> (papers: Papers, work: AssessClaim?)
+  {
+    var papers = Papers(facts: facts)
+    for asset in facts.invoices.map(InvoiceRelease.asset) {
+      let file = try await session.invoice(asset, under: use, readBy: intake.release.parser)
+      papers.payers.append(file.payer.name)
+    }
+    do {
+      let work = try await intake.assessing(name, facts, in: region, under: use)
+      papers.calculation = try await work.calculate(.with { $0.facts = facts }, in: session)
+      return (papers, work)
+    } catch let fault as LedgerClientFault where fault.refusalCode != nil {
+      papers.obstacle = fault
+      return (papers, nil)
+    }
+  }
+
+  /// One person's looks at one claim on one day are one reading.
+  private func open(_ records: [AssetID]) async throws -> AssetID {
+    let person = intake.person ?? ""
+    let index = try await ledger.blindIndex(for: session.identity)
+    // The blinding is secret, so no stranger can use the name up beforehand.
+    let secret = index.payeeBlinding(ofClaim: name).hex
+    let lines = [session.identity.member, person, secret, "\(session.today.number)"]
+    let use = Digest(ofLines: lines + records.map { "\($0)" }).hex.prefix(32)
+    return try await ledger.open(
+      records, because: AuthorisationReason("报销审核 \(name)", by: person), named: String(use),
+      by: session.identity)
+  }
+}
+
+extension Counter.Papers {
+  /// The handler's own amount; `nil` for the calculated one.
+  /// - Throws: If there is no calculation, or another amount has no reason.
+  fileprivate func own(_ grant: Counter.Grant) throws -> (fen: Int64, reason: String)? {
+    guard let assessment = calculation?.assessment else {
+      throw obstacle ?? LedgerClientFault(ApplicationCause.malformed, "invoices", "0")
+    }
+    guard let reason = grant.reason else {
+      guard grant.fen == assessment.grantedFen else {
+        throw LedgerClientFault(
+          ApplicationCause.otherAmount, "grantedFen", "\(assessment.grantedFen)")
+      }
+      return nil
+    }
+    guard 0...max(0, min(assessment.eligibleFen, facts.askedFen)) ~= grant.fen else {
+      throw LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(grant.fen)")
+    }
+    return (grant.fen, reason)
+  }
+}
+
+extension Session {
+  /// The claims of this chain that name an invoice and have not ended, by its person's lists.
+  package func claims(naming invoice: String) async throws -> [String] {
+    guard let value = try await ledger.value(of: InvoiceRelease.asset(invoice)).fact else {
+      return []
+    }
+    let tags = (value.subjects?.subjects ?? []).compactMap { Digest($0.tag.octets) }
+    let last = today.number / 10_000
+    let first = min(
+      last, max(last - 29, try ledger.invoiceState(value.value).facts.issueDate / 10_000))
+    let listed = try await ledger.records(of: [Claims.name], in: first...last, concerning: tags)
+    return listed.filter { value in
+      guard let claim = BuiltinContracts.record(value.value, in: Claims.name) as? ClaimState
+      else { return false }
+      return claim.facts.invoices.contains(invoice)
+        && ![.refused, .withdrawn, .annulled, .recovered].contains(claim.status)
+    }.map(\.asset.key)
+  }
+}

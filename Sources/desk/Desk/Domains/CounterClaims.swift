@@ -1,0 +1,196 @@
+internal import BuiltinContracts
+internal import Foundation
+internal import HTTPServer
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import Synchronization
+internal import Workflows
+
+// A claim at the counter, from the scanned invoice to the first review. Each route runs a whole
+// workflow, and repeating it resumes it.
+extension Desk {
+  static let counterRoutes: [Route] = [
+    Route(
+      method: "POST", path: "/v1/claim/{key}/calculate", name: "claimCalculate",
+      summary:
+        "Fetches and opens an applicant's invoices, and calculates a claim without making it.",
+      roles: handlers, body: .fields(applicationFields),
+      answer: .shape(papersFields + ["check": .shape([:])]), bodyBytes: evidenceBytes
+    ) { try await $0.calculateClaim($1) },
+    Route(
+      method: "POST", path: "/v1/claim/{key}/make", name: "claimMake",
+      summary: "Makes the calculated claim, enters its payee, accepts and assesses it.",
+      roles: handlers, body: .fields(applicationFields + grantFields), answer: changeFields,
+      once: .answer
+    ) { try await $0.makeClaim($1) },
+    Route(
+      method: "POST", path: "/v1/claim/{key}/papers", name: "claimPapers",
+      summary: "Opens a claim and its invoices, and gives the payee and today's calculation.",
+      roles: [["handler", AccountContract.reviewer]] + .only(.opener),
+      body: .fields([:]), answer: .shape(papersFields)
+    ) { desk, call in
+      try await desk.readers.use(by: call.user) {
+        WebResponse(try await desk.counter(call, on: desk.session(for: call).ledger).inspect().json)
+      }
+    },
+    Route(
+      method: "POST", path: "/v1/claim/{key}/grant", name: "claimGrant",
+      summary: "Accepts a claim if that is due, and assesses it by catalogue and policy.",
+      roles: handlers, body: .fields(grantFields + ["version": .whole]), answer: changeFields,
+      once: .answer
+    ) { desk, call in
+      try await desk.changeClaim(call) {
+        try await $0.assess(granting: call.grant(), basedOn: call.version())
+      }
+    },
+    Route(
+      method: "POST", path: "/v1/claim/{key}/pass", name: "claimPass",
+      summary: "Confirms the payee that the reviewer read in the papers, and reviews the claim.",
+      roles: [[AccountContract.reviewer]],
+      body: .fields(["holder": .string, "account": .string, "version": .whole, "reason": .string]),
+      answer: changeFields, once: .answer
+    ) { desk, call in
+      let payee = try call.fields["account"].map { _ in
+        try PayeeEntry(claim: call.key, name: call.text("holder"), account: call.text("account"))
+      }
+      return try await desk.changeClaim(call) {
+        try await $0.review(
+          confirming: payee, reason: call.fields.word("reason"), basedOn: call.version())
+      }
+    },
+    Route(
+      method: "POST", path: "/v1/claim/{key}/post", name: "claimPost",
+      summary: "Posts a decided claim and completes its approval, as the flow `postings` does.",
+      roles: [["handler"]], body: .fields([:]), answer: changeFields, once: .answer
+    ) { desk, call in
+      let (_, receipts) = try await desk.recording(call) { ledger in
+        var session = desk.session
+        session.ledger = ledger
+        try await DecidedClaim(call.key, in: session).advance(insists: true)
+      }
+      return WebResponse(["receipts": .list(receipts)])
+    },
+  ]
+
+  static let invoiceClaimsRoute: Route = Route(
+    method: "GET", path: "/v1/invoice/{key}/claims", name: "invoiceClaims",
+    summary: "The claims of this chain that name the invoice and have not ended. Not proven.",
+    roles: [["handler", AccountContract.reviewer, InvoiceContract.reimburser]],
+    answer: .shape(["claims": .array(.string)])
+  ) { desk, call in
+    do {
+      return WebResponse(["claims": .texts(try await desk.session.claims(naming: call.key))])
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {
+      // A member who may not list a person's claims has none of its own.
+      return WebResponse(["claims": []])
+    }
+  }
+
+  private static let handlers: [[String]] = [["handler"]] + .only(.opener)
+  private static let grantFields: JSON = ["grantedFen": .whole, "reason": .string]
+  private static let changeFields: JSON = .shape(["receipts": .array(.shape(receiptFields))])
+  private static let papersFields: JSON = [
+    "payers": .array(.string), "payee": .shape(["name": .string, "account": .string]),
+    "calculation": .shape([
+      "totalFen": .whole, "overLimitFen": .whole, "classBFen": .whole, "uncoveredFen": .whole,
+      "eligibleFen": .whole, "deductibleFen": .whole, "benefitFen": .whole, "pooledFen": .whole,
+      "grantedFen": .whole, "catalogue": .string, "policy": .string,
+      "lines": .array(
+        .shape([
+          "code": .string, "name": .string, "grade": .string, "yuan": .string,
+          "eligibleYuan": .string,
+        ])),
+    ]), "problem": .problem,
+  ]
+
+  private func counter(_ call: Call, on ledger: RemoteLedger) -> Counter {
+    var session = session
+    session.ledger = ledger
+    // The last record that is known to be there; the projection is waited for up to it.
+    let position = max(1, ledger.provenLogSize) - 1
+    return Counter(intake(at: position, in: session), claim: call.key, by: call.user.person)
+  }
+
+  private func calculateClaim(_ call: Call) async throws -> WebResponse {
+    let order = try await Self.asRequest { try call.order() }
+    let counter = counter(call, on: session(for: call).ledger)
+    var application = order.application
+    if order.evidence != nil {
+      application.check = try await counter.check(order, at: identityProvider())
+    }
+    var answer: JSON
+    do {
+      answer = try await readers.use(by: call.user) {
+        try await counter.calculate(application).json
+      }
+    } catch let fault as LedgerClientFault where fault.refusalCode != nil {
+      // The caller needs the check for its next try.
+      answer = ["problem": Problem(fault: fault).json]
+    }
+    answer["check"] = try application.check.map(JSON.init(encoding:))
+    return WebResponse(answer)
+  }
+
+  private func makeClaim(_ call: Call) async throws -> WebResponse {
+    try call.fields.allow(
+      (Self.applicationFields + Self.grantFields).fields.keys.filter { $0 != "verify" }.sorted())
+    let application = try await Self.asRequest { try call.order().application }
+    // The second of two handlers with the same invoice comes again, and then finds the claim.
+    try atCounter.withLock { taken in
+      guard taken.isDisjoint(with: application.invoices) else { throw Problem.busy }
+      taken.formUnion(application.invoices)
+    }
+    defer { atCounter.withLock { $0.subtract(application.invoices) } }
+    return try await changeClaim(call) { try await $0.submit(application, granting: call.grant()) }
+  }
+
+  private func changeClaim(_ call: Call, _ work: (Counter) async throws -> Void) async throws
+    -> WebResponse
+  {
+    let (_, receipts) = try await readers.use(by: call.user) {
+      try await recording(call) { try await work(counter(call, on: $0)) }
+    }
+    return WebResponse(["receipts": .list(receipts)])
+  }
+}
+
+extension Call {
+  /// The claim's number is the application's.
+  fileprivate func order() throws -> ApplicationOrder {
+    var json = JSON.object(fields.fields.filter { Desk.applicationFields[$0.key] != nil })
+    json["number"] = .text(String(key.drop { $0 != ":" }.dropFirst()))
+    return try ApplicationOrder(json: json.encoded)
+  }
+
+  fileprivate func grant() throws -> Counter.Grant {
+    guard let fen = try fields.wholeNumber("grantedFen") else {
+      throw Problem.invalid("grantedFen", "", remedy: "give a whole number")
+    }
+    return (fen, try fields["reason"].map { _ in try text("reason") })
+  }
+
+  fileprivate func version() throws -> UInt32? {
+    try fields["version"].map { _ in try read(RecordStep.self).version }
+  }
+}
+
+extension Counter.Papers {
+  fileprivate var json: JSON {
+    var json: JSON = ["payers": .texts(payers)]
+    json["payee"] = payee.map { ["name": .text($0.name), "account": .text($0.account)] }
+    json["problem"] = obstacle.map { Problem(fault: $0).json }
+    json["calculation"] = calculation.map { result in
+      let parts = result.assessment
+      return [
+        "totalFen": .number(facts.totalFen), "overLimitFen": .number(parts.overLimitFen),
+        "classBFen": .number(parts.classBFen), "uncoveredFen": .number(parts.uncoveredFen),
+        "eligibleFen": .number(parts.eligibleFen), "grantedFen": .number(parts.grantedFen),
+        "deductibleFen": .number(result.deductibleFen), "benefitFen": .number(result.benefitFen),
+        "pooledFen": .number(result.pooledFen), "catalogue": .text(parts.catalogue),
+        "policy": .text(result.policy), "lines": (try? JSON(encoding: result.lines)) ?? [],
+      ]
+    }
+    return json
+  }
+}

@@ -1,0 +1,68 @@
+internal import Foundation
+internal import HTTPServer
+internal import NetworkLayout
+
+/// A manager's change of one person's login. One that gives power over money or over staff waits
+/// for a second manager, as `staff-changes/LOGIN.json`.
+struct StaffChange: Codable, Hashable, Sendable {
+  /// The roles of the chain and of the desk that one manager alone does not give or take over.
+  private static let guarded: Set<String> = [
+    "handler", "reviewer", "treasurer", "bank", "reimburser", "settler", "issuer", "registrar",
+    "publisher", "governor", DeskOperator.Role.manager.rawValue,
+  ]
+
+  let login: String
+  let fullName: String?
+  let staff: String
+  let posts: [String]?
+  let roles: [String]
+  let resetsPassword: Bool
+  /// The manager who made it, as `DeskOperator.person` of a numbered operator.
+  let by: String
+  let timeMs: UInt64
+
+  /// Names it in a confirmation, so that no manager confirms a change that replaced the one shown.
+  var id: String {
+    let parts = [login, fullName ?? "", staff, "\(posts ?? [])", "\(roles)", by, "\(timeMs)"]
+    return String(DeskOperator.digest(of: "\(parts) \(resetsPassword)").prefix(16))
+  }
+
+  func needsSecondManager(replacing former: DeskOperator?) -> Bool {
+    !Self.guarded.isDisjoint(with: roles + (former?.roles ?? []))
+  }
+
+  /// Blocks.
+  static func waiting(in home: URL) -> [StaffChange] {
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder(in: home).path)) ?? []
+    return names.sorted().compactMap {
+      try? Files.decode(Self.self, from: folder(in: home).appending(path: $0))
+    }
+  }
+
+  /// Blocks.
+  func wait(in home: URL) throws { try Files.encode(self, to: Self.file(of: login, in: home)) }
+
+  /// Blocks.
+  static func drop(of login: String, in home: URL) {
+    try? FileManager.default.removeItem(at: file(of: login, in: home))
+  }
+
+  /// Blocks.
+  /// - Returns: The new password, if there is one.
+  func apply(in home: URL) throws -> String? {
+    let former = DeskOperator.all(home: home).first { $0.name == login }
+    var user = (former ?? DeskOperator(staff: login)).with(roles: roles)
+    user.fullName = fullName
+    user.posts = posts
+    let password = resetsPassword || former?.hasLeft != false ? user.drawSecret() : nil
+    try user.write(staff: staff, home: home)
+    Self.drop(of: login, in: home)
+    return password
+  }
+
+  private static func folder(in home: URL) -> URL { home.appending(path: "staff-changes") }
+
+  private static func file(of login: String, in home: URL) -> URL {
+    folder(in: home).appending(path: "\(login).json")
+  }
+}
