@@ -56,7 +56,7 @@ struct Kind: Sendable {
   }
 
   var routes: [Route] {
-    (readingRoutes
+    (readingRoutes + [totalsRoute]
       + [importer?.route(of: self), importer?.templateRoute(of: self)].compactMap(\.self)
       + steps.map { $0.route(of: self) }
       + contentRoutes + furtherRoutes).map { route in

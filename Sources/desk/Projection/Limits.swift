@@ -20,6 +20,8 @@ struct Limits {
   static let statementTime: (reading: Duration, writing: Duration) = (.seconds(5), .seconds(30))
   /// A server that has not cancelled a statement this long after its time counts as silent.
   static let grace: Duration = .seconds(1)
+  /// Totals stand below a list, which should not wait for them.
+  static let totalsTime: Duration = .milliseconds(500)
 
   /// The index pages of the newest segment should stay few.
   var rowsPerSegment: Int64 = 32_768

@@ -7,7 +7,12 @@ extension Projection {
     -> (position: UInt64, history: String)
   {
     let holder = if let table { try schema.table(table).indexed } else { "projection" }
-    return try readers.transaction { connection throws(ProjectionFault) in
+    return try progress(in: holder)
+  }
+
+  /// The position that a table of one row holds, with its history.
+  func progress(in holder: String) throws(ProjectionFault) -> (position: UInt64, history: String) {
+    try readers.transaction { connection throws(ProjectionFault) in
       let name = connection.dialect.literal(holder.utf8)
       let rows = try connection.run(
         "SELECT next, (SELECT history FROM histories WHERE name = \(name)) FROM \(holder)")

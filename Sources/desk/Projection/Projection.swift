@@ -7,7 +7,7 @@ public final class Projection: Sendable {
   package static let readersMax: Int = Limits.readers
 
   let schema: Schema
-  private let limits: Limits
+  let limits: Limits
   let writer: ConnectionPool
   let readers: ConnectionPool
 
@@ -29,6 +29,7 @@ public final class Projection: Sendable {
     readers = ConnectionPool(database, writes: false)
     try writer.transaction { connection throws(ProjectionFault) in
       try schema.install(source: source, in: connection)
+      try Tally.install(in: connection)
     }
   }
 

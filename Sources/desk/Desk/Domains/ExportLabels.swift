@@ -1,3 +1,7 @@
+internal import BuiltinContracts
+internal import LedgerModel
+internal import LightVerifier
+
 // The Chinese of exports where the schemas' comments give none, or only a part.
 extension Kind {
   /// By `KIND.COLUMN`.
@@ -12,4 +16,45 @@ extension Kind {
     "RECORDED": "已上链", "ANNULLED": "已作废", "NOT_CHECKED": "未核验", "NOT_SIGNED": "未签章",
     "NOT_CHECKABLE": "无法核验", "VERIFIED": "已核验",
   ]
+
+  /// By the name or the type of a field. A code that is not here stays as it is.
+  static let codeWords: [String: [String: (chinese: String, english: String)]] = [
+    "bool": ["true": ("是", "yes"), "false": ("否", "no")],
+    "insurance": [
+      "310": ("职工基本医疗保险", "Basic, employees"), "320": ("公务员医疗补助", "Civil servants"),
+      "330": ("大额医疗费用补助", "Large expenses"),
+      "340": ("离休人员医疗保障", "Retired veteran cadres"),
+      "350": ("一至六级残疾军人医疗补助", "Disabled soldiers"),
+      "370": ("企业补充医疗保险", "Company supplement"),
+      "390": ("城乡居民基本医疗保险", "Basic, residents"),
+      "392": ("城乡居民大病医疗保险", "Serious illness, residents"), "510": ("生育保险", "Maternity"),
+    ],
+  ]
+
+  /// By kind.
+  static let derivedAmounts: [String: [DerivedAmount]] = [
+    InvoiceContract.name: [
+      DerivedAmount(name: "postedFen", label: "已入账") { $0.invoiceAmounts?.posted },
+      DerivedAmount(name: "remainingFen", label: "还可报销") { $0.invoiceAmounts?.remaining },
+    ],
+    // An assessment is among the facts from its first draft on.
+    ClaimContract.name: [
+      DerivedAmount(name: "grantedFen", label: "终审支付") { record in
+        let claim = BuiltinContracts.record(record.value, in: ClaimContract.name) as? ClaimState
+        return claim?.isGranted == true ? claim?.grantedFen : nil
+      }
+    ],
+  ]
+}
+
+extension ProvenValue {
+  /// A copy also knows what was posted on its own chain. Nothing remains of an invoice that ended.
+  fileprivate var invoiceAmounts: (posted: Int64, remaining: Int64)? {
+    guard let invoice = BuiltinContracts.record(value, in: InvoiceContract.name) as? InvoiceState
+    else { return nil }
+    let (posted, use) = (max(invoice.postedFen, invoice.use.postedFen), invoice.use)
+    let hasEnded =
+      invoice.status != .recorded || invoice.link.ended || use.annulled || !use.redNumber.isEmpty
+    return (posted, hasEnded ? 0 : max(0, invoice.facts.amountFen - invoice.fundFen - posted))
+  }
 }

@@ -76,9 +76,16 @@ extension Desk {
   /// - Throws: `ProjectionFault.wentBack` otherwise; the follower then writes the rest again.
   @discardableResult
   func checkedPosition(ofTexts kind: String? = nil) async throws -> UInt64 {
-    let name = Self.projector(ofTexts: kind)
+    try await checkedPosition(of: Self.projector(ofTexts: kind)) {
+      try $0.progress(ofTexts: kind).position
+    }
+  }
+
+  private func checkedPosition(
+    of name: String, _ read: @escaping @Sendable (Projection) throws -> UInt64
+  ) async throws -> UInt64 {
     let written = followers[name].position
-    let stored = try await projection.reading { try $0.progress(ofTexts: kind).position }
+    let stored = try await projection.reading(read)
     // The follower may have gone back by itself meanwhile.
     guard stored < min(written, followers[name].position) else { return stored }
     logger.warning(
@@ -99,9 +106,22 @@ extension Desk {
     return ProjectionProgress(position: position, logSize: max(position, ledger.provenLogSize))
   }
 
+  /// The same for the tallies of reports.
+  func tallyProgress() async throws -> ProjectionProgress {
+    let position = try await followedPosition(of: Self.tallier) { try $0.tallyProgress().position }
+    return ProjectionProgress(position: position, logSize: max(position, ledger.provenLogSize))
+  }
+
   private func followedPosition(ofTexts kind: String?) async throws -> UInt64 {
-    let name = Self.projector(ofTexts: kind)
-    let stored = try await checkedPosition(ofTexts: kind)
+    try await followedPosition(of: Self.projector(ofTexts: kind)) {
+      try $0.progress(ofTexts: kind).position
+    }
+  }
+
+  private func followedPosition(
+    of name: String, _ read: @escaping @Sendable (Projection) throws -> UInt64
+  ) async throws -> UInt64 {
+    let stored = try await checkedPosition(of: name, read)
     func follows() -> Bool { followers[name].follows(ledger.provenLogSize, at: .now) }
     if follows() { return stored }
     // The failure's cause may be over, so its next try decides.
@@ -117,6 +137,6 @@ extension Desk {
         remedy: "searches would lack new records: read records by key, and see the desk's log",
         retryAfter: 5)
     }
-    return try await checkedPosition(ofTexts: kind)
+    return try await checkedPosition(of: name, read)
   }
 }

@@ -6,6 +6,15 @@ internal import NetworkLayout
 internal import Projection
 internal import Workflows
 
+/// An amount that follows from a record and is none of its facts.
+struct DerivedAmount: Sendable {
+  let name: String
+  /// In Chinese.
+  let label: String
+  /// `nil` for an empty cell.
+  let fen: @Sendable (ProvenValue) -> Int64?
+}
+
 // The hits of a search as a file: CSV for programs, or a workbook for people.
 extension Kind {
   /// - Parameter filters: The parameters of the kind's search.
@@ -20,8 +29,22 @@ extension Kind {
     }
   }
 
-  fileprivate func csv(of rows: [Projection.Row]) -> [UInt8] {
-    let names = columns.map(\.name)
+  /// The amounts that an export in this form has after the facts.
+  func derivedAmounts(in form: ExportForm) -> [DerivedAmount] {
+    form.hasDerived ? Self.derivedAmounts[name, default: []] : []
+  }
+
+  fileprivate func rows(of records: [ProvenValue], in form: ExportForm) -> [Projection.Row] {
+    let derived = derivedAmounts(in: form)
+    return records.map { record in
+      var row = row(record)
+      for amount in derived { row.values[amount.name] = amount.fen(record).map { .integer($0) } }
+      return row
+    }
+  }
+
+  fileprivate func csv(of rows: [Projection.Row], in form: ExportForm) -> [UInt8] {
+    let names = columns.map(\.name) + derivedAmounts(in: form).map(\.name)
     let lines = rows.map { row in
       [row.key]
         + names.map { name in
@@ -53,11 +76,11 @@ extension Desk {
     var response: WebResponse
     if form.isWorkbook {
       let file = try await blocking {
-        try WorkbookWriter.file([kind.worksheet(of: records.map(kind.row), in: form)])
+        try WorkbookWriter.file([kind.worksheet(of: kind.rows(of: records, in: form), in: form)])
       }
       response = WebResponse(contentType: WorkbookWriter.contentType, file)
     } else {
-      let file = try await blocking { kind.csv(of: records.map(kind.row)) }
+      let file = try await blocking { kind.csv(of: kind.rows(of: records, in: form), in: form) }
       response = WebResponse(contentType: "text/csv;charset=utf-8", file)
     }
     response.headers["yilian-cursor"] = found.cursor

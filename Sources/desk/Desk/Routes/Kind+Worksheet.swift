@@ -7,14 +7,19 @@ internal import Projection
 extension Kind {
   /// Records as a sheet, with the columns of the CSV in their order.
   func worksheet(of rows: [Projection.Row], in form: ExportForm) -> Worksheet {
-    let exported = columns.map { column in
+    var exported = columns.map { column in
       ExportedColumn(
         name: column.name, label: label(ofColumn: column.name, column.field, at: column.path),
         field: column.field, form: form)
     }
+    exported += derivedAmounts(in: form).map { ExportedColumn($0, form: form) }
     let key = Worksheet.Column(form.isChinese ? "记录编号" : "key")
-    let cells = rows.map { row in
+    var cells: [[Worksheet.Cell]] = rows.map { row in
       [.text(row.key)] + exported.map { $0.cell(row.values[$0.name]) }
+    }
+    if form.hasTotal {
+      let count = form.isChinese ? "合计 \(rows.count) 件" : "Total of \(rows.count)"
+      cells.append([.text(count)] + exported.map { $0.total(of: rows) })
     }
     return Worksheet(name, columns: [key] + exported.map(\.column), rows: cells)
   }
@@ -41,7 +46,7 @@ private struct ExportedColumn {
   private let label: String
   private let form: ExportForm
   private let unit: Unit
-  /// The Chinese of an enumeration's values, if it is asked for.
+  /// The words for an enumeration's values or for codes, if they are asked for.
   private let words: [String: String]
 
   init(name: String, label: String, field: Schema.Field, form: ExportForm) {
@@ -60,7 +65,25 @@ private struct ExportedColumn {
     let labels = field.parts.map {
       ($0.name, $0.label.isEmpty ? Kind.valueLabels[$0.name] : $0.label)
     }
-    words = form.isChinese ? Dictionary(labels) { first, _ in first }.compactMapValues(\.self) : [:]
+    let named = Dictionary(labels) { first, _ in first }.compactMapValues(\.self)
+    let codes = form.spellsCodes ? Kind.codeWords[field.type] ?? Kind.codeWords[field.name] : nil
+    words =
+      codes?.mapValues { form.isChinese ? $0.chinese : $0.english }
+      ?? (form.isChinese ? named : [:])
+  }
+
+  init(_ amount: DerivedAmount, form: ExportForm) {
+    (name, label, self.form, unit, words) = (amount.name, amount.label, form, .fen, [:])
+  }
+
+  /// The sum of an amount; empty for another column.
+  func total(of rows: [Projection.Row]) -> Worksheet.Cell {
+    guard unit == .fen else { return .text("") }
+    var sum: Int64 = 0
+    for row in rows {
+      if case .integer(let fen) = row.values[name] { sum &+= fen }
+    }
+    return cell(sum)
   }
 
   var column: Worksheet.Column {

@@ -53,7 +53,12 @@ struct Step: Sendable {
       answer: .shape(Desk.receiptFields + ["already": .boolean, "accepted": .boolean]),
       once: .answer
     ) { desk, call in
-      try await call.flag("rehearse") ? rehearse(call, kind, desk) : take(call, kind, desk)
+      do {
+        return try await call.flag("rehearse") ? rehearse(call, kind, desk) : take(call, kind, desk)
+      } catch {
+        await desk.noteStopped(error, step: self, of: kind, by: call)
+        throw error
+      }
     }
   }
 
@@ -65,7 +70,10 @@ struct Step: Sendable {
 
   private func take(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
     let transaction = try await transaction(call, kind, desk)
-    let response = try await desk.answer(call, submitting: transaction)
+    if posts(kind) { desk.noteClerk(of: transaction, by: call) }
+    let response = try await desk.answer(call, submitting: transaction) { refusal in
+      await desk.noteStopped(refusal, step: self, of: kind, by: call)
+    }
     try await finish(desk, call)
     return response
   }
@@ -126,15 +134,18 @@ extension Desk {
   static let receiptFields: JSON = ["transaction": .string, "height": .whole, "proof": .file]
 
   /// Submits a transaction, and answers with its proven receipt.
-  func answer(_ call: Call, submitting transaction: Transaction, as asker: Identity? = nil)
-    async throws -> WebResponse
-  {
+  /// - Parameter noting: Is told of a refusal, which is answered and not thrown.
+  func answer(
+    _ call: Call, submitting transaction: Transaction, as asker: Identity? = nil,
+    noting: (LedgerClientFault) async -> Void = { _ in }
+  ) async throws -> WebResponse {
     let ledger =
       asker.map { who in self.ledger.asked(by: Asker(nowMs: nowMs) { who }) } ?? self.ledger
     log(transaction, by: call)
     let refused = try await ledger.submit(transaction).refusal
     let receipt = try await receipt(of: transaction.id, on: ledger)
     guard let refused else { return WebResponse(receipt + ["already": false]) }
+    await noting(LedgerClientFault(refused))
     return refused.isDoneAlready && !transaction.isAllOrNothing
       ? WebResponse(receipt + ["already": true])
       : WebResponse(problem: Problem(fault: LedgerClientFault(refused)), receipt)
