@@ -18,6 +18,11 @@ struct Health {
   private var nodes: [JSON] = []
   private var history: [JSON] = []
   private var minute: UInt64 = 0
+  /// By address. A node that has fallen silent no longer says its name.
+  private var names: [String: String] = [:]
+  /// By name: since when a node neither answers nor has a link to one that does, or `nil` while it
+  /// is heard. `isExact` is false if it was silent when the desk first looked.
+  private var silences: [String: (sinceMs: UInt64, isExact: Bool)?] = [:]
   /// Encoded once for all who ask: pages do so every few seconds.
   var response = WebResponse(problem: .busy)
 
@@ -34,8 +39,12 @@ struct Health {
     options.preserveProtoFieldNames = true
     nodes = answers.map { url, status in
       let json = (try? status?.jsonUTF8Data(options: options)).flatMap(JSON.read)
-      return ["url": .text(url), "status": json ?? .null]
+      names[url] = status?.node ?? names[url]
+      return [
+        "url": .text(url), "name": names[url].map(JSON.text) ?? .null, "status": json ?? .null,
+      ]
     }
+    noteSilences(answers.compactMap(\.status), atMs: now)
     guard now / 60_000 != minute else { return }
     minute = now / 60_000
     let newest = answers.compactMap(\.status).max { $0.height < $1.height }
@@ -50,6 +59,31 @@ struct Health {
       "timeMs": .number(now), "height": .number(newest?.height ?? 0),
       "logSize": .number(newest?.logSize ?? 0), "nodes": .list(each),
     ])
+  }
+
+  /// Each node that has a name, with who runs it and since when it is silent.
+  func validators(_ configuration: DeskConfiguration) -> JSON {
+    .list(
+      silences.sorted { $0.key < $1.key }.map { name, silence in
+        let organisation = configuration.validators?[name]
+        var json: JSON = ["name": .text(name)]
+        json["organisation"] = organisation.map(JSON.text)
+        json["contact"] = organisation.flatMap { configuration.contacts?[$0] }.map(JSON.text)
+        json["silentSinceMs"] = silence.map { .number($0.sinceMs) }
+        json["silentLonger"] = silence.map { .flag(!$0.isExact) }
+        return json
+      })
+  }
+
+  private mutating func noteSilences(_ statuses: [WireStatusResponse], atMs now: UInt64) {
+    let peers = statuses.flatMap(\.peers).filter { !$0.name.isEmpty }
+    let heard = Set(statuses.map(\.node) + peers.filter(\.isLinked).map(\.name))
+    let before = silences
+    silences = [:]
+    for name in Set(peers.map(\.name) + names.values) {
+      let silence = (before[name] ?? nil) ?? (sinceMs: now, isExact: before[name] != nil)
+      silences.updateValue(heard.contains(name) ? nil : silence, forKey: name)
+    }
   }
 }
 
@@ -81,7 +115,7 @@ extension Desk {
       health.projected = projector.position
       health.isProjectionStopped = isStopped
       health.note(Array(zip(urls, statuses)), atMs: now)
-      return health.json
+      return health.json + ["validators": health.validators(configuration)]
     }
     let response = await ThreadLane.home.run { WebResponse(json + ["nowMs": .number(now)]) }
     health.withLock { $0.response = response }

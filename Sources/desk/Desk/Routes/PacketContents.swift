@@ -23,10 +23,7 @@ extension Packets {
 
 extension Desk {
   fileprivate func openPacket(_ call: Call) async throws -> WebResponse {
-    guard let name = PacketName(call.key) else {
-      throw Problem.invalid(
-        "key", .text(call.key), remedy: "write it as CHANNEL:SEQUENCE, as GET /v1/packets does")
-    }
+    let name = try Packets.name(in: call)
     let reason = try reason(of: call, toOpen: Packets.received.namespace)
     let answer = try await ledger.value(of: RelayContract.received(name.channel, name.sequence))
     guard let value = answer.fact else { throw Problem.absent(call.key) }

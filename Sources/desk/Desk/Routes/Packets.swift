@@ -7,6 +7,7 @@ internal import LightVerifier
 internal import Projection
 internal import SwiftProtobuf
 internal import Wire
+internal import Workflows
 
 /// The packets of one direction that the member may ask for.
 struct Packets: Sendable {
@@ -25,6 +26,17 @@ struct Packets: Sendable {
         both.map { ($0.name, .array(.shape(["key": .string, "value": .schema(of: $0.message)]))) })
         + ["proofs": .array(.file), "chains": .shape([:])])
   ) { try await answer($0, $1) }
+
+  static let wayRoute = Route(
+    method: "GET", path: "/v1/packets/{key}/trail", name: "packetTrail",
+    summary:
+      "Packet CHANNEL:SEQUENCE of one direction, with all that this chain did to it, proven.",
+    roles: [["clerk", "keeper"]], parameters: ["direction": .choice(both.map(\.name))],
+    answer: .shape([
+      "value": .shape([:]), "events": .array(AssetEvent.schema), "proof": .file,
+      "chains": .shape([:]),
+    ])
+  ) { try await way($0, $1) }
 
   let name: String
   let message: String
@@ -59,13 +71,43 @@ struct Packets: Sendable {
       answer[packets.name] = .list(described)
       proofs += bundles.map { desk.proof($0, for: call) }
     }
+    let chains = try await names(ofChains: others, desk)
+    return WebResponse(answer + ["proofs": .list(proofs), "chains": chains]).stating(progress)
+  }
+
+  private static func way(_ desk: Desk, _ call: Call) async throws -> WebResponse {
+    let direction = call.query["direction"] ?? "sent"
+    guard let packets = both.first(where: { $0.name == direction.text }) else {
+      throw Problem.invalid("direction", direction, oneOf: both.map(\.name))
+    }
+    let key = try name(in: call).description
+    let answer = try await desk.ledger.trail(of: AssetID(namespace: packets.namespace, key: key))
+    let proven: JSON = ["proof": desk.proof(answer.bundle, for: call)]
+    guard let trail = answer.fact else { return WebResponse(problem: .absent(key), proven) }
+    let value = JSON(trail.current.value[...], as: packets.message)
+    let others = ["sourceChain", "destinationChain"].compactMap { value["packet"]?[$0]?.text }
+    let chains = try await names(ofChains: Set(others), desk)
+    return WebResponse(
+      proven + ["value": value, "events": .list(trail.events.map(\.json)), "chains": chains])
+  }
+
+  static func name(in call: Call) throws(Problem) -> PacketName {
+    guard let name = PacketName(call.key) else {
+      throw .invalid(
+        "key", .text(call.key), remedy: "write it as CHANNEL:SEQUENCE, as GET /v1/packets does")
+    }
+    return name
+  }
+
+  /// By their ids, with that of this chain.
+  private static func names(ofChains others: Set<String>, _ desk: Desk) async throws -> JSON {
     let ids = others.compactMap { Digest(hex: $0) }
     let records = try await desk.ledger.messages(
       WireChainRecord.self, of: ids.map { TrustedChain.asset($0.bytes) })
     var chains = JSON(
       zip(ids, records).compactMap { id, record in record.map { (id.hex, .text($0.name)) } })
     chains[desk.ledger.genesis.chainID.hex] = .text(desk.ledger.genesis.name)
-    return WebResponse(answer + ["proofs": .list(proofs), "chains": chains]).stating(progress)
+    return chains
   }
 
   private func newest(in projection: Projection) throws -> [AssetID] {

@@ -1,6 +1,7 @@
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import Logging
 internal import NetworkLayout
 internal import SwiftProtobuf
@@ -38,6 +39,21 @@ extension Desk {
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.propose(call) } },
   ]
 
+  static let decisionsRoute = Route(
+    method: "GET", path: "/v1/decisions", name: "decisions",
+    summary: "The newest proposals that are no longer open, and how each ended.",
+    answer: .shape([
+      "decisions": .array(
+        .shape([
+          "id": .string, "organisation": .string, "reason": .string, "status": .string,
+          "proposedMs": .whole, "decidedHeight": .whole, "changes": .array(.string),
+          "ballots": .array(.shape(["organisation": .string, "approve": .boolean])),
+        ]))
+    ])
+  ) { desk, _ in try await desk.decisions() }
+
+  /// Proposals that one answer looks at.
+  private static let decisionsMax: Int = 50
   /// A week, as on the command line.
   private static let votingHours: Int = 168
 
@@ -52,20 +68,36 @@ extension Desk {
     let ids = all.filter { answer.header.timeMs < $0.deadlineMs }.map(\.proposal)
     let states = try await ledger.messages(WireProposal.self, of: ids.map(Governance.proposal))
     let proposals = zip(ids, states).compactMap { id, state -> JSON? in
-      guard let state else { return nil }
-      let ballots = state.ballots.map { ballot -> JSON in
-        ["organisation": .text(ballot.organisation), "approve": .flag(ballot.approve)]
-      }
-      return [
-        "id": .text(id), "organisation": .text(state.organisation), "reason": .text(state.reason),
-        "deadlineMs": .number(state.deadlineMs), "ballots": .list(ballots),
-        "changes": .texts(state.changes.map(\.words.description)),
-      ]
+      state.map { $0.json + ["id": .text(id), "deadlineMs": .number($0.deadlineMs)] }
     }
     return WebResponse([
       "proposals": .list(proposals), "height": .number(answer.header.executed.height),
       "needed": .number(try await 2 * ledger.roster().active.count / 3 + 1),
     ])
+  }
+
+  /// The trail of the open proposals names all that there were: twice, unless one expired.
+  private func decisions() async throws -> WebResponse {
+    let answer = try await ledger.trail(of: Governance.open, most: 2 * Self.decisionsMax)
+    let events = (answer.fact?.events ?? []).filter { $0.operation == "propose" }
+      .suffix(Self.decisionsMax).reversed()
+    let ids = try events.map {
+      try WireOpenProposal(strict: $0.details, limit: Limits.valueBytes).proposal
+    }
+    let states = try await ledger.messages(WireProposal.self, of: ids.map(Governance.proposal))
+    let roster = try await ledger.roster()
+    var decisions: [JSON] = []
+    for (event, (id, state)) in zip(events, zip(ids, states)) {
+      guard let state else { continue }
+      let status = ProposalView(id, state, roster: roster, at: answer.header).status
+      guard status != .open else { continue }
+      let ending: JSON = [
+        "id": .text(id), "status": .text(status.rawValue), "proposedMs": .number(event.timeMs),
+        "decidedHeight": .number(state.decidedHeight),
+      ]
+      decisions.append(state.json + ending)
+    }
+    return WebResponse(["decisions": .list(decisions)])
   }
 
   private func vote(_ call: Call) async throws -> WebResponse {
@@ -118,6 +150,18 @@ extension Desk {
       logger.error("governor's key not opened", metadata: ["reason": "\(error)"])
       throw Problem.noGovernor
     }
+  }
+}
+
+extension WireProposal {
+  fileprivate var json: JSON {
+    let votes = ballots.map { ballot -> JSON in
+      ["organisation": .text(ballot.organisation), "approve": .flag(ballot.approve)]
+    }
+    return [
+      "organisation": .text(organisation), "reason": .text(reason), "ballots": .list(votes),
+      "changes": .texts(changes.map(\.words.description)),
+    ]
   }
 }
 
