@@ -30,7 +30,7 @@ function demand(condition, reason) {
   if (!condition) throw new NotProven('otherAnswer', reason);
 }
 
-async function prove(encoded) {
+export async function prove(encoded) {
   demand(typeof encoded === 'string', 'the answer has no proof');
   const bytes = fromBase64(encoded);
   const { header, facts } = await chain.verifier.verify(bytes);
