@@ -1,21 +1,28 @@
 // Opens what is sealed in a record. Contents live in their dialog only, and go when it closes.
 
 import { call, desk, fromBase64, hasRole, pathOf, randomName, request } from './api.js';
+import { publicKey } from './Checker/sheet.js';
 import { download, h } from './dom.js';
 import { form, textControl } from './forms.js';
 import { kindNamed, linkTo, titleOf } from './kinds.js';
-import { badge, button, dialog, message, note, pairs, recorded } from './parts.js';
+import { layoutView, printLayout } from './layout.js';
+import {
+  badge, button, dialog, failure, message, note, pairs, recorded, section, table,
+} from './parts.js';
 import { isOriginal } from './Proofs/commitment.js';
 import { proven } from './Proofs/ledger.js';
 import { redraw } from './router.js';
+import { isPermitted, take } from './steps.js';
 import { NotProven } from './verifier/index.js';
 import { t, word } from './words.js';
 
 /** Idempotency keys of openings without an answer: asking again is the same reading. */
 const unanswered = new Map();
 
-async function contents({ kind, key }, reason) {
-  const path = `${pathOf(kind, key)}/open`;
+/** More columns than these do not fit the dialog. */
+const COLUMNS_MAX = 8;
+
+async function once(path, reason) {
   const intent = path + JSON.stringify(reason);
   if (!unanswered.has(intent)) unanswered.set(intent, randomName());
   const headers = { 'Idempotency-Key': unanswered.get(intent) };
@@ -26,14 +33,20 @@ async function contents({ kind, key }, reason) {
       t('稍后再打开，不另计次数。', 'Open it again later; that counts as the same reading.'));
   });
   unanswered.delete(intent);
+  return answer;
+}
+
+async function contents({ kind, key }, reason) {
+  const answer = await once(`${pathOf(kind, key)}/open`, reason);
   const record = await proven(kind, key, answer.proof);
-  return Promise.all(answer.files.map(async ({ content, blinding, ...file }) => {
+  const files = await Promise.all(answer.files.map(async ({ content, blinding, ...file }) => {
     const bytes = fromBase64(content);
     if (blinding && !await isOriginal(record, bytes, blinding)) {
       throw new NotProven('otherCommitment', 'the file is not the one that was recorded');
     }
     return { ...file, bytes, grade: blinding ? 'original' : 'reported' };
   }));
+  return { files, use: answer.use };
 }
 
 // As in contracts/records/Record.swift. What is public is sealed to nobody.
@@ -61,9 +74,10 @@ async function openDialog(record, given) {
     h('div.actions', consents?.askButton(record)));
   }
   async function open({ purpose }, say) {
-    say(badge('sent', t('正在登记查阅，等保管方交出钥匙', 'Logging the reading; waiting for the key')));
+    say(badge('sent', t('正在登记查阅，等保管方准许调阅', 'Logging the reading; waiting for the key')));
     const reason = { authorisation: consent?.key, purpose };
-    showFiles(record, reason, await contents(record, reason));
+    const { files, use } = await contents(record, reason);
+    await showFiles(record, { ...reason, use }, files);
     await redraw();
   }
   return dialog(title, consent && note(t('依据授权 ', 'Under authorisation '), linkTo(consent)),
@@ -73,24 +87,76 @@ async function openDialog(record, given) {
       t('打开', 'Open'), open));
 }
 
-function showFiles(record, reason, files) {
-  const name = titleOf(record).replace(' · ', '-');
+const originalWord = (type) => (['xml', 'pdf', 'ofd', 'json'].includes(type)
+  ? t('原件 ', 'Original ') + type.toUpperCase() : t('原件', 'Original'));
+
+/** The name of a record's files. */
+export const fileName = ({ kind, key }) =>
+  [kind.name, publicKey(key)].filter(Boolean).join('-');
+
+/** The layout of an opened record. `reading` names its use, so that this is no further one. */
+const layoutOf = ({ kind, key }, reading) => call('POST', `${pathOf(kind, key)}/preview`, reading);
+
+/**
+ * The ledger counts the prints of a record's keeper. Another member's print is a part of its logged
+ * reading. A print that cannot be recorded is not made.
+ */
+function printButton(record, layout) {
+  const { kind, value } = record;
+  const isCounted = isPermitted(kind, 'print') && value.head.owner === desk.member;
+  let isBusy = false;
+  async function act() {
+    if (isBusy) return;
+    isBusy = true;
+    try {
+      if (isCounted) await take(record, 'print', {}, () => {});
+      printLayout(layout);
+      if (isCounted) await redraw();
+    } finally {
+      isBusy = false;
+    }
+  }
+  return button(t(`打印${word(kind.name)}`, `Print the ${word(kind.name).toLowerCase()}`), act);
+}
+
+/**
+ * Opens a record, which is logged, and gives an element with its layout. It throws the refusal if
+ * the member has neither its own right nor a consent.
+ */
+export async function layoutPreview(record, purpose) {
+  const consent = hasOwnRight(record.value.head) ? null
+    : await kindNamed('authorisation')?.covering(record);
+  const layout = await once(`${pathOf(record.kind, record.key)}/preview`,
+    { authorisation: consent?.key, purpose });
+  const enlarge = () => dialog(titleOf(record), layoutView(layout)).classList.add('contents');
+  return h('div.preview', layoutView(layout), h('div.actions',
+    button(t('放大', 'Enlarge'), enlarge), printButton(record, layout),
+    badge('reported', t('由工作台排版', 'Set by the desk'))));
+}
+
+async function showFiles(record, reading, files) {
+  const name = fileName(record);
   const original = ({ type, bytes }) =>
-    button(t('原件 ', 'Original ') + type.toUpperCase(),
-      () => download(`${name}.${type}`, bytes));
-  const layout = (format) => button(t('版式 ', 'Layout ') + format.toUpperCase(), async () => {
-    const path = `${pathOf(record.kind, record.key)}/layout`;
-    const response = await request('POST', path, { ...reason, format });
-    download(`${name}.${format}`, await response.blob());
-    await redraw();
+    button(originalWord(type), () => download(`${name}.${type}`, bytes));
+  const saving = (text, route, fields, saved) => button(text, async () => {
+    const path = `${pathOf(record.kind, record.key)}/${route}`;
+    download(saved, await (await request('POST', path, { ...reading, ...fields })).blob());
   });
+  const layoutFile = (format) =>
+    saving(t('版式 ', 'Layout ') + format.toUpperCase(), 'layout', { format }, `${name}.${format}`);
+  // The files are open and the reading is logged, so a layout that fails hides nothing else.
+  const layout = record.kind.layout && await layoutOf(record, reading).catch((error) => error);
   const isChecked = files.length > 0 && files.every(({ grade }) => grade === 'original');
   dialog(titleOf(record), isChecked
     ? note(badge('original'), ' ', t('本浏览器核对过：文件与登记时的相同。下面的内容由工作台读出。',
       'This browser checked that the files are the recorded ones. The desk read the fields below.'))
     : note(badge('reported'), ' ', t('内容由工作台解密并核对，本浏览器没有核对。',
       'The desk decrypted and checked the contents; this browser did not.')),
-    h('div.actions', files.map(original), record.kind.layout && ['pdf', 'ofd'].map(layout)),
+    h('div.actions', layout?.pages && [printButton(record, layout), ['pdf', 'ofd'].map(layoutFile)],
+      files.map(original),
+      isChecked && saving(t('可比对原件的存证证明', 'Certificate with originals'), 'certificate', {},
+        `${name}-${t('存证证明', 'certificate')}.pdf`)),
+    layout && (layout.pages ? layoutView(layout) : failure(layout)),
     files.map(({ fields }) => tree(fields))).classList.add('contents');
 }
 
@@ -104,7 +170,7 @@ export function documentButton({ key, recipient }) {
     const text = ['json', 'xml'].includes(type) && recorded(new TextDecoder().decode(bytes));
     dialog(key, note(badge('reported'), ' ', t('内容由工作台解密并核对，本浏览器没有核对。',
       'The desk decrypted and checked the contents; this browser did not.')),
-    h('div.actions', button(t('原件 ', 'Original ') + type.toUpperCase(),
+    h('div.actions', button(originalWord(type),
       () => download(`${key.replaceAll(':', '-')}.${type}`, bytes))),
     tree(fields) || h('p', text)).classList.add('contents');
   }
@@ -112,9 +178,29 @@ export function documentButton({ key, recipient }) {
     form([textControl('purpose', word('purpose'))], t('打开', 'Open'), open)));
 }
 
+const isList = (value) => Array.isArray(value) && value.length > 0 && value.every(Array.isArray);
+const isFlat = (rows) => rows.flat().every(({ value }) => typeof value === 'string');
+
+/** Rows such as the items of an invoice, with a column for each field that any of them has. */
+function rowTable(rows) {
+  const fields = [...new Map(rows.flat().map((field) => [field.key, field])).values()];
+  if (!isFlat(rows) || fields.length > COLUMNS_MAX) return rows.map((row) => h('div', tree(row)));
+  const cells = rows.map((row) =>
+    fields.map(({ key }) => row.find((field) => field.key === key)?.value ?? ''));
+  const heads = fields.map(({ key, label }, index) => {
+    const isFigure = key === 'quantity' || cells.every((row) => /^(-?\d+\.\d+)?$/.test(row[index]));
+    return isFigure ? { right: word(key, label) } : word(key, label);
+  });
+  return table(heads, cells.map((row) => row.map((text) => recorded(text))));
+}
+
 function tree(value) {
   if (!Array.isArray(value)) return recorded(value);
-  if (!value.every((entry) => entry.key)) return value.map((entry) => h('div', tree(entry)));
-  return value.length > 0
-    && pairs(value.map((field) => [word(field.key, field.label), tree(field.value)]));
+  if (isList(value)) return rowTable(value);
+  const [lists, rest] = [true, false].map((wanted) =>
+    value.filter((field) => isList(field.value) === wanted));
+  return value.length > 0 && [
+    pairs(rest.map((field) => [word(field.key, field.label), tree(field.value)])),
+    lists.map((field) => section(word(field.key, field.label), null, tree(field.value))),
+  ];
 }

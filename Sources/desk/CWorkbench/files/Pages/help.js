@@ -1,8 +1,12 @@
 import { desk } from '../api.js';
 import { h } from '../dom.js';
-import { badge, heading, pairs, section } from '../parts.js';
+import { member } from '../kinds.js';
+import { badge, heading, pairs, recorded, section } from '../parts.js';
 import { chain } from '../Proofs/ledger.js';
 import { t } from '../words.js';
+
+// The router takes only addresses that begin with a slash, and these are none of its pages.
+const outside = (path, text) => h('p', h('a', { href: location.origin + path }, text));
 
 export const helpPage = () => h('div.prose',
   heading({ title: t('先证明，再显示。', 'Proven before it is drawn.') }),
@@ -23,6 +27,11 @@ export const helpPage = () => h('div.prose',
   section(t('证明不说明什么', 'What a proof does not say'), null, pairs([
     [t('是否属实', 'Truth'), t('它说明谁在何时登记了什么，不说明登记的事属实。',
       'It says who recorded what and when, not that they were right.')],
+    [t('经办的是谁', 'Who acted'), t(
+      '链证明的是岗位：哪个岗位的密钥签了字。当时坐在岗位上的是哪个人，由工作台担保，同一人不得两次经手也由工作台把关。'
+      + '要由链来把关，请各岗位分设工作台。',
+      'The chain proves posts: the key that signed. The desk vouches for persons, and refuses the '
+      + 'same person twice. For the chain to keep people apart, give each post a desk of its own.')],
     [t('是否齐全', 'Completeness'), t('搜索可能漏掉记录。只有个人和机构的清单能证明一条不缺。',
       'A search may miss records. Only lists of persons and institutions are proven complete.')],
     [t('工作台本身', 'The desk itself'), t(
@@ -31,7 +40,12 @@ export const helpPage = () => h('div.prose',
       + 'number come from the desk. To do without it, save the proof file and check it yourself.')],
   ])),
   section(t('自行核对', 'Check it yourself'), null, pairs([
+    [t('核验页', 'Checker'), [t('无须登录，任何人都能核验存证证明或证明文件：', 'Anybody can check a certificate '
+      + 'or a proof file, without a login: '), outside('/verify', t('打开核验页', 'open the checker'))]],
+    [t('不依赖工作台', 'Without the desk'), h('div.actions',
+      outside('/verify/yilian-verify.html', t('下载离线核验文件', 'Save the offline checker')),
+      outside('/verify/genesis.json', t('下载创世文件', 'Save the genesis file')))],
     [t('命令', 'Command'), h('code', 'yilian verify FILE --genesis genesis.json')],
-    [t('链', 'Chain'), [chain.genesis.name, ' ', h('code', chain.id)]],
-    [t('成员', 'Member'), desk.member],
+    [t('链', 'Chain'), [recorded(chain.genesis.name), ' ', h('code', chain.id)]],
+    [t('成员', 'Member'), member(desk.member)],
   ])));

@@ -1,12 +1,15 @@
 // The page of any record. Its kind may add a verdict, a figure and further sections.
 
-import { openButton } from '../contents.js';
-import { h } from '../dom.js';
+import { pathOf, request } from '../api.js';
+import { sheetText } from '../Checker/sheet.js';
+import { fileName, openButton } from '../contents.js';
+import { download, fill, h } from '../dom.js';
+import { qrCode } from '../Domains/qr.js';
 import { fourEyes } from '../eyes.js';
 import { factsOf, labelOf, member, rowsOf, shown, statusOf, titleOf } from '../kinds.js';
 import {
-  ageWarning, badge, columns, heading, link, message, note, pairs, payNothing, printButton,
-  proofBadge, proofButton, section, signedBy,
+  ageWarning, badge, button, columns, heading, link, message, note, pairs, payNothing,
+  printButton, proofBadge, proofButton, section, signedBy,
 } from '../parts.js';
 import { isOriginal } from '../Proofs/commitment.js';
 import { read } from '../Proofs/ledger.js';
@@ -33,7 +36,7 @@ export async function recordPage(kind, { key, state }) {
   ];
 }
 
-function path({ value: { head } }) {
+export function path({ value: { head } }) {
   const { chain, through } = head?.origin ?? {};
   if (!through) return null;
   const [origin, hub] = [chain, through].map((id) => id.slice(0, 8));
@@ -42,7 +45,7 @@ function path({ value: { head } }) {
 }
 
 // As in contracts/records/Record.swift.
-function lackedContents({ value: { head, status } }) {
+export function lackedContents({ value: { head, status } }) {
   const { sequence, contents = [] } = head?.origin ?? {};
   return !Number(sequence) && contents.length > 0 && status !== 'ANNULLED' && message('wait', t(
     `这是副本，有 ${contents.length} 份原件没有送到。请向来源链的保管方索取。`,
@@ -62,20 +65,39 @@ export const absence = (record) => [
   heading({
     above: word(record.kind.name), title: titleOf(record), tone: 'wait',
     answer: t('账本里没有这条记录。请核对号码。', 'No such record on the ledger. Check the number.'),
+    actions: record.kind.whenAbsent?.(record),
   }),
-  proofBadge(record.proof, t('证明不存在', 'Proven absent')),
+  proofBadge({ ...record.proof, name: fileName(record) }, t('证明不存在', 'Proven absent')),
 ];
 
-export const proofSection = ({ proof }) => section(
-  t('本页验证了什么', 'What this page checked'), proofBadge(proof),
-  pairs([
-    [t('本浏览器核对', 'Checked by this browser'), signedBy(proof)],
-    [t(`区块 ${proof.height}`, `Block ${proof.height}`), time(proof.timeMs)],
-  ]),
-  h('p.printed', h('small', t('区块摘要', 'Digest of the block')),
-    h('code', proof.digest)),
-  h('div.actions.apart', proofButton(proof, 'plain'),
-    link('/help/proof', t('证明说明什么', 'What a proof says'))));
+async function saveCertificate(record) {
+  const response = await request('GET', `${pathOf(record.kind, record.key)}/certificate`);
+  download(`${fileName(record)}-${t('存证证明', 'certificate')}.pdf`, await response.blob());
+}
+
+// Printing cannot wait for the desk, so the code is drawn before. A sheet without it is still true.
+function sheetCode(record) {
+  const place = h('span');
+  qrCode(sheetText(record)).then((code) => {
+    code.setAttribute('class', 'sheet-code');
+    fill(place, code);
+  }, () => {});
+  return place;
+}
+
+export function proofSection(record) {
+  const proof = { ...record.proof, name: fileName(record) };
+  return section(t('本页验证了什么', 'What this page checked'), proofBadge(proof),
+    pairs([
+      [t('本浏览器核对', 'Checked by this browser'), signedBy(proof)],
+      [t(`区块 ${proof.height}`, `Block ${proof.height}`), time(proof.timeMs)],
+    ]),
+    h('p.printed.digest', sheetCode(record), h('small', t('区块摘要', 'Digest of the block')),
+      h('code', proof.digest)),
+    h('div.actions.apart',
+      button(t('出具存证证明', 'Certificate'), () => saveCertificate(record), { look: 'plain' }),
+      proofButton(proof, 'plain'), link('/help/proof', t('证明说明什么', 'What a proof says'))));
+}
 
 export function factsSection({ kind, value }) {
   const isFurther = ({ name }) =>
@@ -83,7 +105,7 @@ export function factsSection({ kind, value }) {
   return section(t('登记内容', 'Facts'), null, pairs([
     ...rowsOf(factsOf(kind), value.facts ?? {}), ...rowsOf(fieldsOf(kind.value).filter(isFurther), value),
     value.head && [word('owner'), member(value.head.owner)],
-    ...(value.head?.readers ?? []).map((one) => [t('长期读者', 'Reader'), member(one.member)]),
+    ...(value.head?.readers ?? []).map((one) => [t('长期授权单位', 'Reader'), member(one.member)]),
   ]));
 }
 

@@ -1,0 +1,167 @@
+// The checker: takes files and scans, and answers about the last one. It calls no server.
+
+import { fill, h } from '../dom.js';
+import { attempt, button, chooseFiles, columns } from '../parts.js';
+import { prove } from '../Proofs/ledger.js';
+import { NotProven } from '../verifier/index.js';
+import { t } from '../words.js';
+import { FILE_BYTES_MAX, proofIn, toBase64 } from './attachments.js';
+import { chainSection, limitsSection, provenSections, recordsIn, sentence } from './report.js';
+import { readSheet } from './sheet.js';
+import * as verdicts from './verdicts.js';
+
+/** A genesis file, a proof and some originals. */
+const FILES_MAX = 16;
+const GRAVITY = ['bad', 'wait'];
+
+/** @param {Uint8Array} bytes */
+function isGenesis(bytes) {
+  try {
+    return Array.isArray(JSON.parse(new TextDecoder().decode(bytes)).validators);
+  } catch {
+    return false;
+  }
+}
+
+export class Panel {
+  /**
+   * @param {string} heading The element of the verdict: a page's own heading, or one in a dialog.
+   * @param {(genesis: string) => Promise<void>} [trust] Without it the chain cannot be changed.
+   */
+  constructor(heading, trust) {
+    this.heading = heading;
+    this.trust = trust;
+    /** @type {import('./verdicts.js').Checked | null} */
+    this.checked = null;
+    /** A scan that waits for its proof. @type {import('./sheet.js').Sheet | null} */
+    this.sheet = null;
+    /** A function, so that the language can change. @type {() => any} */
+    this.verdict = verdicts.invitation;
+    /** Answers come in the order of the questions. @type {Promise<unknown>} */
+    this.queue = Promise.resolve();
+    this.element = h('div.checker');
+  }
+
+  /** @param {() => unknown} work */
+  answer(work) {
+    this.queue = this.queue.then(() => attempt(async () => {
+      // The last answer must not pass for that about the next file.
+      fill(this.element, h('p.loading', t('正在核验…', 'Checking…')));
+      try {
+        await work();
+      } finally {
+        await this.draw();
+      }
+    }));
+    return this.queue;
+  }
+
+  /** @param {File[]} files */
+  take(files) {
+    return this.answer(async () => {
+      const read = await Promise.all(files.slice(0, FILES_MAX).map(async (file) => {
+        const bytes = new Uint8Array(file.size > FILE_BYTES_MAX ? [] : await file.arrayBuffer());
+        const found = proofIn(bytes, file.name);
+        const turn = found ? 1 : this.trust && isGenesis(bytes) ? 0 : 2;
+        return { name: file.name, bytes, found, turn };
+      }));
+      for (const { name, bytes, found, turn } of read.sort((a, b) => a.turn - b.turn)) {
+        if (found) await this.takeProof(found, name);
+        else if (turn === 0) await this.takeGenesis(bytes, name);
+        else this.takeOther(bytes, name);
+        // A later file's success must not hide a failure.
+        if (turn > 0 && GRAVITY.includes((await this.verdict()).tone)) break;
+      }
+    });
+  }
+
+  /** @param {Uint8Array} bytes @param {string} name */
+  async takeGenesis(bytes, name) {
+    this.checked = null;
+    try {
+      await this.trust?.(toBase64(bytes));
+      this.verdict = () => verdicts.newChain(name);
+    } catch (error) {
+      this.verdict = () => verdicts.badGenesis(name, /** @type {any} */ (error).remedy);
+    }
+  }
+
+  /** @param {import('./attachments.js').Found} found @param {string} name */
+  async takeProof({ bundle, blindings }, name) {
+    const { sheet } = this;
+    [this.checked, this.sheet, this.verdict] = [null, null, verdicts.invitation];
+    try {
+      const facts = await prove(toBase64(bundle));
+      const checked = { facts, records: recordsIn(facts), blindings };
+      this.checked = checked;
+      this.verdict = () =>
+        (sheet ? verdicts.ofSheet(sheet, checked) : sentence(facts, checked.records));
+    } catch (error) {
+      if (!(error instanceof NotProven)) throw error;
+      const { fault } = /** @type {any} */ (error);
+      this.verdict = () => verdicts.refused(name, fault);
+    }
+  }
+
+  /** @param {Uint8Array} bytes @param {string} name */
+  takeOther(bytes, name) {
+    const { checked } = this;
+    this.verdict = () =>
+      (checked ? verdicts.ofOriginal(checked, bytes, name) : verdicts.withoutProof(name));
+  }
+
+  /** @param {string} scanned */
+  scan(scanned) {
+    return this.answer(() => {
+      const [sheet, checked] = [readSheet(scanned), this.checked];
+      this.sheet = checked ? null : sheet;
+      this.verdict = () => (sheet ? verdicts.ofSheet(sheet, checked) : verdicts.noSheet(scanned));
+    });
+  }
+
+  entrance() {
+    const input = /** @type {HTMLInputElement} */ (h('input', {
+      name: 'sheet', autocomplete: 'off', 'aria-label': t('二维码的内容', 'Text of the QR code'),
+      placeholder: t('扫纸件上的二维码，或粘贴其内容', "Scan a sheet's QR code, or paste its text"),
+    }));
+    const onsubmit = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      if (input.value.trim()) this.scan(input.value);
+    };
+    const choose = () => chooseFiles(this.take.bind(this), { multiple: true });
+    const words = this.checked?.blindings.length
+      ? t('把原件也拖到这里，即可比对', 'Drop the original here too, to compare it')
+      : t('把存证证明（PDF）或证明文件拖到这里', 'Drop a certificate (PDF) or a proof file here');
+    return h(`div.drop.${this.checked ? 'again' : ''}`, h('p', words),
+      button(t('选择文件', 'Choose a file'), choose, { look: this.checked ? '' : 'main' }),
+      h('form', { onsubmit }, input, h('button', t('核对', 'Check'))));
+  }
+
+  async draw() {
+    const { tone, title, answer } = await this.verdict();
+    const { checked } = this;
+    const proof = checked?.facts[0].proof;
+    const verdict = h(`div.verdict.${tone}`, { tabindex: -1 },
+      h(this.heading, title), h('p.answer', answer));
+    fill(this.element, verdict, columns(
+      [this.entrance(), checked && provenSections(checked.facts, checked.records)],
+      [chainSection(proof), limitsSection()]));
+    // A screen reader says the verdict, and a scanner's next keys find the field by `listen`.
+    if (this.verdict !== verdicts.invitation) verdict.focus();
+  }
+
+  /** Takes the drops on an element, and sends its keys to the field. @param {any} target */
+  listen(target) {
+    target.addEventListener('dragover', (/** @type {Event} */ event) => event.preventDefault());
+    target.addEventListener('drop', (/** @type {DragEvent} */ event) => {
+      const files = Array.from(event.dataTransfer?.files ?? []);
+      event.preventDefault();
+      if (files.length > 0) this.take(files);
+    });
+    target.addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => {
+      const isTyped = /^(Key|Digit)/.test(event.code) && !event.altKey
+        && (event.code === 'KeyV' || !(event.ctrlKey || event.metaKey));
+      if (isTyped) this.element.querySelector('input')?.focus();
+    });
+  }
+}

@@ -1,0 +1,113 @@
+// Says what a checked proof shows, and what it does not.
+
+import { desk } from '../api.js';
+import { h, joined } from '../dom.js';
+import { factsOf, member, rowsOf, statusOf } from '../kinds.js';
+import { badge, note, pairs, recorded, section, signedBy, table } from '../parts.js';
+import { chain } from '../Proofs/ledger.js';
+import { decode } from '../Proofs/schemas.js';
+import { counted, happened, t, time, word } from '../words.js';
+import { publicKey } from './sheet.js';
+
+/** The proof of a list may have a thousand records, and a trail many more events. */
+const RECORDS_MAX = 20;
+const EVENTS_MAX = 200;
+
+/** @param {string} namespace */
+export const kindOf = (namespace) =>
+  /** @type {any} */ (desk).kinds.find((/** @type {any} */ kind) => kind.namespace === namespace);
+
+/** The records among proven facts. An absent one has no value. @param {any[]} facts */
+export const recordsIn = (facts) => facts.filter(({ namespace }) => kindOf(namespace))
+  .map(({ namespace, key, value, events = [], complete, proof }) => {
+    const kind = kindOf(namespace);
+    return { kind, key, events, complete, proof, value: value ? decode(kind.value, value) : null };
+  });
+
+/** @param {{ kind: any, key: string }} record */
+export const nameOf = ({ kind, key }) => [word(kind.name), ' ', recorded(publicKey(key))];
+
+/** @param {any} record */
+function trailWords({ events: { length }, complete }) {
+  if (length === 0) return t('不含轨迹', 'its history is not in this proof');
+  return complete ? t(`${length} 条轨迹完整`, `its history of ${counted(length, 'event')} is complete`)
+    : t(`只含最近 ${length} 条轨迹`, `only its latest ${counted(length, 'event')} are in this proof`);
+}
+
+/** @param {any[]} facts @param {any[]} records */
+export function sentence(facts, records) {
+  const [{ proof }] = facts;
+  const asOf = t(`截至 ${time(proof.timeMs)}，${signedBy(proof)}。`,
+    `As of ${time(proof.timeMs)}; ${signedBy(proof)}.`);
+  const [record] = records;
+  if (records.length !== 1) {
+    const title = t(`证明有效，含 ${records.length} 条记录。`,
+      `The proof is valid, and has ${counted(records.length, 'record')}.`);
+    return { tone: '', title, answer: asOf };
+  }
+  if (!record.value) {
+    const title = t('已证明：当时账本里没有这条记录。', 'Proven: the ledger had no such record then.');
+    return { tone: 'wait', title, answer: [nameOf(record), t('。', '. '), asOf] };
+  }
+  return {
+    tone: 'ok',
+    title: t(`记录确在账本中，${trailWords(record)}。`, `The record is on the ledger; ${trailWords(record)}.`),
+    answer: [nameOf(record), t('，', ', '), h('strong', statusOf(record)), t('。', '. '), asOf],
+  };
+}
+
+/** @param {any} record */
+function recordSections(record) {
+  const { kind, value, events } = record;
+  if (!value) return section(nameOf(record), badge('proven', t('证明不存在', 'Proven absent')));
+  const rows = events.slice(-EVENTS_MAX).reverse().map((/** @type {any} */ event) => [
+    happened(event.operation, kind), time(Number(event.timeMs)), member(event.actor),
+  ]);
+  return [
+    section(nameOf(record), badge('proven', undefined), pairs([
+      [word('status'), statusOf(record)], ...rowsOf(factsOf(kind), value.facts ?? {}),
+      value.head && [word('owner'), member(value.head.owner)],
+      value.head?.origin && [t('来源', 'Origin'), t('他链记录的副本', 'A copy from another chain')],
+    ])),
+    rows.length > 0 && section(t('轨迹', 'History'), badge('proven', undefined),
+      table([t('事件', 'Event'), t('时间', 'Time'), t('办理单位', 'By')], rows),
+      rows.length < events.length
+        && note(t(`只显示最近 ${rows.length} 条。`, `Only the latest ${rows.length} are shown.`))),
+  ];
+}
+
+/** @param {any[]} facts @param {any[]} records */
+export function provenSections(facts, records) {
+  const shown = records.slice(0, RECORDS_MAX);
+  const rest = facts.length - shown.length;
+  return [
+    shown.map(recordSections),
+    rest > 0 && note(t(`另有 ${rest} 项也已证明，本页不显示。`,
+      `Also proven, and not shown here: ${counted(rest, 'item')}.`)),
+  ];
+}
+
+/** In groups of four, for comparing by eye. */
+const fingerprint = () => h('code.fingerprint', chain.id.replace(/.{4}(?!$)/g, '$& '));
+
+/** @param {any} [proof] */
+export const chainSection = (proof) => section(t('依据哪条链', 'The chain'), null,
+  pairs([
+    [t('名称', 'Name'), recorded(/** @type {any} */ (chain).genesis.name)],
+    [t('指纹', 'Fingerprint'), fingerprint()],
+    proof && [t('区块', 'Block'), String(proof.height)],
+    proof && [signedBy(proof), joined(proof.signers.map(recorded), t('、', ', '))],
+  ]),
+  note(t('请把指纹与主管部门公布的比对。名称谁都可以起，指纹不同就是另一条链。',
+    'Compare the fingerprint with the published one. Anybody can give a chain this name.')));
+
+export const limitsSection = () => section(t('证明不说明什么', 'What is not proven'), null,
+  h('ul.limits', [
+    t('登记的事属实。证明只说明谁在何时登记了什么。',
+      'That the facts are true. A proof says who recorded what, and when.'),
+    t('之后没有变化。记录可能已被报销、更正或作废。',
+      'That nothing changed since. The record may have been paid, corrected or annulled.'),
+    t('经办的是哪一个人。链只证明单位和岗位。', 'Which person acted. The chain proves units and posts.'),
+    t('纸件或 PDF 页面上的文字。请以本页显示的为准。',
+      'The words on a sheet or on the pages of a PDF file. Only this page counts.'),
+  ].map((text) => h('li', text))));

@@ -1,0 +1,97 @@
+// The answer to each thing that can be dropped or scanned, as `{ tone, title, answer }`.
+
+import { h } from '../dom.js';
+import { recorded } from '../parts.js';
+import { isOriginal } from '../Proofs/commitment.js';
+import { chain } from '../Proofs/ledger.js';
+import { t } from '../words.js';
+import { kindOf, nameOf } from './report.js';
+import { publicKey } from './sheet.js';
+
+/** @typedef {{ tone: string, title: string, answer: any }} Verdict */
+/** @typedef {{ facts: any[], records: any[], blindings: string[] }} Checked */
+
+/** @param {string} tone @param {string} title @param {any[]} answer @returns {Verdict} */
+const verdict = (tone, title, ...answer) => ({ tone, title, answer });
+/** @param {string} name */
+const named = (name) => [recorded(name), t('：', ': ')];
+
+export const invitation = () => verdict('', t('这份证明是真的吗？', 'Is this proof genuine?'),
+  t('核验在您的浏览器里完成，文件不会上传。', 'Your browser does the checking; nothing is uploaded.'));
+
+/** @param {string} name @param {string} fault */
+export const refused = (name, fault) => verdict('bad',
+  t('没有通过核验。不要采信。', 'It does not verify. Do not rely on it.'), named(name),
+  fault === 'otherChain'
+    ? t('证明不属于下面这条链：它出自另一条链，或被改过。', 'The proof is not of the chain below, or was altered.')
+    : t('证明被改过或已损坏。请向出具单位重新索取。', 'The proof was altered or damaged. Ask for it again.'),
+  ' ', h('code', fault));
+
+/** @param {string} name */
+export const withoutProof = (name) => verdict('wait',
+  t('文件里没有证明，什么也没有核验。', 'The file has no proof; nothing was checked.'), named(name),
+  t('请用出具时的存证证明或证明文件。扫描件、照片和另存过的 PDF 不含可读的证明。',
+    'Use the certificate or proof file as it was issued: not a scan, a picture or a saved copy.'));
+
+/** @param {string} name */
+export const newChain = (name) => verdict('wait',
+  t('已换用您给的创世文件。请先比对指纹。', 'Your genesis file counts now. Compare its fingerprint.'),
+  named(name), t('创世文件不要向出示证明的人索取。', 'Never take it from the one who shows you the proof.'));
+
+/** @param {string} name @param {string} [remedy] */
+export const badGenesis = (name, remedy) => verdict('bad',
+  t('这份创世文件不能用，仍用原来的链。', 'This genesis file is unusable; the chain stays.'),
+  named(name), remedy ?? t('请向主管部门重新索取。', 'Ask the authority for it again.'));
+
+/** @param {Checked} checked @param {Uint8Array} bytes @param {string} name */
+export async function ofOriginal({ records, blindings }, bytes, name) {
+  if (blindings.length === 0) {
+    return verdict('wait', t('这个文件没有比对。', 'This file was not compared.'), named(name),
+      t('它不含证明；上一份证明也不能比对原件。请向出具单位索取“可比对原件的存证证明”。',
+        'It has no proof, and the last proof cannot compare originals. '
+        + 'Ask its issuer for a “certificate with originals”.'));
+  }
+  const [record] = records.filter(({ value }) => value);
+  for (const blinding of record ? blindings : []) {
+    if (!await isOriginal(record, bytes, blinding)) continue;
+    return verdict('ok', t('文件与登记时的原件逐字节相同。', 'The file is byte for byte the recorded one.'),
+      named(name), nameOf(record), t(' 的原件。', '.'));
+  }
+  return verdict('bad', t('文件不是这条记录的原件。不要采信。', "The file is not this record's original."),
+    named(name), t('它被改过、另存过，或属于另一条记录。', 'It was altered, saved anew, or is of another record.'));
+}
+
+/** @param {string} scanned */
+export const noSheet = (scanned) => verdict('wait',
+  t('这不是存证证明的二维码，什么也没有核验。', 'This is no code of a certificate; nothing was checked.'),
+  /^\s*CZ-EI/i.test(scanned)
+    ? t('这是票据自己的二维码，不含证明。请向保管单位索取存证证明。',
+      "It is an invoice's own code, which has no proof. Ask its keeper for a certificate.")
+    : t('请扫存证证明或打印页上的二维码。', 'Scan the code on a certificate or a printed page.'));
+
+/** @param {import('./sheet.js').Sheet} sheet @param {Checked | null} checked */
+export function ofSheet(sheet, checked) {
+  const kind = kindOf(sheet.namespace);
+  const claim = [t('二维码自称：', 'The code claims: '), kind && [nameOf({ ...sheet, kind }), t('，', ', ')],
+    t(`区块 ${sheet.height}。`, `block ${sheet.height}. `)];
+  if (!chain.id.startsWith(sheet.chain)) {
+    return verdict('bad', t('纸件写的不是下面这条链。', 'The sheet names another chain than the one below.'), claim);
+  }
+  if (!checked) {
+    return verdict('wait', t('只凭二维码，什么也不能证明。', 'A QR code alone proves nothing.'), claim,
+      t('二维码装不下证明，谁都能印。请向出具单位索取 PDF 或证明文件，拖到这里比对。',
+        'No proof fits into it, and anybody can print one. Ask the issuer for the PDF or proof file, '
+        + 'and drop it here.'));
+  }
+  const { height, digest } = checked.facts[0].proof;
+  const record = checked.records.find((one) =>
+    one.value && one.kind === kind && publicKey(one.key) === sheet.key);
+  if (!record || (height === sheet.height && digest !== sheet.digest)) {
+    return verdict('bad', t('纸件与这份证明不符。', 'The sheet does not belong to this proof.'), claim);
+  }
+  const compare = t('纸上的文字请与下面的内容逐项比对。', 'Compare its words with the facts below.');
+  return height === sheet.height
+    ? verdict('ok', t('纸件的二维码与这份证明相符。', "The sheet's code names this proof."), compare)
+    : verdict('wait', t('是同一条记录，但纸件出自另一时间。', 'The same record, but the sheet is of another time.'),
+      claim, compare);
+}
