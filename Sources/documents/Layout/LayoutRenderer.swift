@@ -45,6 +45,27 @@ public struct LayoutRenderer: Sendable {
     _ originals: [[UInt8]], kind: String, key: String, status: String,
     published: (name: String, json: [UInt8])?, as format: Format
   ) throws(RenderingFault) -> [UInt8] {
+    let (drawing, font, files) = try draw(
+      originals, kind: kind, key: key, status: status, published: published)
+    let subset = try font.subset(drawing.scalars)
+    return switch format {
+    case .pdf: PDFWriter.file(drawing, font: subset, originals: files)
+    case .ofd: try OFDWriter.file(drawing, font: subset, originals: files)
+    }
+  }
+
+  /// The pages that `render` writes with the same arguments. It blocks its thread.
+  package func preview(
+    _ originals: [[UInt8]], kind: String, key: String, status: String,
+    published: (name: String, json: [UInt8])?
+  ) throws(RenderingFault) -> Preview {
+    Preview(try draw(originals, kind: kind, key: key, status: status, published: published).drawing)
+  }
+
+  private func draw(
+    _ originals: [[UInt8]], kind: String, key: String, status: String,
+    published: (name: String, json: [UInt8])?
+  ) throws(RenderingFault) -> (drawing: Drawing, font: Typeface, files: [NamedFile]) {
     guard let form = PrintedForm(rawValue: kind) else { throw .unknownKind(kind) }
     guard originals.count <= RenderingLimits.originals,
       originals.reduce(0, { $0 + $1.count }) <= RenderingLimits.originalBytes
@@ -60,11 +81,6 @@ public struct LayoutRenderer: Sendable {
       .with("originals", .list(listed))
 
     let font = try Typeface(path: style.font)
-    let drawing = try Typesetter.draw(data, in: style, font: font)
-    let subset = try font.subset(drawing.scalars)
-    return switch format {
-    case .pdf: PDFWriter.file(drawing, font: subset, originals: files)
-    case .ofd: try OFDWriter.file(drawing, font: subset, originals: files)
-    }
+    return (try Typesetter.draw(data, in: style, font: font), font, files)
   }
 }

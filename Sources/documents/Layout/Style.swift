@@ -60,6 +60,6 @@ struct Style {
   /// The colour of fixed words and lines; values are black.
   var colour = Colour.black
   var blocks: [Block] = []
-  /// Words in place of a record's footer. Only reports have them: no style file can (Y4).
+  /// Words in place of a record's footer. Only reports and certificates have them (Y4).
   var footer: String?
 }

@@ -10,9 +10,12 @@ internal import Workflows
 
 // What is sealed in records. Each opening is an event in the record's trail, so these are POST.
 extension Kind {
+  /// The fields that say why a record is opened.
+  static let ground: JSON = ["purpose": .string, "authorisation": .string]
+
   var contentRoutes: [Route] {
-    guard assets.hasContents || assets.isPublic else { return [] }
-    let ground: JSON = ["purpose": .string, "authorisation": .string]
+    guard assets.hasContents || assets.isPublic else { return certificateRoutes }
+    let ground = Self.ground
     let file = JSON.shape(Desk.openedFileFields)
     let open = Route(
       method: "POST", path: "/v1/\(name)/{key}/open", name: "\(name)Open",
@@ -24,11 +27,24 @@ extension Kind {
     let layout = Route(
       method: "POST", path: "/v1/\(name)/{key}/layout", name: "\(name)Layout",
       summary: "Opens the record, and answers with a layout file that has its originals inside.",
-      roles: .only(.opener), body: .fields(ground + ["format": .choice(Desk.formats)]), once: .use
+      roles: .only(.opener),
+      body: .fields(ground + ["format": .choice(Desk.formats), "use": .string]), once: .use
     ) { desk, call in
       try await desk.readers.use(by: call.user) { try await desk.layout(self, call) }
     }
-    return hasLayout ? [open, layout] : [open]
+    let shape: JSON = [
+      "sort": .string, "text": .string, "colour": .string, "boxes": .array(.array(.whole)),
+    ]
+    let preview = Route(
+      method: "POST", path: "/v1/\(name)/{key}/preview", name: "\(name)Preview",
+      summary: "Opens the record, and answers with the pages of its layout, in micrometres.",
+      roles: .only(.opener), body: .fields(ground + ["use": .string]),
+      answer: .shape(["width": .whole, "height": .whole, "pages": .array(.array(.shape(shape)))]),
+      once: .use
+    ) { desk, call in
+      try await desk.readers.use(by: call.user) { try await desk.preview(self, call) }
+    }
+    return (hasLayout ? [open, layout, preview] : [open]) + certificateRoutes
   }
 }
 
@@ -80,20 +96,51 @@ extension Desk {
     guard let format = name.text.flatMap(LayoutRenderer.Format.init) else {
       throw Problem.invalid("format", name, oneOf: Self.formats)
     }
-    let asset = kind.asset(call.key)
-    let use = try await use(of: asset, call)
-    let source = try await session.layoutSource(of: asset, under: use)
-    do {
-      let file = try await blocking { [renderer] in
-        try renderer.render(
-          source.files, kind: kind.name, key: call.key, status: source.status,
-          published: source.style, as: format)
-      }
-      return WebResponse(contentType: "application/\(format)", file)
-    } catch let fault as RenderingFault {
-      throw Problem(
-        "desk.no_layout", status: 422, field: "key", value: call.key, remedy: "\(fault)")
+    let file = try await rendering(kind, call) { [renderer] source in
+      try renderer.render(
+        source.files, kind: kind.name, key: call.key, status: source.status,
+        published: source.style, as: format)
     }
+    return WebResponse(contentType: "application/\(format)", file)
+  }
+
+  fileprivate func preview(_ kind: Kind, _ call: Call) async throws -> WebResponse {
+    try await rendering(kind, call) { [renderer] source in
+      let preview = try renderer.preview(
+        source.files, kind: kind.name, key: call.key, status: source.status, published: source.style
+      )
+      return WebResponse([
+        "width": .number(preview.width), "height": .number(preview.height),
+        "pages": .list(preview.pages.map { .list($0.map(\.json)) }),
+      ])
+    }
+  }
+
+  private func rendering<Value: Sendable>(
+    _ kind: Kind, _ call: Call, _ render: @escaping @Sendable (LayoutSource) throws -> Value
+  ) async throws -> Value {
+    let asset = kind.asset(call.key)
+    let source = try await session.layoutSource(of: asset, under: continuedUse(of: asset, call))
+    do {
+      return try await blocking { try render(source) }
+    } catch let fault as RenderingFault {
+      throw Problem(noLayoutOf: call.key, fault)
+    }
+  }
+}
+
+extension Problem {
+  init(noLayoutOf key: String, _ fault: RenderingFault) {
+    self.init("desk.no_layout", status: 422, field: "key", value: key, remedy: "\(fault)")
+  }
+}
+
+extension Preview.Shape {
+  fileprivate var json: JSON {
+    [
+      "sort": .text(sort), "text": .text(text), "colour": .text(colour),
+      "boxes": .list(boxes.map { .list($0.map { .number($0) }) }),
+    ]
   }
 }
 

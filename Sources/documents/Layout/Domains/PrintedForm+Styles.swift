@@ -19,25 +19,34 @@ extension PrintedForm {
           "width": 11},
         {"text": "\n票据号码：{number}\n校验码：{checkCode}\n开票日期：{date}", "width": 4},
         {"text": "{qr}", "qr": 16.5, "width": 2, "align": "right"}]},
-      {"each": "items", "across": 2, "frame": "box", "height": 46, "cells": [
-        {"head": "项目名称", "text": "{name}", "width": 7},
-        {"head": "金额（元）", "text": "{amount}", "width": 4, "align": "right"}, {}]},
+      {"each": "items", "across": 2, "frame": "box", "height": 38, "cells": [
+        {"head": "项目名称", "text": "{name}", "width": 11},
+        {"head": "数量/单位", "text": "{quantity}", "width": 6, "align": "right"},
+        {"head": "金额（元）", "text": "{amount}", "width": 7, "align": "right"}, {}]},
       {"frame": "box", "cells": [
         {"text": "金额合计（大写）{totalInCapitals}", "width": 2}, {"text": "（小写）{total}"}]},
       {"frame": "box", "cells": [
-        {"text": "其\n他\n信\n息", "width": 1.3, "align": "centre"},
-        {"width": 12, "text": "医疗类别：{medicalType}\n性别：{gender}\n\#
+        {"text": "\n其\n他\n信\n息", "width": 1.3, "align": "centre"},
+        {"width": 12, "text": "业务流水号：{businessNumber}\n医疗机构类型：{institutionType}\n\#
+    医保类型：{insuranceType}\n医保编号：{insuranceNumber}\n\#
     医保结算号：{payment.settlement}\n结算日期：{payment.settlementDate}"},
-        {"width": 8, "text": "医保统筹基金支付：{payment.pooled}\n其他支付：{payment.other}\n\#
+        {"width": 8, "text": "门诊号：{patientNumber}\n医疗类别：{medicalType}\n\#
+    医保统筹基金支付：{payment.pooled}\n其他支付：{payment.other}\n\#
     个人账户支付：{payment.account}\n个人现金支付：{payment.cash}"},
-        {"width": 6, "text": "个人自付：{payment.selfPaid}\n个人自费：{payment.selfFunded}"}]},
+        {"width": 6, "text": "就诊日期：{medicalDate}\n性别：{gender}\n\#
+    个人自付：{payment.selfPaid}\n个人自费：{payment.selfFunded}"}]},
+      {"when": "stayNumber", "frame": "box", "cells": [
+        {"text": "住院号：{stayNumber}  病历号：{caseNumber}  住院科别：{department}", "width": 2},
+        {"text": "住院时间：{admitted}—{discharged}"}]},
       {"each": "payment.furtherFunds", "across": 3, "frame": "box", "cells": [
         {"text": "{name}：{amount}"}]},
       {"when": "payment.unexplained", "frame": "box", "cells": [
         {"text": "未说明支付方式的金额：{payment.unexplained}"}]},
       {"when": "reverses", "frame": "box", "cells": [
         {"text": "红票，冲销原票据：{reverses}", "colour": "C01818"}]},
-      {"cells": [{"text": "收款单位：{issuerName}", "width": 2}, {"text": "单位代码：{issuerCode}"}]},
+      {"cells": [
+        {"text": "收款单位：{issuerName}\n单位代码：{issuerCode}", "width": 3},
+        {"text": "复核人：{checker}"}, {"text": "收款人：{payee}"}]},
       {"when": "breakdown", "startsPage": true, "cells": [
         {"text": "医疗收费明细（电子）", "size": 5.6, "align": "centre"}]},
       {"when": "breakdown", "cells": [

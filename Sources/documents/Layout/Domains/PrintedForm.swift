@@ -34,7 +34,18 @@ enum PrintedForm: String {
       "gender": invoice.gender, "medicalType": invoice.medicalType,
       "payerMasked": masked(invoice.payer),
     ])
-    let outline = Outline(further.entries + invoice.outline.entries)
+    let particulars = InvoiceParticulars(try? parser.trace(file))
+    var outline = Outline(further.entries + invoice.outline.entries + particulars.outline.entries)
+    // Many provinces use the identity number as the number of the insurance.
+    if let number = outline["insuranceNumber"]?.words,
+      number == invoice.payer.identifier || number.wholeMatch(of: #/[0-9]{17}[0-9Xx]/#) != nil
+    {
+      outline = outline.with("insuranceNumber", .text(masked(number)))
+    }
+    if case .list(let items) = outline["items"] {
+      let counted = zip(items, particulars.quantities(of: invoice))
+      outline = outline.with("items", .list(counted.map { $0.with("quantity", .text($1)) }))
+    }
     guard case .list(let lines) = outline["breakdown"] else { return outline }
     // Forms write prices like amounts, with at least two decimals.
     let priced = zip(lines, invoice.auxiliaryItems).map {
@@ -45,9 +56,11 @@ enum PrintedForm: String {
 
   /// Printed invoices hide the birthday in a person's identity number.
   private static func masked(_ payer: Invoice.Payer) -> String? {
-    guard payer.type == .person, let number = payer.identifier, number.count >= 15 else {
-      return payer.identifier
-    }
+    payer.type == .person ? payer.identifier.map { masked($0) } : payer.identifier
+  }
+
+  private static func masked(_ number: String) -> String {
+    guard number.count >= 15 else { return number }
     let stars = String(repeating: "*", count: number.count - 10)
     return "\(number.prefix(6))\(stars)\(number.suffix(4))"
   }

@@ -1,0 +1,110 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Foundation
+internal import HTTPServer
+internal import Layout
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import NetworkLayout
+internal import Wire
+internal import Workflows
+
+// A record's certificate (存证证明). Its proof is the one that the trail's route gives the operator.
+extension Kind {
+  var certificateRoutes: [Route] {
+    let path = "/v1/\(name)/{key}/certificate"
+    let plain = Route(
+      method: "GET", path: path, name: "\(name)Certificate",
+      summary: "The record's facts and trail as PDF, with their proof attached."
+    ) { try await $0.certificate(self, $1, blindings: []) }
+    let opening = Route(
+      method: "POST", path: path, name: "\(name)CertificateOfOriginals",
+      summary:
+        "Opens the record, and answers with a certificate that its originals are compared by.",
+      roles: .only(.opener), body: .fields(Self.ground + ["use": .string]), once: .use
+    ) { desk, call in
+      let blindings = try await desk.readers.use(by: call.user) {
+        try await desk.blindings(of: asset(call.key), call)
+      }
+      return try await desk.certificate(self, call, blindings: blindings)
+    }
+    return assets.hasContents && !assets.isPublic ? [plain, opening] : [plain]
+  }
+}
+
+extension Desk {
+  /// As in the answer about a trail.
+  private static let certifiedEventsMax = 16_384
+
+  fileprivate func blindings(of asset: AssetID, _ call: Call) async throws -> [String] {
+    let use = try await continuedUse(of: asset, call)
+    let opened = try await ledger.contents(of: asset, under: use, by: identity, timeMs: nowMs())
+    return opened.files.compactMap { $0.blinding?.hex }
+  }
+
+  fileprivate func certificate(
+    _ kind: Kind, _ call: Call, blindings: [String]
+  ) async throws -> WebResponse {
+    let answer = try await ledger.trail(of: kind.asset(call.key), most: Self.certifiedEventsMax)
+    guard let trail = answer.fact else { throw Problem.absent(call.key) }
+    let mayWithhold = trail.events.contains(where: \.isAccess) && !call.user.provesWritesByTrails
+    let withholds = mayWithhold ? try await !showsPurposes(to: call.user) : false
+    let bundle = withholds ? answer.bundle.withoutTrails : answer.bundle
+    let bytes = proof(bundle, for: call).text.flatMap { Data(base64Encoded: $0) } ?? Data()
+    let events = withholds ? [] : trail.events
+    let units = try await unitNames()
+    let form = try ExportForm(query: ["format": "xlsx", "lang": "zh", "amounts": "yuan"])
+    // A person's tag is never printed.
+    let key = call.key.prefixMatch(of: #/[0-9a-f]{64}/#) == nil ? call.key : ""
+    let (header, chain) = (answer.header, ledger.genesis.chainID.hex)
+    // As in the workbench's Checker/sheet.js.
+    let code = [
+      "YILIAN-PROOF-1", String(chain.prefix(16)), "\(header.height)", header.hash.hex,
+      kind.assets.namespace, key,
+    ]
+    let facts = kind.worksheet(of: [kind.row(trail.current)], in: form)
+    let block = block(header, of: bundle)
+    let issuer = units[identity.member] ?? identity.member
+    do {
+      let file = try await blocking {
+        let worded = events.map { event -> ProofCertificate.Event in
+          let operation = Glossary.chinese(event.operation, of: kind.name)
+          return (event.timeMs, operation, units[event.actor] ?? event.actor, event.height)
+        }
+        return try ProofCertificate(
+          of: (Glossary.chinese(kind.name), key), facts: facts,
+          trail: (worded, events.first?.sequence == 0), in: block, issuer: issuer,
+          code: code.joined(separator: ",")
+        ).pdf(proof: Array(bytes), blindings: blindings)
+      }
+      var response = WebResponse(contentType: "application/pdf", file)
+      let name = [kind.name, key].filter { !$0.isEmpty }.joined(separator: "-")
+        .map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
+      response.headers["content-disposition"] = "attachment; filename=\"\(String(name)).pdf\""
+      return response
+    } catch let fault as RenderingFault {
+      throw Problem(noLayoutOf: call.key, fault)
+    }
+  }
+
+  private func block(_ header: BlockHeader, of bundle: WireProofBundle) -> ProofCertificate.Block {
+    let genesis = ledger.genesis
+    let validators = bundle.epochs.last?.validators.count ?? genesis.validators.validators.count
+    return ProofCertificate.Block(
+      chain: (genesis.name, genesis.chainID.hex), height: header.height, digest: header.hash.hex,
+      timeMs: header.timeMs, signed: (bundle.header.finalization.signers.count, validators))
+  }
+
+  /// The name of each member's organisation.
+  private func unitNames() async throws -> [String: String] {
+    let roster = try await ledger.roster()
+    let organisations = try await ledger.messages(
+      WireOrganisationRecord.self,
+      of: (roster.active + roster.suspended).map { Registry.organisation($0) })
+    let names = organisations.compactMap(\.self).flatMap { unit in
+      unit.members.map { ($0, unit.name) }
+    }
+    return Dictionary(names) { first, _ in first }
+  }
+}

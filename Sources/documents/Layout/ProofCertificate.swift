@@ -1,0 +1,133 @@
+internal import Documents
+
+/// A record's certificate (存证证明): what a proof says as A4 pages, with the proof attached.
+/// - Source: docs/spec/33-layout-files.md, rule Y14.
+package struct ProofCertificate: Sendable {
+  /// The header that the validators signed, and its chain.
+  package struct Block: Sendable {
+    let chain: (name: String, id: String)
+    let height: UInt64
+    let digest: String
+    let timeMs: UInt64
+    let signed: (votes: Int, validators: Int)
+
+    package init(
+      chain: (name: String, id: String), height: UInt64, digest: String, timeMs: UInt64,
+      signed: (votes: Int, validators: Int)
+    ) {
+      (self.chain, self.height, self.digest) = (chain, height, digest)
+      (self.timeMs, self.signed) = (timeMs, signed)
+    }
+  }
+
+  /// An event of the trail, in words.
+  package typealias Event = (timeMs: UInt64, operation: String, actor: String, height: UInt64)
+
+  /// The proof has all events; the pages need not.
+  private static let eventsMax = 200
+  /// The ledger's days are Beijing's.
+  private static let zoneMs: Int64 = 8 * 3_600_000
+
+  private let record: (kind: String, key: String)
+  private let facts: Worksheet
+  private let trail: (events: [Event], isComplete: Bool)
+  private let block: Block
+  private let issuer: String
+  private let code: String
+
+  /// - Parameters:
+  ///   - facts: One row, under the names of its values. The first is the key, and is left out.
+  ///   - trail: The events in the proof, the oldest first; none if it has only the value.
+  ///   - code: The text of the QR code.
+  package init(
+    of record: (kind: String, key: String), facts: Worksheet,
+    trail: (events: [Event], isComplete: Bool), in block: Block, issuer: String, code: String
+  ) {
+    (self.record, self.facts, self.trail) = (record, facts, trail)
+    (self.block, self.issuer, self.code) = (block, issuer, code)
+  }
+
+  /// The pages in PDF. It blocks its thread.
+  /// - Parameter blindings: In hex. With them a file can be compared with the record's commitments.
+  package func pdf(proof: [UInt8], blindings: [String]) throws(RenderingFault) -> [UInt8] {
+    var style = try StyleReader.style(of: "certificate", in: nil, builtIn: Self.style)
+    style.footer = "本件未加盖印章。纸面文字不是证明；证明是本文件的附件，请以核验页显示的内容为准。"
+    var files = [NamedFile(name: "proof.bundle", bytes: proof)]
+    if !blindings.isEmpty {
+      let lines = blindings.joined(separator: "\n")
+      files.append(NamedFile(name: "blindings.txt", bytes: Array(lines.utf8)))
+    }
+    let font = try Typeface(path: style.font)
+    let drawing = try Typesetter.draw(
+      values(comparesOriginals: !blindings.isEmpty), in: style, font: font)
+    return PDFWriter.file(drawing, font: try font.subset(drawing.scalars), originals: files)
+  }
+
+  private func values(comparesOriginals: Bool) -> Outline {
+    let stated = zip(facts.columns, facts.rows.first ?? []).dropFirst().compactMap { column, cell in
+      let text = Self.text(of: cell)
+      return text.isEmpty ? nil : Outline.Entry(key: "", label: column.heading, value: .text(text))
+    }
+    let events = trail.events.suffix(Self.eventsMax).map { event in
+      Outline(texts: [
+        "time": Self.beijingTime(event.timeMs), "operation": event.operation, "actor": event.actor,
+        "height": "\(event.height)",
+      ])
+    }
+    return Outline(texts: [
+      "kind": record.kind, "key": record.key, "code": code, "issuer": issuer, "trail": trailWords,
+      "time": Self.beijingTime(block.timeMs), "height": "\(block.height)", "digest": block.digest,
+      "chain": block.chain.name, "chainID": block.chain.id, "votes": "\(block.signed.votes)",
+      "validators": "\(block.signed.validators)", "blindings": comparesOriginals ? "yes" : nil,
+      "shortened": events.count < trail.events.count ? "\(events.count)" : nil,
+    ]).with("facts", .group(Outline(stated))).with("events", .list(events))
+  }
+
+  private var trailWords: String {
+    guard !trail.events.isEmpty else { return "所附证明不含轨迹" }
+    return "所附证明含 \(trail.events.count) 条轨迹，\(trail.isComplete ? "一条不缺" : "更早的不在其中")"
+  }
+
+  private static func text(of cell: Worksheet.Cell) -> String {
+    switch cell {
+    case .text(let text): text
+    case .number(let number, let decimals): decimals == 2 ? "\(Fen(rawValue: number))" : "\(number)"
+    case .date(let date): "\(date)"
+    case .time(let ms): minute(ms)
+    }
+  }
+
+  private static func beijingTime(_ ms: UInt64) -> String {
+    minute(min(Int64(clamping: ms), .max - zoneMs) + zoneMs)
+  }
+
+  private static func minute(_ ms: Int64) -> String {
+    let (days, minutes) = Int(ms / 60_000).quotientAndRemainder(dividingBy: 1_440)
+    let clock = [minutes / 60, minutes % 60].map { $0.padded(to: 2, radix: 10) }
+    return "\(CalendarDate(daysSince1970: days)) \(clock.joined(separator: ":"))"
+  }
+
+  private static let style = #"""
+    {"margin": 18, "size": 3.4, "colour": "1F4470", "blocks": [
+      {"cells": [{"text": "存 证 证 明", "size": 9, "align": "centre"}], "height": 18},
+      {"cells": [
+        {"text": "记录：{kind} {key}\n出具单位：{issuer}\n截至 {time}（北京时间），账本中有下列记录，\#
+    {validators} 家验证方中 {votes} 家签名。{trail}。", "width": 4, "size": 4},
+        {"text": "{code}", "qr": 30, "align": "right"}]},
+      {"title": "登记内容", "fields": "facts", "across": 2, "frame": "grid"},
+      {"title": "轨迹", "each": "events", "frame": "grid", "cells": [
+        {"head": "时间", "text": "{time}", "width": 4},
+        {"head": "事件", "text": "{operation}", "width": 5},
+        {"head": "办理单位", "text": "{actor}", "width": 6},
+        {"head": "区块", "text": "{height}", "width": 2, "align": "right"}]},
+      {"when": "shortened", "cells": [{"text": "只印出最近 {shortened} 条。"}]},
+      {"title": "账本", "frame": "box", "cells": [
+        {"text": "链的名称\n链的指纹\n区块\n区块摘要"},
+        {"text": "{chain}\n{chainID}\n{height}\n{digest}", "width": 7}]},
+      {"title": "如何核验", "cells": [{"text": "把本 PDF 文件拖入核验页或离线核验文件，无须登录。\#
+    请把显示的链指纹与公布的指纹比对。\n二维码只指明记录和区块，装不下证明；只有纸件时，请向出具单位索取 PDF 文件。"}]},
+      {"when": "blindings", "cells": [{"text": "本件可比对原件：再把原件拖入核验页即可。"}]},
+      {"title": "本件不证明", "cells": [
+        {"text": "登记的事属实；上述时间之后没有变化；经办的是哪一个人（链只证明单位和岗位）。"}]}]}
+    """#
+}
