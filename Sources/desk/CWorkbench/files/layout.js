@@ -30,12 +30,18 @@ function mark({ sort, text, colour, boxes }) {
 const sheets = ({ width, height, pages }) => pages.map((shapes) =>
   svg('svg.sheet', { viewBox: `0 0 ${unit(width)} ${unit(height)}` }, shapes.map(mark)));
 
-/** All its words are recorded ones, or the form's. @param {Layout} layout */
+/**
+ * All its words are recorded ones, or the form's.
+ * @param {Layout} layout
+ */
 export const layoutView = (layout) => h('div.layout',
   { tabindex: 0, role: 'group', 'aria-label': t('版式预览', 'Preview of the layout') },
   h('bdi', { lang: 'zh-CN' }, sheets(layout)));
 
-/** Prints the layout in place of the page. @param {Layout} layout */
+/**
+ * Prints the layout in place of the page.
+ * @param {Layout} layout
+ */
 export function printLayout(layout) {
   document.querySelector('.paper')?.remove();
   const paper = h('div.paper', { lang: 'zh-CN' }, sheets(layout));

@@ -12,7 +12,10 @@ const carried = document.getElementById('chain')?.textContent;
 const panel = new Panel('h1', follow);
 let trusted = '';
 
-/** Trusts a chain, or else keeps the one before. @param {string} genesis In Base64. */
+/**
+ * Trusts a chain, or else keeps the one before.
+ * @param {string} genesis In Base64.
+ */
 async function follow(genesis) {
   try {
     await trust(genesis);

@@ -33,11 +33,20 @@ export class Panel {
     this.trust = trust;
     /** @type {import('./verdicts.js').Checked | null} */
     this.checked = null;
-    /** A scan that waits for its proof. @type {import('./sheet.js').Sheet | null} */
+    /**
+     * A scan that waits for its proof.
+     * @type {import('./sheet.js').Sheet | null}
+     */
     this.sheet = null;
-    /** A function, so that the language can change. @type {() => any} */
+    /**
+     * A function, so that the language can change.
+     * @type {() => any}
+     */
     this.verdict = verdicts.invitation;
-    /** Answers come in the order of the questions. @type {Promise<unknown>} */
+    /**
+     * Answers come in the order of the questions.
+     * @type {Promise<unknown>}
+     */
     this.queue = Promise.resolve();
     this.element = h('div.checker');
   }
@@ -133,7 +142,7 @@ export class Panel {
       ? t('把原件也拖到这里，即可比对', 'Drop the original here too, to compare it')
       : t('把存证证明（PDF）或证明文件拖到这里', 'Drop a certificate (PDF) or a proof file here');
     return h(`div.drop.${this.checked ? 'again' : ''}`, h('p', words),
-      button(t('选择文件', 'Choose a file'), choose, { look: this.checked ? '' : 'main' }),
+      button(t('选择文件', 'Choose a file'), choose, { key: null, look: this.checked ? '' : 'main' }),
       h('form', { onsubmit }, input, h('button', t('核对', 'Check'))));
   }
 
@@ -150,7 +159,10 @@ export class Panel {
     if (this.verdict !== verdicts.invitation) verdict.focus();
   }
 
-  /** Takes the drops on an element, and sends its keys to the field. @param {any} target */
+  /**
+   * Takes the drops on an element, and sends its keys to the field.
+   * @param {any} target
+   */
   listen(target) {
     target.addEventListener('dragover', (/** @type {Event} */ event) => event.preventDefault());
     target.addEventListener('drop', (/** @type {DragEvent} */ event) => {

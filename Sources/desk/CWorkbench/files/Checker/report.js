@@ -17,7 +17,10 @@ const EVENTS_MAX = 200;
 export const kindOf = (namespace) =>
   /** @type {any} */ (desk).kinds.find((/** @type {any} */ kind) => kind.namespace === namespace);
 
-/** The records among proven facts. An absent one has no value. @param {any[]} facts */
+/**
+ * The records among proven facts. An absent one has no value.
+ * @param {any[]} facts
+ */
 export const recordsIn = (facts) => facts.filter(({ namespace }) => kindOf(namespace))
   .map(({ namespace, key, value, events = [], complete, proof }) => {
     const kind = kindOf(namespace);

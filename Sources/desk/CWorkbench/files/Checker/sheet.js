@@ -10,10 +10,16 @@ const FORM = new RegExp(`^${MARK},([\\da-f]{16}),(\\d{1,15}),([\\da-f]{64}),([\\
  * @typedef {{ chain: string, height: number, digest: string, namespace: string, key: string }} Sheet
  */
 
-/** A key that is a person's tag is never shown or printed. @param {string} key */
+/**
+ * A key that is a person's tag is never shown or printed.
+ * @param {string} key
+ */
 export const publicKey = (key) => (/^[\da-f]{64}/.test(key) ? '' : key);
 
-/** As in Certificates.swift. @param {any} record */
+/**
+ * As in Certificates.swift.
+ * @param {any} record
+ */
 export const sheetText = ({ kind, key, proof }) =>
   [MARK, chain.id.slice(0, 16), proof.height, proof.digest, kind.namespace, publicKey(key)].join();
 
