@@ -47,12 +47,17 @@ extension Session {
     }
     if let refused = try await rehearse(probe) { throw LedgerClientFault(refused).withoutPseudonym }
     let (outcome, request) = try await check(evidence, terms, at: provider)
-    try await submit(
-      AccountMethods.recordCheck {
-        $0.check = outcome.signed
-        $0.sealed = try index.sealed(request.evidence.number, request.salt, of: $0.check).data
-      })
+    try await submit(recording(outcome, of: request, sealedBy: index))
     return outcome
+  }
+
+  func recording(
+    _ outcome: CheckOutcome, of request: CheckRequest, sealedBy index: BlindIndex
+  ) throws -> Plan {
+    try AccountMethods.recordCheck {
+      $0.check = outcome.signed
+      $0.sealed = try index.sealed(request.evidence.number, request.salt, of: $0.check).data
+    }
   }
 
   func newTerms() -> CheckTerms {

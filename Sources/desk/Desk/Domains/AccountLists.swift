@@ -33,6 +33,22 @@ extension Desk {
       let plan = try await desk.session.add(profile, to: call.key, for: call.user.person)
       return try await desk.answer(call, submitting: desk.session.sign(plan))
     },
+    Route(
+      method: "POST", path: "/v1/accounts", name: "openAccount",
+      summary: "Opens the account of a person or unit, unless there is one.",
+      roles: [[AccountContract.registrar]],
+      body: .fields([
+        "person": .string, "unit": .string, "name": .string, "place": .string, "insurance": .string,
+      ]), answer: .shape(["account": .string, "already": .boolean]), once: .answer
+    ) { desk, call in
+      let fields = call.fields
+      let owner: AccountOwner =
+        try fields["unit"] == nil ? .person(call.text("person")) : .unit(call.text("unit"))
+      let (account, isNew) = try await desk.session(for: call).openMissingAccount(
+        of: owner, name: fields.word("name"), region: fields.word("place"),
+        insurance: fields.word("insurance") ?? "")
+      return WebResponse(["account": .text(account), "already": .flag(!isNew)])
+    },
   ]
 
   private static let standing: String = AccountStanding.protoMessageName

@@ -11,7 +11,7 @@ extension Desk {
   /// Most bytes of a request with a picture in Base64.
   static let evidenceBytes: Int = 2 * CheckEvidence.pictureBytes
 
-  static let identityRoutes: [Route] = [smsRoute, checkRoute]
+  static let identityRoutes: [Route] = [smsRoute, checkRoute, PatientPage.addressRoute]
 
   private static let smsRoute: Route = Route(
     method: "POST", path: "/v1/identity/codes", name: "sendSmsCode",

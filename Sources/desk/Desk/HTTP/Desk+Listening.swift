@@ -19,8 +19,21 @@ extension Desk {
       return server
     }
     defer { listener.withLock { $0 = nil } }
+    let page = try PatientPage(of: self)
     try await withThrowingTaskGroup(of: Void.self) { tasks in
-      if api.tls != nil { tasks.addTask { await self.watchExpiry(of: server) } }
+      tasks.addTask { [hasTLS = api.tls != nil] in
+        try await Self.run(server) { if hasTLS { await self.watchExpiry(of: server) } }
+      }
+      if let page { tasks.addTask { try await page.listen() } }
+      // A listener that fails ends the other; at a shutdown each answers its last requests.
+      for try await _ in tasks {}
+    }
+  }
+
+  /// Runs a server, and beside it a watch that ends with it.
+  static func run(_ server: APIServer, watch: @escaping @Sendable () async -> Void) async throws {
+    try await withThrowingTaskGroup(of: Void.self) { tasks in
+      tasks.addTask(operation: watch)
       defer { tasks.cancelAll() }
       try await server.run()
     }

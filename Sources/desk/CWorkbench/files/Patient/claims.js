@@ -1,0 +1,70 @@
+// 报销进度: each claim's way, the newest step first, like that of a parcel.
+
+import { h } from '../dom.js';
+import { amount, time } from '../words.js';
+import { call } from './api.js';
+import { t } from './language.js';
+import { note, recorded } from './parts.js';
+
+/**
+ * @typedef {{ number: string, agency: string, status: string, askedFen: number,
+ *   grantedFen?: number, steps: { operation: string, timeMs: number }[] }} Claim
+ */
+
+/** The steps that mean something to the claimant. @type {Record<string, [string, string]>} */
+const STEPS = {
+  submit: ['已收到申请', 'Application received'], update: ['材料已补正', 'Papers corrected'],
+  accept: ['已受理', 'Accepted'], assess: ['金额已核定', 'Amount assessed'],
+  review: ['初审通过', 'First review passed'], approve: ['终审通过', 'Approved'],
+  complete: ['终审通过', 'Approved'], return: ['退回重新办理', 'Returned for correction'],
+  refuse: ['不予支付', 'Refused'], withdraw: ['已撤回', 'Withdrawn'],
+  annulReview: ['审核已撤销', 'Review annulled'], paying: ['已安排付款', 'Payment arranged'],
+  paid: ['银行已付款', 'Paid by the bank'], recovered: ['已追回', 'Recovered'],
+  unpaid: ['付款没有完成，将重新安排', 'Not paid; it will be arranged again'],
+};
+
+/** For each status its sentence, and the step that comes next.
+ * @type {Record<string, [[string, string], [string, string]?]>} */
+const STATUSES = {
+  submitted: [['等待受理', 'Waits to be accepted'], ['受理', 'acceptance']],
+  accepted: [['正在核定', 'Being assessed'], ['核定金额', 'assessment']],
+  assessed: [['正在审核', 'Under review'], ['初审', 'first review']],
+  reviewed: [['正在审核', 'Under review'], ['终审', 'approval']],
+  approved: [['审核通过，等待付款', 'Approved, waits for payment'], ['安排付款', 'payment']],
+  paying: [['正在付款', 'Being paid'], ['银行付款', "the bank's transfer"]],
+  paid: [['已付款', 'Paid']], recovered: [['已追回', 'Recovered']],
+  refused: [['不予支付', 'Refused']], withdrawn: [['已撤回', 'Withdrawn']],
+};
+
+/** @param {number} fen */
+const yuan = (fen) => t(`${amount(fen)}\u00a0元`, `¥${amount(fen)}`);
+
+/** @param {Claim} claim */
+function claimSection({ number, agency, status, askedFen, grantedFen, steps }) {
+  const [sentence, next] = STATUSES[status];
+  const way = steps.filter(({ operation }) => operation in STEPS).reverse();
+  return h('section',
+    h('div.head', h('h2', { class: { paid: 'ok', refused: 'bad' }[status] }, t(...sentence)),
+      h('strong.small', grantedFen === undefined ? t('申请 ', 'Asked ') : t('报销 ', 'Granted '),
+        yuan(grantedFen ?? askedFen))),
+    h('small', recorded(agency), t(' · 受理单号 ', ' · number '), recorded(number.replace(/^\d+:/, ''))),
+    status === 'refused' && note(t('理由请向经办机构询问。', 'The agency tells you why.')),
+    h('ol.way', next && h('li.next', t('下一步：', 'Next: '), t(...next)),
+      way.map(({ operation, timeMs }, index) =>
+        h(index === 0 ? 'li.now' : 'li', t(...STEPS[operation]), h('small', time(timeMs))))));
+}
+
+export async function claimsPage() {
+  /** @type {{ claims: Claim[] }} */
+  const { claims } = await call('GET', '/claims');
+  const count = claims.filter(({ status }) => STATUSES[status][1]).length;
+  if (claims.length === 0) {
+    return [h('h1', t('没有您的报销单。', 'You have no claim.')),
+      note(t('窗口受理后，这里会显示每一步。', 'Once a counter has your claim, each step appears here.'))];
+  }
+  return [
+    h('h1', count === 0 ? t('您的报销都已办结。', 'All your claims are settled.')
+      : t(`${count} 笔报销正在办理。`, `Claims under way: ${count}`)),
+    claims.map(claimSection),
+  ];
+}
