@@ -50,12 +50,29 @@ package enum Archives: RecordDomain {
     }
   }
 
+  /// Prints and scans, each by itself if the record has room for that.
+  static func contents(of files: [[UInt8]]) -> [PlainContent] {
+    let documents = files.map { bytes in
+      PlainContent(schema: ["ofd": 31, "pdf": 32][FileForm(bytes).nameExtension] ?? 33, bytes)
+    }
+    return documents.count < Limits.attachmentsPerCall
+      ? documents : [PlainContent(packing: documents)]
+  }
+
+  /// An import that states no channel contradicts none, such as the default of an earlier import.
+  package static func isLaterState(_ record: any Recorded, of call: any Recording) -> Bool {
+    guard var facts = (record as? ArchiveState)?.facts, facts.hasMatter else { return false }
+    facts.matter.channel = ""
+    return facts == (call as? ArchivePut)?.facts
+  }
+
   package struct Reading: RecordReading {
     /// The place of the authority that gave the number (档号): six digits.
     package var place = ""
     /// The category: insured, contribution, transfer, change or matter.
     package var category = "matter"
-    /// By which channel the matter was handled (办理渠道); `nil` for the default, with a note.
+    /// By which channel the matter was handled (办理渠道); empty for none, and `nil` for the
+    /// default, with a note.
     package var channel: String?
     /// The identity number of the person whom the files are about.
     package var about: String?
@@ -80,7 +97,7 @@ package enum Archives: RecordDomain {
       var bytes = 0
       return try files.map { file in
         var record = try record(file, or: created, creator)
-        record.contents = try documents(of: file, in: folder)
+        record.contents = Archives.contents(of: try file.enclosures(in: folder))
         bytes += record.byteCount
         guard bytes <= Self.packageBytes else {
           throw RecordFault(reason: "the documents of one package exceed 256 MiB: divide it")
@@ -113,15 +130,6 @@ package enum Archives: RecordDomain {
 
     package func isEnclosure(_ file: String) -> Bool {
       !["", "xml", "eep", "jsonl", "zip"].contains(URL(filePath: file).pathExtension.lowercased())
-    }
-
-    /// Prints and scans, each by itself if the record has room for that.
-    private func documents(of file: ArchivedFile, in folder: FileFolder) throws -> [PlainContent] {
-      let documents = try file.enclosures(in: folder).map { bytes in
-        PlainContent(schema: ["ofd": 31, "pdf": 32][FileForm(bytes).nameExtension] ?? 33, bytes)
-      }
-      return documents.count < Limits.attachmentsPerCall
-        ? documents : [PlainContent(packing: documents)]
     }
 
     private func record(

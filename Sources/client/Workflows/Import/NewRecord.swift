@@ -19,6 +19,8 @@ package struct NewRecord: Sendable {
   var hasDerivedContents: Bool = false
   /// What is called after it, and may be refused.
   var further: [Transaction.Call] = []
+  /// The version on which an update is based; `nil` for the newest.
+  var version: UInt32?
   /// What the person who imports it should know.
   var notes: [Words] = []
   /// The entry that a row sets in its record, which may be on the ledger already.

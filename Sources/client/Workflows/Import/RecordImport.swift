@@ -90,6 +90,16 @@ package struct RecordImport<Kind: RecordDomain> {
     return outcome
   }
 
+  /// Records one that a person has entered.
+  package mutating func run(_ record: NewRecord) async throws -> Verdict {
+    var verdict = Verdict.other
+    judged = { verdict = $2 }
+    try await add(record, from: record.call.draft.name)
+    try await submit()
+    try await report()
+    return verdict
+  }
+
   /// Reads the additions again, in portions that fit in memory.
   private mutating func attach(with reader: RecordReader<Kind>) async throws {
     for var files in additions.portions {

@@ -131,7 +131,7 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     return try await Array(records.indices).mapOnAllCores { place in
       let (record, version) = (records[place], versions[place])
       var call = record.call
-      (call.draft.operator, call.draft.version) = (person, version ?? 0)
+      (call.draft.operator, call.draft.version) = (person, record.version ?? version ?? 0)
       if let subjects = index.map(record.subjects), version == nil, !Kind.isPublic {
         if Kind.isNamedByTag {
           call.draft.name = name(of: record)

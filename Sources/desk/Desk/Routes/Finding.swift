@@ -1,3 +1,3 @@
 extension Desk {
-  static let findingRoutes: [Route] = []
+  static let findingRoutes: [Route] = ImportLists.routes + [scanRoute]
 }

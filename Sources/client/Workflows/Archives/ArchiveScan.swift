@@ -1,0 +1,63 @@
+internal import BuiltinContracts
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
+internal import Wording
+
+/// A business archive made of prints or scans, which a person describes.
+package struct ArchiveScan: Sendable {
+  /// The key of the archive that gets a new version, and the version that the person saw.
+  package var updated: (record: String, version: UInt32)?
+  /// The place of the authority that gave the number: six digits. A new archive needs it.
+  package var place: String = ""
+  /// The day as yyyymmdd.
+  package var date: UInt32 = 0
+  package var institution: String = ""
+  /// For how long it is kept; 0 for ever.
+  package var years: UInt32 = 0
+  /// The channel of the matter (办理渠道); empty if nobody states one.
+  package var channel: String = ""
+  /// The identity number of the person whom it is about.
+  package var about: String?
+  /// The texts that are sealed, by the names in `sealedFields`. A new archive needs a `code`.
+  package var texts: [String: String] = [:]
+  package var files: [[UInt8]] = []
+
+  /// 档号, 题名, 人名, 文件编号 and 备注, named as in the entries of a package. They may name a
+  /// person, so they are no facts.
+  package static let sealedFields: [String] = ["code", "title", "person", "reference", "remark"]
+
+  package init() {}
+
+  /// The record that an import submits. An update keeps the facts that the form does not have.
+  package func record(on session: Session) async throws -> NewRecord {
+    var put = ArchivePut()
+    if let updated {
+      let known = try await session.ledger.existingRecord(Archives.asset(updated.record)).record
+      put.facts = (known as? ArchiveState)?.facts ?? ArchiveFacts()
+      put.draft.name = updated.record
+    } else {
+      put.draft.name = "\(place):\(RecordNumber.of(texts["code"] ?? ""))"
+    }
+    put.facts.category = .matter
+    (put.facts.date, put.facts.institution, put.facts.years) = (date, institution, years)
+    put.facts.matter.channel = channel
+    var entry = texts
+    // A layout file prints the fields that packages do not have under their own names.
+    entry["备注"] = entry.removeValue(forKey: "remark")
+    // Another chain finds the person by the number in the content.
+    entry["证件号码"] = about
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    var record = NewRecord(call: put)
+    record.version = updated?.version
+    record.contents =
+      [PlainContent(schema: 30, Array(try encoder.encode(entry)))] + Archives.contents(of: files)
+    if let about {
+      record.persons = [NewRecord.Person(part: .person, identifier: about, name: texts["person"])]
+    }
+    return record
+  }
+}
