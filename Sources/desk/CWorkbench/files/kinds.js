@@ -23,12 +23,14 @@ export const organisation = (id) => recorded(desk.organisations[id] ?? id);
 /** An object's own entry: names come from the ledger, and `constructor` is a possible one. */
 const entry = (object, name) => (Object.keys(object ?? {}).includes(name) ? object[name] : '');
 
-/** A member by its organisation and the title of its post. Its id is the tooltip. */
+/** A member by its organisation and its post's title, or its only role. Its id is the tooltip. */
 export function member(id) {
   const of = entry(desk.members, id);
   if (!of) return id === 'governance' ? t('共同决定', 'A joint decision') : recorded(id);
-  const title = entry(desk.titles, id);
-  return h('span', { title: id }, organisation(of), title && [' ', recorded(title)]);
+  const roles = entry(desk.memberRoles, id);
+  const post = recorded(entry(desk.titles, id))
+    || (roles.length === 1 && entry(glossary, roles[0]) && word(roles[0]));
+  return h('span', { title: id }, organisation(of), post && [' ', post]);
 }
 
 /**

@@ -25,6 +25,9 @@ export const glossary = {
   compensate: ['他链未收，已撤回', 'Undo', 'Undone'], settle: ['已办结', 'Settle', 'Settled'],
   attach: ['附加文件', 'Attach', 'File attached'], answer: ['答复调阅', 'Answer', 'Answered'],
   hit: ['检索命中', 'Search hit'], open: ['打开'], vote: ['表决'], propose: ['提案'],
+  openForRecord: ['随记录开户', 'Open for a record', 'Opened for a record'],
+  issueCode: ['出示授权码'], shareStanding: ['共享待遇状态'], giveUp: ['放弃转交'], skip: ['跳过'],
+  relay: ['跨链'], governance: ['共同决定'],
 };
 
 /** Purposes that programs record where no person gives one. */

@@ -1,10 +1,11 @@
 // Does the chain advance, and who is missing? All of it is what nodes report, and none is proven.
 
 import { call, desk } from '../api.js';
-import { h, svg } from '../dom.js';
-import { badge, heading, message, note, section, table } from '../parts.js';
+import { h, joined, svg } from '../dom.js';
+import { organisation } from '../kinds.js';
+import { badge, heading, link, message, note, recorded, section, table } from '../parts.js';
 import { redraw } from '../router.js';
-import { counted, DAY_MS, duration, listed, t, time } from '../words.js';
+import { counted, DAY_MS, dayAt, duration, t, time } from '../words.js';
 
 /** A vote may come late for a few views without anything being wrong. */
 const VIEWS_BEHIND_MAX = 8;
@@ -18,12 +19,35 @@ const number = (text) => Number(text ?? 0);
 // An idle chain makes one block for each heartbeat, and a missing leader costs another.
 const silenceMsMax = () => 3 * desk.heartbeatMs;
 
-/** By address. A node that has fallen silent no longer says its name. */
-const nodeNames = new Map();
+/** The hour is enough for today. */
+const clockTime = (ms) => time(ms).slice(dayAt(ms) === dayAt(Date.now()) ? -5 : 0);
+
+/** The ledger does not say who runs a validator; the desk's settings may. */
+const nodeName = ({ name, organisation: of }) => (of
+  ? t([organisation(of), '的 ', recorded(name)], [recorded(name), ' of ', organisation(of)])
+  : recorded(name));
+
+function absence(validator) {
+  const { silentSinceMs, silentLonger } = validator;
+  if (!silentSinceMs) return [nodeName(validator), t(' 没有投票', ' does not vote')];
+  const since = clockTime(silentSinceMs);
+  return [nodeName(validator), t(` ${silentLonger ? '至少' : ''}自 ${since} 没有应答`,
+    ` has not answered since ${silentLonger ? 'at least ' : ''}${since}`)];
+}
+
+function nextStep(validator) {
+  const { organisation: of, contact, silentSinceMs } = validator;
+  const whom = of ? organisation(of) : t('它的管理员', 'its administrator');
+  return message('wait', h('strong', absence(validator), t('。', '.')),
+    h('p', t(['请联系', whom], ['Call ', whom]), contact && [t('：', ': '), recorded(contact)],
+      t('。', '. '), silentSinceMs
+        ? t('请对方检查电源和网络，再启动节点；它会自己追上。',
+          'Ask them to check power and line, and to start the node; it catches up by itself.')
+        : t('请对方查看节点的状态和时钟。', "Ask them to look at the node's status and clock.")));
+}
 
 export async function readHealth() {
   const network = await call('GET', '/network').catch(() => ({ nodes: [], history: [] }));
-  for (const { url, status } of network.nodes) if (status) nodeNames.set(url, status.node);
   const [best] = network.nodes.map(({ status }) => status).filter(Boolean)
     .sort((a, b) => number(b.height) - number(a.height));
   if (!best) {
@@ -35,14 +59,22 @@ export async function readHealth() {
   const missing = (best.peers ?? []).filter((peer) => peer.name && (!peer.is_linked
     || number(best.view) - number(peer.voted_view) > VIEWS_BEHIND_MAX)).map(({ name }) => name);
   const voting = best.validators - missing.length;
-  const state = { network, best, missing, voting, ageMs: network.nowMs - number(best.time_ms) };
-  const detail = t(`据节点报告，${best.validators} 家验证方中 ${voting} 家在投票，至少需要 ${best.quorum} 家。`,
-    `Nodes report that ${voting} of ${best.validators} validators vote; it takes ${best.quorum}.`)
-    + (missing.length ? t(`缺 ${listed(missing)}。`, ` Missing: ${listed(missing)}.`) : '');
+  const absent = missing.map((name) => validatorNamed(network, name));
+  const ageMs = network.nowMs - number(best.time_ms);
+  const state = { network, best, missing, absent, voting, ageMs };
+  const detail = [
+    t(`据节点报告，${best.validators} 家验证方中 ${voting} 家在投票，至少需要 ${best.quorum} 家。`,
+      `Nodes report that ${voting} of ${best.validators} validators vote; it takes ${best.quorum}.`),
+    missing.length > 0
+      && [t('缺 ', ' Missing: '), joined(missing.map(recorded), t('、', ', ')), t('。', '.')],
+  ];
   return { ...state, detail, ...verdict(state) };
 }
 
-function verdict({ best, voting, ageMs }) {
+const validatorNamed = ({ validators }, name) =>
+  validators?.find((one) => one.name === name) ?? { name };
+
+function verdict({ best, absent, voting, ageMs }) {
   const age = duration(ageMs);
   if (ageMs > silenceMsMax() || voting < best.quorum) {
     const brief = t(`链停了 ${age}`, `Stopped for ${age}`);
@@ -50,6 +82,11 @@ function verdict({ best, voting, ageMs }) {
   }
   const [tone, sentence] = voting > best.quorum ? ['ok', t('可以照常办理。', 'Work as usual.')]
     : ['wait', t('可以办理，但再缺一家就会停。', 'Work as usual; one more failure would stop it.')];
+  if (absent.length > 0) {
+    const brief = absent.length === 1 ? absence(absent[0])
+      : t(`${absent.length} 个节点没有投票`, `${absent.length} nodes do not vote`);
+    return { tone: 'wait', sentence, brief };
+  }
   const since = t(` · ${age}前`, ` · ${age} ago`);
   return { tone, sentence, since, brief: t('链在前进', 'Chain advances') };
 }
@@ -79,14 +116,14 @@ function forecast(days) {
 function diskWarning(history, node) {
   const days = daysUntilFull(history, node);
   return days < DISK_DAYS_MIN && message('wait', t(
-    `照最近的速度，${node.status.node} 的磁盘${forecast(days)}。请告知其管理员。`,
+    ['照最近的速度，', recorded(node.status.node), ` 的磁盘${forecast(days)}。请告知其管理员。`],
     `At this rate the disk of ${node.status.node} is ${forecast(days)}. Tell its administrator.`));
 }
 
 export async function healthPage({ every }) {
   every(10_000, redraw);
   const health = await readHealth();
-  const { network, best, voting, ageMs, tone } = health;
+  const { network, best, absent, voting, ageMs, tone } = health;
   const top = heading({
     title: health.sentence, below: health.detail, tone: tone === 'bad' ? tone : '',
   });
@@ -96,7 +133,7 @@ export async function healthPage({ every }) {
     h(isLow ? 'li.wait' : 'li', h('b', value), h('small', label));
   const limit = duration(silenceMsMax());
   return [
-    top, up.map((node) => diskWarning(network.history, node)),
+    top, absent.map(nextStep), up.map((node) => diskWarning(network.history, node)),
     h('ul.strip',
       figure(duration(ageMs), t(`距最新区块 · 上限 ${limit}`, `since the last block · limit ${limit}`),
         ageMs > silenceMsMax()),
@@ -104,7 +141,8 @@ export async function healthPage({ every }) {
         t(`在投票 · 至少 ${best.quorum}`, `vote · at least ${best.quorum}`), voting <= best.quorum),
       figure(`${up.length} / ${network.nodes.length}`, t('节点有应答', 'nodes answer'),
         up.length < network.nodes.length),
-      figure(number(best.height).toLocaleString('en'), t('区块', 'blocks')),
+      figure(link(`/block/${Math.max(1, number(best.height))}`,
+        number(best.height).toLocaleString('en')), t('区块', 'blocks')),
       figure(gigabytes(Math.min(...up.map(({ status }) => number(status.disk_free_bytes)))),
         t('最少的磁盘余量', 'least free disk'))),
     section(t('节点', 'Nodes'), badge('reported'), nodeTable(health)),
@@ -116,13 +154,15 @@ export async function healthPage({ every }) {
 function nodeTable({ network, best, missing }) {
   const isWell = ({ status }) => Boolean(status) && !missing.includes(status.node);
   const rows = [...network.nodes].sort((a, b) => isWell(a) - isWell(b)).map((node) => {
-    const { url, status } = node;
+    const { url, name, status } = node;
+    const of = validatorNamed(network, name).organisation;
     const trouble = status ? t('没有投票', 'does not vote') : t('没有应答', 'does not answer');
     const peer = best.peers?.find(({ name }) => name === status?.node);
     return [
-      [nodeNames.get(url) ?? url, !isWell(node) && h('small.wait', trouble)],
+      [recorded(name ?? url), !isWell(node) && h('small.wait', trouble),
+        of && h('small', organisation(of))],
       minutes(network.history, url), status && number(status.height),
-      peer ? `${number(peer.clock_ahead_ms)} ms` : '–', status?.version,
+      peer ? `${number(peer.clock_ahead_ms)} ${t('毫秒', 'ms')}` : '–', recorded(status?.version),
       status && [gigabytes(status.disk_free_bytes),
         h('small', forecast(daysUntilFull(network.history, node)))],
     ];

@@ -5,11 +5,13 @@ import { h, joined } from '../dom.js';
 import { form, textControl } from '../forms.js';
 import { organisation } from '../kinds.js';
 import {
-  announce, badge, button, dialog, heading, message, note, pairs, recorded, section,
+  announce, badge, blockLink, button, dialog, heading, message, note, pairs, recorded, section,
+  table,
 } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { counted, t, time, word } from '../words.js';
+import { proposeButton, safeguards } from './proposing.js';
 
 export const readProposals = () => call('GET', '/votes');
 
@@ -17,7 +19,8 @@ export const awaitsUs = ({ ballots }) =>
   !ballots.some((ballot) => ballot.organisation === desk.organisation);
 
 export async function votesPage() {
-  const { proposals, needed } = await readProposals();
+  const [{ proposals, needed }, { decisions }] =
+    await Promise.all([readProposals(), call('GET', '/decisions')]);
   proposals.sort((a, b) => awaitsUs(b) - awaitsUs(a));
   const count = proposals.filter(awaitsUs).length;
   return h('div.prose', heading({
@@ -26,7 +29,31 @@ export async function votesPage() {
     below: !desk.votes && [
       t('由治理岗在有治理密钥的工作台表决，或用 ', "Governors vote at a desk that has their key, or with "),
       h('code', 'yilian governance vote')],
-  }), proposals.map((one) => proposalSection(one, needed)));
+    actions: desk.votes && proposeButton(),
+  }), proposals.map((one) => proposalSection(one, needed)), decisionsSection(decisions));
+}
+
+const ENDINGS = {
+  approved: ['已通过，等生效', 'Approved, not yet in force'], applied: ['已生效', 'In force'],
+  rejected: ['已否决', 'Rejected'], withdrawn: ['已撤回', 'Withdrawn'],
+  impossible: ['已通过，但无法执行', 'Approved, but impossible'], expired: ['逾期未决', 'Expired'],
+};
+
+const voters = ({ ballots }, approve) => joined(ballots.filter((one) => one.approve === approve)
+  .map((one) => organisation(one.organisation)));
+
+function decisionsSection(decisions) {
+  const side = (title, names) => names.length > 0 && h('small', title, t('：', ': '), names);
+  return section(t('以往的决定', 'Past decisions'), decisions.length > 0 && badge('reported'),
+    decisions.length === 0 ? note(t('还没有。', 'None yet.')) : table(
+      [t('决定什么', 'Changes'), t('结果', 'Outcome'), { right: t('提出时间', 'Proposed') }],
+      decisions.map((one) => [
+        [changesOf(one), h('small', joined([proposalName(one), recorded(one.reason)]))],
+        [t(...ENDINGS[one.status]), side(t('赞成', 'For'), voters(one, true)),
+          side(t('反对', 'Against'), voters(one, false)),
+          one.decidedHeight > 0 && h('small', t('区块 ', 'Block '), blockLink(one.decidedHeight))],
+        time(one.proposedMs),
+      ])));
 }
 
 const settings = () => ({
@@ -36,11 +63,7 @@ const settings = () => ({
   pool_transactions_per_member: t('每个成员排队的笔数', 'waiting transactions of a member'),
   pool_bytes_per_member: t('每个成员排队的字节数', 'waiting bytes of a member'),
   rules_version: t('规则版本', 'version of the rules'),
-  payees: t('只向经两人确认的收款人付款', 'only payees that two members confirmed are paid'),
-  custodians: t('保管单位自定审批级数', 'custodians set their levels of approval'),
-  registrars: t('只接受指定登记单位登记的授权', 'only consents of named registrars count'),
-  grounds: t('记录跨链须有依据或授权', 'records leave only on a ground or a consent'),
-  listing: t('可查单条不等于可列出全部', 'the right to look up is no right to list'),
+  ...safeguards(),
 });
 
 const state = (value) => ({ on: t('开', 'on'), off: t('关', 'off') })[value] ?? '';
@@ -49,6 +72,10 @@ const state = (value) => ({ on: t('开', 'on'), off: t('关', 'off') })[value] ?
 const inWords = (change) => change
   .replace(/[\w.-]+/g, (id) =>
     (Object.keys(desk.organisations).includes(id) ? `${desk.organisations[id]} (${id})` : id))
+  .replace(/(?<=成员 |member )[\w.-]+$/, (id) => {
+    const name = desk.organisations[desk.members[id]];
+    return name ? t(`${id}（${name}）`, `${id} (${name})`) : id;
+  })
   .replace(/(\w+)=(on\b|off\b)?/g,
     (_, name, value) => `${settings()[name] ?? name} = ${state(value)}`);
 
@@ -56,7 +83,7 @@ export const changesOf = ({ changes }) =>
   changes.map((change) => h('p', recorded(inWords(change))));
 
 export const proposalName = ({ id, organisation: by }) =>
-  t([organisation(by), `的提案 ${id}`], [`Proposal ${id} of `, organisation(by)]);
+  t([organisation(by), '的提案 ', recorded(id)], [`Proposal ${id} of `, organisation(by)]);
 
 function voteDialog(proposal, approve) {
   const answer = approve ? t('赞成', 'Vote for') : t('反对', 'Vote against');
@@ -67,27 +94,25 @@ function voteDialog(proposal, approve) {
     if (!receipt.already) {
       await confirm(receipt, 'vote', (member) => desk.members[member] === desk.organisation);
     }
-    announce(badge(receipt.already ? 'reported' : 'proven'), `${answer} · ${proposal.id}`);
+    announce(badge(receipt.already ? 'reported' : 'proven'), answer, recorded(proposal.id));
     dispatchEvent(new Event('step'));
     box.close();
     await redraw();
   }
-  const box = dialog(`${answer} · ${proposal.id}`, message('wait', changesOf(proposal)),
+  const box = dialog(answer, note(proposalName(proposal)), message('wait', changesOf(proposal)),
     note(t('这是本单位的一票，不能更改。意见人人可见。',
       "This is your organisation's vote, and it is final. Everybody can read the opinion.")),
     form([textControl('opinion', t('意见', 'Opinion'))], answer, send));
 }
 
 function proposalSection(proposal, needed) {
-  const voters = (approve) => proposal.ballots.filter((one) => one.approve === approve)
-    .map((one) => organisation(one.organisation));
-  const side = (names) => (names.length ? joined(names) : '–');
+  const side = (approve) => (voters(proposal, approve).length ? voters(proposal, approve) : '–');
   return section(proposalName(proposal), badge('reported'), pairs([
     awaitsUs(proposal) && [word('status'), h('span.wait', t('等本单位表决', 'Waits for your vote'))],
     [t('决定什么', 'Changes'), changesOf(proposal)],
     [word('reason'), recorded(proposal.reason)],
-    [t('赞成', 'For'), [side(voters(true)), h('small', t(`需要 ${needed} 家`, `${needed} are needed`))]],
-    [t('反对', 'Against'), side(voters(false))],
+    [t('赞成', 'For'), [side(true), h('small', t(`需要 ${needed} 家`, `${needed} are needed`))]],
+    [t('反对', 'Against'), side(false)],
     [t('截止', 'Deadline'), time(proposal.deadlineMs)],
   ]), desk.votes && awaitsUs(proposal) && h('div.actions',
     button(t('赞成', 'Vote for'), () => voteDialog(proposal, true)),

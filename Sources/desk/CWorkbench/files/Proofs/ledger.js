@@ -87,16 +87,49 @@ export async function read(kind, key) {
 /** A record without its events, from a proof that came with another answer. */
 export const proven = async (kind, key, proof) => recordIn(await prove(proof), kind, key);
 
+async function proveEvents(events) {
+  const facts = await proveAll(events.map(({ proof }) => proof));
+  demand(facts.every(({ event }) => event), 'the proof is of no event');
+  return facts.map(({ event }) => ({
+    event: { ...event, timeMs: Number(event.timeMs) },
+    record: { kind: desk.kinds.find((kind) => kind.namespace === event.namespace), key: event.key },
+  }));
+}
+
+/** The events of a block or a transaction. That none is missing is the desk's word. */
+async function eventsIn({ events, more }, belongs) {
+  const found = await proveEvents(events);
+  demand(found.every(({ event }) => belongs(event)), 'an event is from elsewhere');
+  return { found: found.filter(({ record }) => record.kind), more };
+}
+
+/** A header, proven as one from which the log has only grown. */
+export async function block(height) {
+  const answer = await call('GET', `/blocks/${encodeURIComponent(height)}`);
+  const [{ older: header, proof }] = await prove(answer.proof);
+  demand(Number(header?.height) === Number(height), 'the proof is of another block');
+  const changes = await eventsIn(answer, (event) => event.height === header.height);
+  return { header, proof, changes, newest: answer.newest };
+}
+
+/** The receipts that this operator sees. The number of `calls` is the desk's word. */
+export async function transaction(id) {
+  const answer = await call('GET', `/transactions/${encodeURIComponent(id)}`);
+  const facts = answer.proof ? await prove(answer.proof) : [];
+  const isOurs = (one) => one && hex(one.transactionId) === id;
+  demand(facts.every(({ receipt }) => isOurs(receipt)), 'a receipt is of another transaction');
+  const receipts = facts.map(({ receipt }) => receipt);
+  return {
+    receipts, proof: facts[0]?.proof, calls: answer.calls, changes: await eventsIn(answer, isOurs),
+    height: Number(receipts[0]?.height ?? answer.height),
+  };
+}
+
 /** Events of all trails, the newest first. That none is missing is the desk's word. */
 export async function changes(query) {
   const answer = await call('GET', `/changes?${new URLSearchParams(query)}`);
   const shown = answer.events.filter(({ operation, proof }) => proof || operation !== 'use');
-  const facts = await proveAll(shown.map(({ proof }) => proof));
-  demand(facts.every(({ event }) => event), 'the proof is of no event');
-  const found = facts.map(({ event }) => ({
-    event: { ...event, timeMs: Number(event.timeMs) },
-    record: { kind: desk.kinds.find((kind) => kind.namespace === event.namespace), key: event.key },
-  }));
+  const found = await proveEvents(shown);
   // A true proof of another event must not pass for a hit.
   const matches = ({ event, record }) => record.kind
     && Object.entries({ ...event, kind: record.kind.name })
@@ -148,6 +181,17 @@ export async function packets() {
   const found = [...of('relay.sent', 'yilian.relay.v1.SentPacket', true),
     ...of('relay.received', 'yilian.relay.v1.ReceivedPacket', false)];
   return { found: found.filter(({ value }) => value.packet), chains };
+}
+
+/** One packet with its events. Its value is `null` if it is proven absent. */
+export async function packet(direction, key) {
+  const path = `/packets/${encodeURIComponent(key)}/trail?direction=${direction}`;
+  const answer = await call('GET', path).catch(orAbsence);
+  const isSent = direction === 'sent';
+  const value = `yilian.relay.v1.${isSent ? 'Sent' : 'Received'}Packet`;
+  const found = recordIn(await prove(answer.proof), { namespace: `relay.${direction}`, value }, key);
+  demand(!found.value || found.complete, 'the proof lacks a part of the way');
+  return { ...found, isSent, chains: answer.chains };
 }
 
 /** Throws unless the answer proves that a step succeeded: this member's, unless `isBy` says. */
