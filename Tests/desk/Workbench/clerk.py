@@ -26,11 +26,35 @@ FINDINGS = """async () => {
     .filter((box) => box.scrollWidth > box.clientWidth);
   return [...found, ...tooWide.map((box) => `${box.tagName} scrolls sideways`)];
 }"""
+# Recorded facts stand in `bdi`. A list's choice cannot hold one, and says `translate="no"`.
+OWN_TEXTS = """() => {
+  if (!document.documentElement.lang.startsWith('zh')) return [];
+  const foreign = 'bdi, code, kbd, noscript, script, style, option[translate=no]';
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const texts = [...document.querySelectorAll('[placeholder]')].map((one) => one.placeholder);
+  while (walker.nextNode()) {
+    if (!walker.currentNode.parentElement.closest(foreign)) texts.push(walker.currentNode.data);
+  }
+  return texts;
+}"""
+# Formats, algorithms and units that Chinese writes in Latin letters, and the switch to English.
+NAMES = {"PDF", "OFD", "XML", "CSV", "ZIP", "Excel", "SM2", "SM3", "SM4", "HTTPS", "GB", "MB", "KB",
+         "ID", "EN"}
 # Only a failing test waits so long.
 PATIENCE_MS = int(os.environ.get("WORKBENCH_PATIENCE_MS", 60_000))
 expect.set_options(timeout=PATIENCE_MS)
 WIDE, PHONE = 1440, 390
 SOURCES = network.FIXTURES.parents[1] / "Sources/desk/CWorkbench/files"
+
+
+def latin_words(text):
+    """Numbers such as `YD-1` or `X097-2026-D30` are no words, and nor is a digest."""
+    def is_number(part):
+        return re.search(r"\d", part) and (part.isupper() or re.fullmatch(r"[\da-f]+", part))
+
+    parts = re.findall(r"[A-Za-z\d]+(?:[-_.:@][A-Za-z\d]+)*", text)
+    return [part for part in parts
+            if re.search("[A-Za-z]{2}", part) and part not in NAMES and not is_number(part)]
 
 
 def from_sources(route):
@@ -135,11 +159,16 @@ class Clerk:
         return network.run("zbarimg", "--quiet", "--raw", "-Sdisable", "-Sqrcode.enable", picture)
 
     def inspect(self, name):
-        """What is on the screen is accessible, fits its width, and has no slips."""
+        """What is on the screen is accessible, fits its width, and has no slips.
+
+        A Chinese page has no Latin words outside recorded facts, codes and keys.
+        """
         self.page.locator("main:not([aria-busy]) h1").wait_for()
         if folder := os.environ.get("WORKBENCH_PICTURES"):
             self.page.screenshot(path=f"{folder}/{name}-{self.language}-{self.width}.png")
         if not self.page.evaluate("'axe' in window"):
             self.page.evaluate(AXE)
         slips = re.findall(r"undefined|NaN|\bnull\b|\[object", self.front.inner_text())
+        slips += [f"Latin word {word!r} in {text.strip()[:60]!r}"
+                  for text in self.page.evaluate(OWN_TEXTS) for word in latin_words(text)]
         self.errors += [f"{name}: {finding}" for finding in self.page.evaluate(FINDINGS) + slips]
