@@ -141,6 +141,9 @@ public final class Desk: Service {
   private func work() async {
     await withDiscardingTaskGroup { tasks in
       tasks.addTask { await self.every(.seconds(3_600)) { await onThread(self.attempts.expire) } }
+      tasks.addTask {
+        await self.every(.seconds(3_600)) { await onThread(self.importLists.expire) }
+      }
       tasks.addTask { await self.every(Health.interval, self.watchNodes) }
       for rule in Rule.all {
         tasks.addTask { await self.every(.seconds(1)) { await self.reviewTodos(of: rule) } }

@@ -60,10 +60,6 @@ package enum ApplicationCause {
   static let ambiguous: Refusal.Code = Refusal.Code(
     "application.ambiguous",
     "several publications apply: withdraw or end all but one, or assess the claim by hand")
-  package static let claimedInvoice: Refusal.Code = Refusal.Code(
-    "application.claimed_invoice", "this claim has the invoice already: go on with that one")
-  package static let usedInvoice: Refusal.Code = Refusal.Code(
-    "application.used_invoice", "the invoice is reimbursed in full: leave it out")
   static let otherAmount: Refusal.Code = Refusal.Code(
     "application.other_amount",
     "the calculation gives this amount now: grant it, or give a reason for another")

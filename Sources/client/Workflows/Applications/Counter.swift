@@ -62,10 +62,10 @@ package struct Counter: Sendable {
     for invoice in invoices {
       let key = invoice.asset.key
       if let other = try await session.claims(naming: key).first(where: { $0 != name }) {
-        throw LedgerClientFault(ApplicationCause.claimedInvoice, key, other)
+        throw LedgerClientFault.foreseen("claim.in_claim", key, other)
       }
       guard invoice.postableFen > 0 else {
-        throw LedgerClientFault(ApplicationCause.usedInvoice, "invoices", key)
+        throw LedgerClientFault.foreseen("invoice.posted_in_full", key, "0")
       }
     }
     var facts = try await intake.facts(of: invoices, summary)

@@ -1,6 +1,5 @@
 // The strip of the paper form: who has handled a record, and whose turn it is.
 
-import { desk } from './api.js';
 import { h, joined } from './dom.js';
 import { member } from './kinds.js';
 import { badge } from './parts.js';
@@ -19,7 +18,7 @@ function turn(step, record) {
   const post = listed(step.roles.map((role) => word(role)));
   if (needsOthers(step, record)) {
     return cell('wait', name, post, h('small', t(
-      '本成员经手过这一件，须由另一成员办理。', 'This member handled it; another one must take this step.')));
+      '本岗位已经办这一件，须由另一岗位办理。', 'This member handled it; another one must take this step.')));
   }
   if (!step.permitted) {
     const since = time(record.events.at(-1).timeMs);
@@ -27,7 +26,7 @@ function turn(step, record) {
       h('small', t(`${since} 起等候`, `Waiting since ${since}`)));
   }
   return cell('yours', name, post + t('（您）', ' (you)'),
-    h('small', t(`${desk.member} 没有经手过，可以办理。`, `${desk.member} has not handled it, so you may.`)));
+    h('small', t('本岗位没有经手过，可以办理。', 'Your post has not handled it, so you may.')));
 }
 
 /** Nothing unless a second member is due, or has acted on the present version. */

@@ -43,7 +43,7 @@ export function control(field, value) {
   const choices = isEnum(type) ? fieldsOf(type) : field.choices;
   const input = choices
     ? h('select', { name, required }, h('option'), choices.map((entry) =>
-      h('option', { value: entry.name }, labelOf(entry))))
+      h('option', { value: entry.name }, entry.title ?? labelOf(entry))))
     : h('input', { name, required, autocomplete: 'off', ...attributes, ...field.attributes });
   if (value !== undefined) input.value = write(value);
   const parse = (text) => (field.repeated ? text.split(/[\s,，]+/).map(read) : read(text));

@@ -3,11 +3,13 @@
 import { desk, forgetLogin, hasRole, request } from './api.js';
 import { $, fill, h, joined } from './dom.js';
 import { showKeys } from './keys.js';
-import { organisation, pluralOf } from './kinds.js';
+import { organisation, personOf, pluralOf } from './kinds.js';
 import { find, findFile } from './Pages/find.js';
 import { readHealth } from './Pages/health.js';
+import { passwordDialog } from './Pages/staff.js';
 import { readTasks } from './Pages/todo.js';
 import { attempt, button, chooseFiles, icon, link, note } from './parts.js';
+import { isListed, postChoice } from './posts.js';
 import { redraw } from './router.js';
 import { t, time, word } from './words.js';
 
@@ -67,22 +69,33 @@ function searchField() {
     button([icon('scan'), t('文件', 'File')], () => chooseFiles(findFile), { look: 'plain' }));
 }
 
+/** The checker is a page of its own, which needs no login. */
+export const checkerLink = () =>
+  h('a', { href: '/verify', target: '_blank' }, t('核验证明', 'Check a proof'));
+
 function navigation() {
   const entries = (isPersonal) => desk.kinds
-    .filter((kind) => Boolean(kind.isPersonal) === isPersonal)
+    .filter((kind) => Boolean(kind.isPersonal) === isPersonal && isListed(kind))
     .map((kind) => [link(`/${kind.name}`, pluralOf(kind)),
       kind.entries?.map((name) => link(`/${name}`, word(name)))]);
   const plain = { look: 'plain' };
   return h('nav.side', { 'aria-label': t('全部页面', 'All pages') }, h('div.places',
     link('/', h('span', t('待办', 'To do')), h('small.count')), link('/find', t('查询', 'Find')),
     link('/reports', t('统计', 'Reports')),
-    note(t('业务', 'Records')), entries(false), note(t('人与授权', 'People')), entries(true),
+    note(t('业务', 'Records')), entries(false),
+    desk.kinds.some((kind) => kind.imports && kind.dropsFiles !== false)
+      && link('/imports', t('导入记录', 'Imports')),
+    note(t('人与授权', 'People')), entries(true),
     link('/readings', t('查阅记录', 'Reading log')), note(t('网络', 'Network')),
     ['clerk', 'keeper'].some(hasRole) && link('/packets', t('跨链', 'Packets')),
     link('/votes', t('表决', 'Votes')), link('/rules', t('规则', 'Rules')),
-    link('/network', t('健康', 'Health')), link('/help/proof', t('证明说明', 'About proofs'))),
-    h('div.operator', h('strong', desk.operator), h('small', organisation(desk.organisation)),
+    link('/network', t('健康', 'Health')),
+    hasRole('manager') && link('/staff', t('人员与岗位', 'Staff')),
+    checkerLink(), link('/help/proof', t('证明说明', 'About proofs'))),
+    h('div.operator', h('strong', personOf(desk.operator, desk.member) || h('bdi', desk.operator)),
+      h('small', organisation(desk.organisation)), postChoice(),
       h('div.apart', button(t('深浅色', 'Theme'), switchTheme, plain),
+        button(t('密码', 'Password'), passwordDialog, plain),
         button(t('快捷键', 'Keys'), showKeys, plain), button(t('退出', 'Log out'), logOut, plain))));
 }
 
@@ -126,7 +139,8 @@ function markPlace() {
 
 async function drawPulse() {
   const { tone, brief, since } = await readHealth();
-  fill($('.pulse'), h(`span.sign.${tone}`), h('span', brief, since && h('span.since', since)));
+  fill($('.pulse'), h(`span.sign.${tone}`),
+    link('/network', brief, since && h('span.since', since)));
 }
 
 function cover(endMs) {
@@ -158,7 +172,7 @@ export function watchFrame() {
   addEventListener('step', countTasks);
   addEventListener('tasks', ({ detail }) => fill($('.count'), detail > 0 && detail));
   addEventListener('beforeprint', () => fill($('header .printed'),
-    joined([organisation(desk.organisation), desk.operator, time(Date.now())])));
+    joined([organisation(desk.organisation), h('bdi', desk.operator), time(Date.now())])));
   addEventListener('dragover', (event) => event.preventDefault());
   addEventListener('drop', (event) => {
     const files = [...event.dataTransfer.files];

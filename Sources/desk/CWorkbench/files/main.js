@@ -18,6 +18,7 @@ import { readingsPage } from './Pages/readings.js';
 import { recordPage } from './Pages/record.js';
 import { reportsPage } from './Pages/reports.js';
 import { rulesPage } from './Pages/rules.js';
+import { staffPage } from './Pages/staff.js';
 import { todoPage } from './Pages/todo.js';
 import { transactionPage } from './Pages/transaction.js';
 import { votesPage } from './Pages/votes.js';
@@ -27,13 +28,18 @@ import { arrive, followLinks, pages } from './router.js';
 import { glossary } from './words.js';
 
 async function enter() {
-  Object.assign(desk, await call('GET', '/desk'));
+  Object.assign(desk, await call('GET', '/desk').catch((error) => {
+    // A manager may have taken away the post that this tab had chosen.
+    if (error.code !== 'desk.other_post' || !sessionStorage.post) throw error;
+    delete sessionStorage.post;
+    return call('GET', '/desk');
+  }));
   await trust(desk.genesis);
   pages.set('', todoPage).set('find', findPage).set('votes', votesPage)
     .set('packets', packetsPage).set('network', healthPage).set('help', helpPage)
     .set('rules', rulesPage).set('todo', jobPage).set('readings', readingsPage)
     .set('reports', reportsPage).set('imports', importsPage).set('block', blockPage)
-    .set('transaction', transactionPage);
+    .set('transaction', transactionPage).set('staff', staffPage);
   const place = ({ name }) => [...Object.keys(domains), name].indexOf(name);
   for (const kind of desk.kinds.sort((a, b) => place(a) - place(b))) {
     Object.assign(kind, { recordPage, listPage }, domains[kind.name]);

@@ -65,7 +65,7 @@ async function contentOf(mine) {
 export function followLinks() {
   addEventListener('popstate', () => arrive());
   addEventListener('click', (event) => {
-    const address = event.target.closest('a[href^="/"]')?.getAttribute('href');
+    const address = event.target.closest('a[href^="/"]:not([target])')?.getAttribute('href');
     if (!address || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     go(address);

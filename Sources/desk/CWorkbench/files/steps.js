@@ -26,14 +26,14 @@ function refused(error) {
   throw error;
 }
 
-export async function take(record, step, body, say) {
-  const intent = stepPath(record, step) + JSON.stringify(body);
-  if (!unanswered.has(intent)) {
-    // Nodes tell nobody of a record that is yet to name its readers, so that has no rehearsal.
-    if (!record.isNew) await rehearse(record, step, body);
-    unanswered.set(intent, randomName());
-  }
-  say(badge('sent'), h('p.note.slow', t('比平时慢。可以先办下一件，不要重复提交。',
+const intentOf = (record, step, body) => stepPath(record, step)
+  + JSON.stringify(body instanceof File ? [body.name, body.size, body.lastModified] : body);
+
+/** Sends a request. While its outcome is unknown, sending the same again is the same request. */
+export async function sendOnce(record, step, body, say) {
+  const intent = intentOf(record, step, body);
+  if (!unanswered.has(intent)) unanswered.set(intent, randomName());
+  say(badge('sent'), h('span.note.slow', t('比平时慢。可以先办下一件，不要重复提交。',
     'Slower than usual. Go on with the next; do not send again.')));
   const headers = { 'Idempotency-Key': unanswered.get(intent) };
   const answer = await call('POST', stepPath(record, step), body, headers).catch((error) => {
@@ -45,15 +45,24 @@ export async function take(record, step, body, say) {
     unanswered.delete(intent);
     return refused(error);
   });
+  unanswered.delete(intent);
+  return answer;
+}
+
+export async function take(record, step, body, say) {
+  // Nodes tell nobody of a record that is yet to name its readers, so that has no rehearsal.
+  if (!unanswered.has(intentOf(record, step, body)) && !record.isNew) {
+    await rehearse(record, step, body);
+  }
+  const answer = await sendOnce(record, step, body, say);
   if (answer.already) {
     announce(badge('reported'), t('已经上链，不用再交。', 'Already recorded; nothing to do.'));
   } else {
     await confirm(answer, body.channel ? 'send' : step);
-    announce(badge('proven'), `${happened(step, record.kind)} · ${titleOf(record)}`,
+    announce(badge('proven'), `${happened(step, record.kind)} · `, h('bdi', titleOf(record)),
       body.channel && t('。等对方链答复，见“跨链”。', '. The other chain must still answer: see Packets.'));
     done.unshift({ record, step });
   }
-  unanswered.delete(intent);
   dispatchEvent(new Event('step'));
 }
 
@@ -104,9 +113,8 @@ export function stepButtons(record) {
   return [daily.map(offer), rest.length > 0 && button(title, more)];
 }
 
-export async function stepDialog(record, step) {
-  const preview = await record.kind.preview?.(step.name, record);
-  const title = `${stepWord(step, record.kind)} · ${titleOf(record)}`;
+export function stepDialog(record, step) {
+  const title = stepWord(step, record.kind);
   const proposed = record.kind.proposes?.(step.name, record) ?? {};
   const fields = askedFor(step).filter(({ name }) => proposed[name] !== null);
   const money = fields.find((field) => unitOf(field) === 'fen');
@@ -124,10 +132,10 @@ export async function stepDialog(record, step) {
     // Read anew: somebody may have paid since the page was drawn.
     const { tone, answer } = record.kind.verdict?.(await read(record.kind, record.key)) ?? {};
     const question = `${stepWord(step, record.kind)} ${yuan(body[money.name])}${t('？', '?')}`;
-    box = dialog(title, payWarnings(),
+    box = dialog(title, note(h('bdi', titleOf(record))), payWarnings(),
       message('wait', h('p.answer', question), tone && h('p', answer)),
       form([], t('确认', 'Confirm'), (_, tell) => send(body, tell)));
   }
-  let box = dialog(title, money && payWarnings(), preview,
+  let box = dialog(title, note(h('bdi', titleOf(record))), money && payWarnings(),
     form(controls, stepWord(step, record.kind), check));
 }

@@ -125,6 +125,8 @@ extension Desk {
         try await counter.calculate(application).json
       }
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
+      // Refusals of a double claim have the invoice as their field. All of it was asked for.
+      await noteStopped(fault, invoice: Problem(fault: fault).field, fen: .max, by: call)
       // The caller needs the check for its next try.
       answer = ["problem": Problem(fault: fault).json]
     }

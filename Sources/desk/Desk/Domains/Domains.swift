@@ -95,6 +95,10 @@ extension Importer {
       .init(name: "channel", description: "By which channel the matter was handled (办理渠道).") {
         $0.channel = $1
       },
+      .init(
+        name: "noChannel", description: "Without `channel`, record none rather than 窗口.",
+        isFlag: true
+      ) { reading, _ in reading.channel = reading.channel ?? "" },
       .init(name: "about", description: "The person that the files are about: an identity number.")
       {
         $0.about = $1

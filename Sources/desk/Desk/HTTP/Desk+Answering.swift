@@ -60,6 +60,7 @@ extension Desk {
     case ("GET", "/v1/openapi.json"): return OpenAPI.response
     case ("GET", "/healthz"): return WebResponse(["member": .text(identity.member)])
     case (let method, let path) where ["GET", "HEAD"].contains(method) && !path.hasPrefix("/v1/"):
+      if let file = try await checkerFile(at: path) { return file }
       guard let file = Workbench.file(at: path) else { throw unknown }
       return file
     default: break

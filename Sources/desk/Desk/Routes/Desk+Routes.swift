@@ -40,6 +40,7 @@ extension Desk {
       answer: .shape([
         "nowMs": .whole, "nodes": .array(.shape([:])), "history": .array(.shape([:])),
         "projection": .shape(["position": .whole, "stopped": .boolean]),
+        "validators": .array(.shape([:])),
       ])
     ) { desk, _ in desk.health.withLock { $0.response } },
     Route(

@@ -1,8 +1,10 @@
 // May I pay on this invoice, and how much?
 
-import { desk } from '../api.js';
+import { call, desk, pathOf } from '../api.js';
 import { h, joined, svg } from '../dom.js';
 import { addressOf, kindNamed, linkTo, organisation } from '../kinds.js';
+import { worksAs } from '../Money/work.js';
+import { recordPage } from '../Pages/record.js';
 import { button, message, note, recorded, section, table } from '../parts.js';
 import { go } from '../router.js';
 import { amount, DAY_MS, listed, t, time, word, yuan } from '../words.js';
@@ -82,8 +84,11 @@ function verdict(record) {
   };
 }
 
-const figure = ({ value }) =>
-  [bar(value), value.link?.settlement && h('div.linked', comparison(value.link))];
+const figure = ({ value }) => [
+  openClaims.length > 0 && message('wait', h('p', t('这张票据在报销单 ', 'This invoice is in the claim '),
+    joined(openClaims.map(linkTo)), t(' 里，入账随其终审办理。', ', whose approval posts on it.'))),
+  bar(value), value.link?.settlement && h('div.linked', comparison(value.link)),
+];
 
 function bar(value) {
   const total = value.facts.amountFen;
@@ -140,13 +145,40 @@ function doubts(records) {
   ];
 }
 
-function recognise(text) {
+/** The invoice that a typed or scanned text names, with the facts that a QR code states. */
+export function invoiceIn(text) {
   const typed = /^(\d{8})[\s:·-]*(\d{10})$/.exec(text);
-  if (typed && !isIdentityNumber(text)) return () => go(addressOf(named(typed[1], typed[2])));
+  if (typed && !isIdentityNumber(text)) return named(typed[1], typed[2]);
   if (!/^CZ-EI-[^,]*(,[^,]*){6}/i.test(text)) return null;
   const [, , code, number, , date, sum] = text.split(',');
   const file = { code, number, issueDate: Number(date), amountFen: Math.round(100 * sum) };
-  return () => go(addressOf(named(code, number)), { file });
+  return { ...named(code, number), file };
+}
+
+function recognise(text) {
+  const found = invoiceIn(text);
+  return found && (() => go(addressOf(found), { file: found.file }));
+}
+
+/** The open claims of the invoice on the screen. Their approval posts exactly what they grant. */
+let openClaims = [];
+
+async function invoicePage(kind, visit) {
+  const asks = kindNamed('claim') && ['handler', 'reviewer', 'reimburser'].some(worksAs);
+  const answer = asks && await call('GET', `${pathOf(kind, visit.key)}/claims`);
+  openClaims = (answer.claims ?? []).map((key) => ({ kind: kindNamed('claim'), key }));
+  return recordPage(kind, visit);
+}
+
+const claimButton = ({ key }, text) => worksAs('handler') && kindNamed('claim')
+  && button(text, () => go('/claim/new', { invoices: [key] }), { key: 'C', look: 'main' });
+
+function claimAction(record) {
+  if (openClaims.length > 0) {
+    return button(t('打开报销单', 'Open the claim'), () => go(addressOf(openClaims[0])), { key: 'B' });
+  }
+  return !ending(record.value) && shares(record.value).left > 0
+    && claimButton(record, t('新建报销', 'New claim'));
 }
 
 export const invoice = {
@@ -184,7 +216,7 @@ export const invoice = {
   keys: { lock: 'L', unlock: 'U', post: 'B' },
   offers: (step, record) => ({
     lock: !ending(record.value) && !holdOf(record), unlock: isOurs(holdOf(record) ?? {}),
-    post: !ending(record.value) && shares(record.value).left > 0,
+    post: !ending(record.value) && shares(record.value).left > 0 && openClaims.length === 0,
     unpost: record.value.postings.some(isOurs), reportPayment: record.value.postings.some(isOurs),
   })[step],
   proposes: (step, { value }) => ({
@@ -201,5 +233,8 @@ export const invoice = {
     && event === events.filter(({ operation }) => operation === 'link').at(-1),
   query: (text) => (/^\d{10}$/.test(text) ? { number: text } : null),
   hint: () => t('8 位代码加 10 位号码、号码，或二维码', 'Code and number, the number, or the QR code'),
+  recordPage: invoicePage,
+  actions: claimAction,
+  whenAbsent: (record) => claimButton(record, t('向开票链调取，新建报销', 'Fetch it for a new claim')),
   verdict, figure, sections, doubts, recognise,
 };

@@ -1,49 +1,74 @@
 // Claims, batches, payments, budgets and statements: their words, and the columns of their lists.
 
-import { call, pathOf } from '../api.js';
-import { message, note, pairs, recorded, table } from '../parts.js';
-import { listed, t, yuan } from '../words.js';
+import * as batch from '../Money/batch.js';
+import * as claims from '../Money/claim.js';
+import { payablePage } from '../Money/payable.js';
+import { worksAs } from '../Money/work.js';
+import { button } from '../parts.js';
+import { go } from '../router.js';
+import { t, word } from '../words.js';
 
-const MARKS = {
-  unconfirmed: ['收款账户未确认', 'Payee not confirmed'], suspended: ['待遇暂停', 'Payee suspended'],
-  sharedAccount: ['多人共用账户', 'Account of several persons'],
-  overridden: ['已特批', 'Suspension overridden'], outOfRange: ['金额超限', 'Amount out of range'],
-  overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
+/** The tab of the queue in which each step waits. */
+const STAGES = {
+  accept: 'accept', assess: 'assess', grant: 'assess', post: 'trouble', pay: 'pay', order: 'pay',
+  report: 'answer', reconcile: 'answer',
 };
 
-/** The payees that a review of a batch decides on, the marked ones first. */
-async function payeesOf({ kind, key, value }) {
-  if (!value.head.contents.length) return message('wait', t('这个批次没有收款明细。', 'This batch has no payee table.'));
-  const answer = await call('POST', `${pathOf(kind, key)}/payees`, {}).catch((error) => {
-    if (error.code !== 'record.not_reader') throw error;
-  });
-  if (!answer) return message('wait', t('您打不开收款明细。', 'You cannot open the payee table.'));
-  const { account, payees } = answer;
-  const shown = payees.slice(0, payees.filter(({ marks }) => marks.length).length + 20);
-  const sum = payees.reduce((all, { amountFen }) => all + amountFen, 0);
-  return [
-    pairs([[t('总笔数', 'Payments'), payees.length], [t('总金额', 'Total'), yuan(sum)],
-      [t('付款账号', 'Paying account'), account]]),
-    table([t('收款人', 'Payee'), t('收款账号', 'Account'), { right: t('金额', 'Amount') }, t('提示', 'Warning')],
-      shown.map((one) => [recorded(one.name), one.account, yuan(one.amountFen),
-        listed(one.marks.map((mark) => t(...MARKS[mark])))])),
-    shown.length < payees.length
-      && note(t('其余收款账户均已确认。', 'All other payees are confirmed.')),
-  ];
+/** The statuses in which one of the operator's roles has the next step. */
+const waitingFor = (statuses) => () =>
+  Object.entries(statuses).flatMap(([role, names]) => (worksAs(role) ? names : []));
+
+function claimTask(record) {
+  const { status, payment, payee, facts } = record.value;
+  const fen = claims.grantedOf(record) ?? facts.askedFen;
+  if (status === 'APPROVED' && payment && !payee?.late && worksAs('handler')) {
+    return { stage: 'trouble', act: t('核对收款账户', 'Check the payee'), fen };
+  }
+  const step = claims.dueStep(record);
+  const stage = step === 'grant' && status === 'SUBMITTED' ? 'accept' : STAGES[step] ?? 'review';
+  const address = step === 'pay' ? `/payable?insurance=${facts.insurance}` : undefined;
+  return step && { stage, act: word(`claim.${step}`), fen, address };
+}
+
+function batchTask(record) {
+  const step = batch.dueStep(record);
+  const { fen } = batch.dueOf(record);
+  return step && { stage: STAGES[step] ?? 'review', act: word(`fund.${step}`), fen };
 }
 
 export const claim = {
   columns: ['business', 'date', 'askedFen'],
-  waiting: ['ASSESSED', 'REVIEWED'],
+  further: ['recovery', 'overpaid'],
+  dropsFiles: false,
+  waitingFor: waitingFor({
+    handler: ['SUBMITTED', 'ACCEPTED', 'REVIEWED', 'APPROVED'],
+    reviewer: ['ASSESSED', 'REVIEWED', 'APPROVED'], treasurer: ['APPROVED'],
+  }),
+  taskOf: claimTask,
+  recordPage: claims.claimPage,
+  verdict: claims.verdict,
+  keys: { return: 'R', namePayee: 'S' },
+  // The page's main button takes these, each with all that belongs to it.
+  offers: (step, { value }) => ({
+    review: false, approve: false, decide: false, complete: false,
+    namePayee: ['ASSESSED', 'APPROVED'].includes(value.status) && worksAs('handler'),
+  })[step],
+  proposes: (step, { value }) =>
+    (step === 'namePayee' ? { replace: worksAs('handler') && Boolean(value.payee) || null } : {}),
+  listActions: () => worksAs('handler')
+    && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
   words: {
-    claim: ['申报'], submit: ['申报', 'Submitted'], assess: ['核定', 'Assess', 'Assessed'],
+    claim: ['报销单'], submit: ['申报', 'Submitted'], assess: ['核定', 'Assess', 'Assessed'],
     review: ['初审', 'Review', 'Reviewed'], return: ['退回', 'Return', 'Returned'],
     annulReview: ['撤销审核'], unclaim: ['解除申报'], paying: ['列入进账单'], paid: ['已支付'],
     unpaid: ['支付未生效'], recovery: ['追回'], overpaid: ['重复支付'],
     namePayee: ['收款账户', 'Enter payee', 'Payee entered'],
     confirmBasis: ['确认依据', 'Confirm basis', 'Basis confirmed'],
     'claim.accept': ['受理', 'Accept', 'Accepted'], 'claim.approve': ['终审', 'Approve', 'Approved'],
-    'claim.decide': ['终审决定', 'Decide', 'Decided'],
+    'claim.decide': ['终审', 'Decide', 'Decided'],
+    'claim.assess': ['核定', 'Assess', 'Assessed'], 'claim.grant': ['核定', 'Assess'],
+    'claim.review': ['初审', 'Review', 'Reviewed'], 'claim.post': ['入账', 'Post'],
+    'claim.namePayee': ['收款账户', 'Enter payee', 'Payee entered'], 'claim.pay': ['拨付', 'Pay'],
     complete: ['完成终审', 'Complete the approval', 'Approval completed'],
     'claim.refuse': ['不予支付', 'Refuse', 'Refused'], 'claim.withdraw': ['撤回', 'Withdraw', 'Withdrawn'],
   },
@@ -51,14 +76,30 @@ export const claim = {
 
 export const fund = {
   columns: ['date', 'count', 'totalFen'],
-  waiting: ['ACCEPTED', 'REVIEWED', 'RECHECKED'],
-  preview: (step, record) => ['review', 'recheck', 'approve'].includes(step) && payeesOf(record),
+  further: ['account', 'waiting', 'paid', 'failed', 'bounced', 'stopped'],
+  dropsFiles: false,
+  waitingFor: waitingFor({
+    treasurer: ['GENERATED', 'APPROVED', 'ANSWERED'], bank: ['ORDERED'],
+    reviewer: ['ACCEPTED', 'REVIEWED', 'RECHECKED'],
+  }),
+  taskOf: batchTask,
+  recordPage: batch.batchPage,
+  verdict: batch.verdict,
+  keys: { return: 'R' },
+  offers: (step) => (['accept', 'review', 'recheck', 'approve', 'order', 'report', 'reconcile']
+    .includes(step) ? false : undefined),
+  pages: { payable: payablePage },
+  listActions: () => worksAs('treasurer')
+    && button(t('生成批次', 'Make a batch'), () => go('/payable'), { key: 'C', look: 'main' }),
   words: {
     fund: ['拨付批次', 'Disbursement'], generate: ['生成', 'Generated'], add: ['添加进账单', 'Add', 'Added'],
     recheck: ['复审', 'Recheck', 'Rechecked'], stop: ['抽单止付', 'Stop', 'Stopped'],
     order: ['下达', 'Order', 'Ordered'], report: ['回盘', 'Report', 'Reported'],
     correct: ['更正', 'Correct', 'Corrected'], reconcile: ['对账', 'Reconcile', 'Reconciled'],
     'fund.accept': ['受理', 'Accept', 'Accepted'], 'fund.approve': ['复核', 'Approve', 'Approved'],
+    'fund.generate': ['生成', 'Generate', 'Generated'], 'fund.review': ['初审', 'Review', 'Reviewed'],
+    'fund.recheck': ['复审', 'Recheck', 'Rechecked'], 'fund.order': ['下达', 'Order', 'Ordered'],
+    'fund.report': ['回盘', 'Answer', 'Reported'], 'fund.reconcile': ['对账', 'Reconcile', 'Reconciled'],
     setTerms: ['付款账号', 'Set paying account', 'Terms set'], write: ['生成银行文件', 'Write', 'File written'],
     override: ['特批', 'Override', 'Overridden'], receive: ['银行签收', 'Receive', 'Received'],
     release: ['释放', 'Release', 'Released'], treasurer: ['基金财务岗'], bank: ['银行'],

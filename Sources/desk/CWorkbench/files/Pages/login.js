@@ -1,7 +1,7 @@
 import { call } from '../api.js';
 import { $, fill, h } from '../dom.js';
 import { form, textControl } from '../forms.js';
-import { brand, languages } from '../frame.js';
+import { brand, checkerLink, languages } from '../frame.js';
 import { heading, message, note } from '../parts.js';
 import { t } from '../words.js';
 
@@ -21,6 +21,7 @@ export function showLogin(enter) {
       Object.assign(sessionStorage, { token, idleSeconds });
       await enter();
     }),
-    note(t('工号和密码由本单位的管理员发放。', 'Your administrator gives out logins.'))));
+    note(t('工号和密码由本单位的管理员发放。', 'Your administrator gives out logins.')),
+    note(checkerLink(), t('不需要登录。', ' needs no login.'))));
   $('input').focus();
 }

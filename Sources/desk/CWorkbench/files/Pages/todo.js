@@ -1,15 +1,20 @@
 // Can I work, and what waits for me?
 
-import { desk } from '../api.js';
+import { desk, hasRole } from '../api.js';
 import { h } from '../dom.js';
 import { waitingIn } from '../eyes.js';
-import { addressOf, linkTo, recordTable, statusOf, titleOf } from '../kinds.js';
-import { badge, columns, failure, heading, link, note, pairs, section, table } from '../parts.js';
-import { search } from '../Proofs/ledger.js';
+import { addressOf, kindNamed, linkTo, recordTable, statusOf, titleOf } from '../kinds.js';
+import { waitingSince } from '../Money/stages.js';
+import { worksAs } from '../Money/work.js';
+import {
+  badge, button, columns, failure, heading, link, note, pairs, recorded, section, table,
+} from '../parts.js';
+import { isListed } from '../posts.js';
+import { packets, read, search } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
-import { redraw } from '../router.js';
+import { go, redraw } from '../router.js';
 import { done, needsOthers } from '../steps.js';
-import { counted, stepWord, t, word } from '../words.js';
+import { amount, counted, duration, stepWord, t, word, yuan } from '../words.js';
 import { unlessForbidden } from './find.js';
 import { readHealth } from './health.js';
 import { readJobs, taskOf } from './job.js';
@@ -18,52 +23,114 @@ import { readRules, rulesInWords } from './rules.js';
 import { awaitsUs, changesOf, proposalName, readProposals } from './votes.js';
 
 const JOBS_MS = 3000;
+/** A search gives no more. */
+const RECORDS_MAX = 1000;
+/** Each row's waiting time is read from its trail. */
+const ROWS = 20;
+const HELD_AFTER_MS = 60_000;
+
+const stages = () => ({
+  accept: t('待受理', 'To accept'), assess: t('待核定', 'To assess'), review: t('待审核', 'To review'),
+  pay: t('待拨付', 'To pay'), answer: t('待回盘', 'To answer'), other: t('其他', 'Other'),
+  trouble: t('异常', 'Trouble'),
+});
+
+function plainTask(record) {
+  const { kind, value } = record;
+  const step = kind.steps.find((one) => one.permitted && one.from.includes(value.status)
+    && (kind.isDue?.(one.name, record) ?? (one.needsAnother && !needsOthers(one, record))));
+  return step && { stage: step.needsAnother ? 'review' : 'other', act: stepWord(step, kind) };
+}
 
 async function tasksOf(kind) {
-  return (await Promise.all(waitingIn(kind).map((status) => tasksIn(kind, status)))).flat();
+  const statuses = kind.waitingFor?.() ?? waitingIn(kind).filter((status) =>
+    fieldOf(fieldOf(kind.value, 'status').type, status)
+    && kind.steps.some((step) => step.permitted && step.from.includes(status)));
+  return (await Promise.all([...new Set(statuses)].map((status) => tasksIn(kind, status)))).flat();
 }
 
 async function tasksIn(kind, status) {
-  if (!fieldOf(fieldOf(kind.value, 'status').type, status)) return [];
-  const steps = kind.steps.filter((step) => step.permitted && step.from.includes(status));
-  if (steps.length === 0) return [];
-  const { records } = await search(kind, { status }).catch(unlessForbidden);
-  return records.filter(({ value }) => value.status === status).flatMap((record) => {
-    const step = steps.find((one) =>
-      kind.isDue?.(one.name, record) ?? (one.needsAnother && !needsOthers(one, record)));
-    return step ? [{
-      address: addressOf(record), act: stepWord(step, kind), grade: 'proven',
-      about: [word(kind.name), ' ', titleOf(record), h('small', statusOf(record))],
+  const { records } = await search(kind, { status, limit: RECORDS_MAX }).catch(unlessForbidden);
+  return records.filter(({ value }) => value.status === status).reverse().flatMap((record) => {
+    const task = (kind.taskOf ?? plainTask)(record);
+    return task ? [{
+      ...task, record, address: task.address ?? addressOf(record), grade: 'proven',
+      day: record.value.facts?.date ?? 0,
+      about: [word(kind.name), ' ', recorded(titleOf(record)), h('small', statusOf(record))],
     }] : [];
   });
 }
 
+async function heldPackets() {
+  if (!hasRole('clerk') || !worksAs('sender')) return [];
+  const { found } = await packets();
+  const held = found.filter(({ isSent, value, proof }) => isSent && value.state === 'SENT'
+    && proof.timeMs - value.packet.sentMs > HELD_AFTER_MS);
+  return held.length === 0 ? [] : [{
+    stage: 'trouble', address: '/packets?show=held', act: t('查看跨链件', 'See the packets'),
+    about: t(`${held.length} 件久等没有回执`, `${counted(held.length, 'packet')} without an answer`),
+    sinceMs: Math.min(...held.map(({ value }) => value.packet.sentMs)), grade: 'proven',
+  }];
+}
+
+/** The oldest first: jobs of rules, then records by their day and their last change. */
 export async function readTasks() {
-  const [{ proposals }, jobs, ...tasks] =
-    await Promise.all([readProposals(), readJobs(), ...desk.kinds.map(tasksOf)]);
+  const [{ proposals }, jobs, held, ...tasks] =
+    await Promise.all([readProposals(), readJobs(), heldPackets(), ...desk.kinds.map(tasksOf)]);
   const votes = proposals.filter(awaitsUs).map((proposal) => ({
-    address: '/votes', act: t('表决', 'Vote'), grade: 'reported',
+    address: '/votes', act: t('表决', 'Vote'), grade: 'reported', stage: 'other',
     about: [changesOf(proposal), h('small', proposalName(proposal))],
   }));
-  const all = [...jobs.map(taskOf), ...tasks.flat(), ...votes];
+  const ofRules = jobs.map((job) =>
+    ({ ...taskOf(job), sinceMs: job.sinceMs, stage: job.problem ? 'trouble' : 'other' }));
+  const all = [...ofRules, ...held, ...tasks.flat().sort((a, b) => a.day - b.day), ...votes];
   dispatchEvent(new CustomEvent('tasks', { detail: all.length }));
   return all;
 }
 
+async function queue(tasks, { stage }) {
+  const inStage = (name) => tasks.filter((task) => !name || task.stage === name);
+  const tab = (name, text) => h('a',
+    { href: name ? `/?stage=${name}` : '/', 'aria-current': stage === name && 'true' },
+    `${text} ${inStage(name).length}`);
+  const chosen = inStage(stage);
+  const rows = await Promise.all(chosen.slice(0, ROWS).map(async (task) => (task.record
+    ? { ...task, sinceMs: waitingSince(await read(task.record.kind, task.record.key)) } : task)));
+  rows.sort((a, b) => (a.sinceMs ?? Infinity) - (b.sinceMs ?? Infinity) || 0);
+  const fen = chosen.reduce((sum, task) => sum + (task.fen ?? 0), 0);
+  return section(t('等您处理', 'Waiting for you'),
+    tasks.length > 0 && h('div.tabs', tab(undefined, t('全部', 'All')), Object.entries(stages())
+      .filter(([name]) => name === stage || inStage(name).length > 0).map((one) => tab(...one))),
+    rows.length === 0 ? note(t('轮到您的岗位办理的事会列在这里，最久的排在最前。',
+      'Work appears here when it is the turn of your post, the oldest first.')) : [
+      table([t('要做什么', 'To do'), t('对象', 'About'), { right: t('金额（元）', 'Amount (¥)') },
+        { right: t('已等', 'Waiting') }, t('证明', 'Proof')],
+      rows.map((task) => [link(task.address, task.act), task.about,
+        task.fen !== undefined && amount(task.fen),
+        task.sinceMs && duration(Date.now() - task.sinceMs), badge(task.grade)])),
+      h('div.foot', t(`${chosen.length} 件`, counted(chosen.length, 'thing')),
+        fen > 0 && t(`，共 ${yuan(fen)}`, `, ${yuan(fen)}`),
+        chosen.length > ROWS && t(`。这里是最早的 ${ROWS} 件`, `. These are the oldest ${ROWS}`),
+        h('span', h('kbd', 'N'), t(' 打开下一件', ' opens the next')))]);
+}
+
 async function latest() {
-  const kind = desk.kinds.find((one) => !one.isPersonal);
+  const kind = desk.kinds.find((one) => !one.isPersonal && isListed(one));
+  if (!kind) return null;
   const { records } = await search(kind, { limit: 6 }).catch(unlessForbidden);
   return records.length > 0
     && section(t('最近变动', 'Latest changes'), eachProven(), recordTable(kind, records));
 }
 
-export async function todoPage({ every }) {
+export async function todoPage({ query, every }) {
   // The sentence about the chain is needed most when nothing else can be read.
   const [health, work] = await Promise.all([
     readHealth(), Promise.all([readTasks(), latest(), readRules()]).catch((error) => error),
   ]);
   const top = (more) => heading({
     title: [health.sentence, more], below: health.detail, tone: health.tone === 'bad' ? 'bad' : '',
+    actions: worksAs('handler') && kindNamed('claim')
+      && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
   });
   if (work instanceof Error) return [top(), failure(work)];
   const [tasks, changes] = work;
@@ -78,17 +145,13 @@ export async function todoPage({ every }) {
     top(tasks.length === 0 ? t('没有等您的事。', ' Nothing waits for you.')
       : t(`有 ${tasks.length} 件事等您。`, ` You have ${counted(tasks.length, 'thing')} to do.`)),
     columns([
-      section(t('等您处理', 'Waiting for you'), null, tasks.length === 0
-        ? note(t('待审批的记录、待表决的提案和规则留给人办的事会列在这里。',
-          'Approvals, votes, and what the rules leave to people will appear here.'))
-        : table([t('要做什么', 'To do'), t('对象', 'About'), t('证明', 'Proof')],
-          tasks.map((task) => [link(task.address, task.act), task.about, badge(task.grade)]))),
+      await queue(tasks, query),
       changes,
     ], [
       section(t('您刚办的', 'What you just did'), null, done.length === 0
         ? note(t('打开本页后还没有办理。', 'Nothing since this page was loaded.'))
         : pairs(done.slice(0, 8).map(({ record, step }) =>
-          [badge('proven', word(step)), linkTo(record)]))),
+          [badge('proven', stepWord({ name: step }, record.kind)), linkTo(record)]))),
       section(t('工作台自己办的事', 'What the desk does by itself'), link('/rules', t('规则', 'Rules')),
         rulesInWords()),
     ]),

@@ -1,0 +1,277 @@
+// A claim: is it my turn, and is the amount right?
+
+import { call, hasRole, pathOf } from '../api.js';
+import { layoutPreview, openButton } from '../contents.js';
+import { fill, h, joined } from '../dom.js';
+import { qrCode } from '../Domains/qr.js';
+import { control } from '../forms.js';
+import { factsOf, insuranceOf, kindNamed, linkTo, shown, statusOf } from '../kinds.js';
+import { absence, factsSection, proofSection } from '../Pages/record.js';
+import {
+  ageWarning, badge, button, columns, dialog, failure, heading, message, note, pairs, payNothing,
+  printButton, recorded, section,
+} from '../parts.js';
+import { read } from '../Proofs/ledger.js';
+import { redraw } from '../router.js';
+import { stepButtons, stepDialog, take } from '../steps.js';
+import { timeline } from '../timeline.js';
+import { day, t, word, yuan } from '../words.js';
+import { calculationList } from './calculation.js';
+import { counterPage } from './counter.js';
+import { refusal } from './refusals.js';
+import { stageStrip } from './stages.js';
+import { ask, goOn, hasHandled, mainButton, run, us, worksAs } from './work.js';
+
+/** @typedef {import('./work.js').Proven} Proven */
+
+const REFRESH_MS = 1500;
+
+/** @param {Proven} record */
+export const grantedOf = ({ value }) => value.facts.assessment?.grantedFen;
+/** @param {Proven} record */
+const isDecided = ({ value }) =>
+  value.status === 'REVIEWED' && value.decision?.version === value.head.version;
+/** @param {Proven} record */
+export const lacksSecondPayee = ({ value }) =>
+  Boolean(value.payee?.enteredBy) && !value.payee.confirmedBy;
+
+/** The step that this operator takes next, if any. @param {Proven} record */
+export function dueStep(record) {
+  const { status, head, facts, payee } = record.value;
+  if (head.origin) return null;
+  const reviews = worksAs('reviewer') && !hasHandled(record);
+  if (['SUBMITTED', 'ACCEPTED'].includes(status) && worksAs('handler')) {
+    return facts.invoices.length > 0 ? 'grant' : (status === 'SUBMITTED' ? 'accept' : 'assess');
+  }
+  if (status === 'ASSESSED') return reviews ? 'review' : null;
+  if (isDecided(record)) {
+    return worksAs('handler') && !us.rules.flows.includes('postings') ? 'post' : null;
+  }
+  if (status === 'REVIEWED') return reviews ? (us.rulesVersion > 1 ? 'decide' : 'approve') : null;
+  if (status !== 'APPROVED') return null;
+  if (!lacksSecondPayee(record)) return worksAs('treasurer') ? 'pay' : null;
+  // A reviewer of the claim may confirm a later payee, but nobody who made the claim.
+  const isMaker = record.value.workers.some((/** @type {any} */ one) =>
+    !one.reviews && (one.member === us.member || one.staff === us.person));
+  return worksAs('reviewer') && !isMaker && payee.enteredBy !== us.member ? 'namePayee' : null;
+}
+
+/** @param {Proven} record */
+export function verdict(record) {
+  const { status, facts, payment } = record.value;
+  const [fen, isMine] = [grantedOf(record), Boolean(dueStep(record))];
+  const sum = fen === undefined ? [t('申请 ', 'Asks for '), h('strong', yuan(facts.askedFen))]
+    : [t('核定支付 ', 'Grants '), h('strong', yuan(fen))];
+  /** @type {(chinese: string, english: string) => string} */
+  const waits = (chinese, english) => (isMine ? t(`，等您${chinese}。`, `; waits for your ${english}.`)
+    : t(`，等${chinese}。`, `; waits for ${english}.`));
+  /** @type {Record<string, string>} */
+  const next = {
+    SUBMITTED: waits('受理', 'acceptance'), ACCEPTED: waits('核定', 'assessment'),
+    ASSESSED: waits('初审', 'first review'), REVIEWED: waits('终审', 'final review'),
+    APPROVED: waits('拨付', 'payment'), PAYING: t('，已列入批次，等银行支付。', '; it is in a batch.'),
+    PAID: t('，银行已支付。', '; the bank has paid.'),
+  };
+  if (isDecided(record)) {
+    const answer = [sum, t('，终审已通过，正在票据上入账。', '; it is decided, and being posted.')];
+    return { answer, brief: t('入账中', 'Being posted') };
+  }
+  if (status === 'APPROVED' && lacksSecondPayee(record)) {
+    return { tone: 'wait', answer: [sum, waits('确认收款账户', 'confirmation of the payee')] };
+  }
+  if (status === 'APPROVED' && payment) {
+    const answer = [sum, t('，上次没有付出，等再次拨付。', '; the last payment had no effect.')];
+    return { tone: 'wait', answer, brief: t('待重付', 'To be paid again') };
+  }
+  if (next[status]) return { answer: [sum, next[status]] };
+  return { tone: 'wait', answer: [statusOf(record), t('。', '.')] };
+}
+
+/** @param {Proven} record */
+function strip(record) {
+  const [handler, reviewer] = [word('handler'), word('reviewer')];
+  const order = ['ACCEPTED', 'ASSESSED', 'REVIEWED', 'APPROVED'];
+  /** @type {Record<string, string>} */
+  const alike = { SUBMITTED: 'ACCEPTED', PAYING: 'APPROVED' };
+  const current = order.indexOf(alike[record.value.status] ?? record.value.status);
+  return stageStrip(record, [
+    { title: t('受理、核定', 'Assessment'), post: handler, ends: ['assess'] },
+    { title: t('初审', 'First review'), post: reviewer, ends: ['review'] },
+    { title: t('终审', 'Final review'), post: reviewer, ends: ['decide', 'approve'] },
+    { title: t('拨付', 'Payment'), post: word('treasurer'), ends: ['paid'] },
+  ], isDecided(record) ? -1 : current, Boolean(dueStep(record)));
+}
+
+/** @type {(record: Proven, papers: any) => unknown} */
+function dueButton(record, papers) {
+  const { version } = record.value.head;
+  const step = dueStep(record);
+  const sum = yuan(grantedOf(record) ?? 0);
+  if (step === 'review') {
+    // The reviewer confirms the payee that the page shows, and no other.
+    const shownPayee = lacksSecondPayee(record) && papers.payee
+      && { holder: papers.payee.name, account: papers.payee.account };
+    return mainButton(t('初审通过', 'Pass the first review'), async (say) => {
+      await run(record, 'pass', { version, ...shownPayee }, 'review', say);
+      await goOn(record);
+    });
+  }
+  if (step === 'decide' || step === 'approve') {
+    const title = t('终审通过', 'Approve');
+    return mainButton(title, () => ask(title, t(`支付 ${sum}？`, `Pay ${sum}?`), async (_, say) => {
+      await take(record, step, { version }, say);
+      document.querySelector('dialog')?.close();
+      await goOn(record);
+    }));
+  }
+  if (step === 'post') {
+    return mainButton(t('入账并完成终审', 'Post and complete'), (say) =>
+      run(record, 'post', {}, 'complete', say).then(() => redraw()));
+  }
+  if (step === 'grant' && papers.calculation) return grantButton(record, papers.calculation);
+  const name = step === 'grant' ? (record.value.status === 'SUBMITTED' ? 'accept' : 'assess') : step;
+  const plain = record.kind.steps.find((/** @type {any} */ one) => one.name === name);
+  if (plain) return mainButton(word(`claim.${name}`), () => stepDialog(record, plain));
+  return step === 'pay' && h('a.button', { href: '/payable' }, t('去生成批次', 'Make a batch'));
+}
+
+/** @type {(record: Proven, calculation: { grantedFen: number }) => unknown} */
+function grantButton(record, { grantedFen }) {
+  const title = t('核定并送审', 'Assess and send for review');
+  const controls = () => [
+    control({ name: 'grantedFen', type: 'sint64', title: t('核定支付', 'Granted'), required: true },
+      grantedFen),
+    control({ name: 'reason', type: 'string', title: t('改金额的理由', 'Reason for a change') }, ''),
+  ];
+  return mainButton(title, () => ask(title,
+    t(`按目录和政策应付 ${yuan(grantedFen)}。`, `Catalogue and policy give ${yuan(grantedFen)}.`),
+    async (values, say) => {
+      await run(record, 'grant', { ...values, version: record.value.head.version }, 'assess', say);
+      document.querySelector('dialog')?.close();
+      await redraw();
+    }, { controls: controls() }));
+}
+
+/** @type {(record: Proven, papers: any) => unknown} */
+function calculationSection(record, { calculation, problem }) {
+  const { assessment, totalFen, invoices } = record.value.facts;
+  const isOpen = ['SUBMITTED', 'ACCEPTED'].includes(record.value.status);
+  const figures = (isOpen && calculation) || (assessment && { ...assessment, totalFen });
+  if (invoices.length === 0) return null;
+  const differs = !isOpen && calculation && calculation.grantedFen !== assessment?.grantedFen
+    && ['ASSESSED', 'REVIEWED'].includes(record.value.status);
+  return section(t('钱是怎么算的', 'How it was calculated'),
+    badge(figures === calculation ? 'reported' : 'proven'),
+    differs && payNothing('wait', t(`按现行目录和政策应付 ${yuan(calculation.grantedFen)}。改动的理由见轨迹。`,
+      `Today's catalogue and policy give ${yuan(calculation.grantedFen)}. The history has the reason.`)),
+    figures ? calculationList(figures, calculation) : note(t('还没有核定。', 'Not assessed yet.')),
+    problem && refusal(problem));
+}
+
+/** @type {(record: Proven, papers: any) => unknown} */
+function payeeSection(record, { payee, payers = [] }) {
+  const known = record.value.payee;
+  if (!known?.enteredBy) return null;
+  // After a correction, the papers no longer have the account that is paid.
+  const isCurrent = payee && !known.late;
+  const isOthers = isCurrent && payers.some((/** @type {string} */ name) => name !== payee.name);
+  return section(t('付给谁', 'Who is paid'),
+    known.confirmedBy ? badge('proven', t('两人已核对', 'Two have checked it'))
+      : h('small.wait', t('等第二人核对', 'A second person must check it')),
+    isOthers && payNothing('bad', t('户名与票据上的交款人不同。请查明原因再通过。',
+      "The holder is not the invoice's payer. Find out why before you approve.")),
+    pairs([
+      [t('票据上的交款人', 'Payer on the invoice'),
+        payers.length > 0 && joined([...new Set(payers)].map(recorded))],
+      isCurrent && [t('户名', 'Holder'), recorded(payee.name)],
+      isCurrent && [t('收款账号', 'Account'), payee.account.replace(/\d{4}(?=\d)/g, '$& ')],
+    ]),
+    !isCurrent && note(known.late
+      ? t('收款账户在初审后改过。请按本人的新材料核对。', 'It was changed after the first review.')
+      : t('户名和账号在密封的材料里。', 'Holder and account are in the sealed papers.')));
+}
+
+/** @type {(invoice: Proven, claim: Proven, state: any, isShown: boolean) => unknown} */
+function invoiceSection(invoice, claim, state, isShown) {
+  const { facts } = invoice.value;
+  const sheet = h('div');
+  if (isShown) {
+    // Drawing the page again must not be another reading.
+    state[invoice.key] ??= layoutPreview(invoice, `报销审核 ${claim.key}`).catch(failure);
+    fill(sheet, note(t('正在打开票据…', 'Opening the invoice…')));
+    state[invoice.key].then((/** @type {Element} */ element) => fill(sheet, element));
+  }
+  return section([word('invoice'), ' ', linkTo(invoice)], badge('proven'),
+    note(joined([recorded(facts.institutionName), day(facts.issueDate), yuan(facts.amountFen)])),
+    note(invoice.kind.verdict(invoice).answer), sheet);
+}
+
+/** The sheet that the applicant takes home. @param {Proven} record */
+async function receipt(record) {
+  const { url } = await call('GET', '/patientPage');
+  const { facts } = record.value;
+  dialog(t('受理回执', 'Receipt'), pairs([
+    [t('受理单号', 'Number'), recorded(record.key)],
+    [t('受理单位', 'Agency'), recorded(us.organisations[facts.agency])],
+    [t('受理日期', 'Day'), day(facts.date)], [word('invoice'), joined(facts.invoices)],
+    [t('费用总额', 'Total costs'), yuan(facts.totalFen)],
+    [t('核定支付（以终审为准）', 'Granted, unless a review changes it'), yuan(grantedOf(record) ?? 0)],
+  ]), url && h('div.code', await qrCode(`${url}/claims`),
+    note(t('扫码查看报销进度，以及谁看过您的记录。', 'Scan to see the progress, and who read your records.'))),
+  h('div.actions', printButton())).classList.add('receipt');
+}
+
+/** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
+export async function claimPage(kind, visit) {
+  const { key, state, every } = visit;
+  if (key === 'new') return counterPage(kind, visit);
+  /** @type {Proven} */
+  const record = await read(kind, key);
+  if (!record.value) return absence(record);
+  const { facts, head, payment, status } = record.value;
+  const step = dueStep(record);
+  const mayOpen = hasRole('opener') && (worksAs('handler') || worksAs('reviewer'));
+  const opens = mayOpen && facts.invoices.length > 0
+    && (state.opens || ['grant', 'review', 'decide', 'approve'].includes(step ?? ''));
+  /** @type {(name: string, keys: string[]) => Promise<Proven[]>} */
+  const readAll = async (name, keys) => (await Promise.all(keys.map((one) =>
+    read(kindNamed(name), one).catch((error) => {
+      if (error.status !== 403) throw error;
+      return { value: null };
+    })))).filter(({ value }) => value);
+  const [invoices, papers] = await Promise.all([readAll('invoice', facts.invoices),
+    opens ? call('POST', `${pathOf(kind, key)}/papers`, {}).catch((problem) => ({ problem })) : {}]);
+  if (isDecided(record)) {
+    every(REFRESH_MS, async () => {
+      if ((await read(kind, key)).value.status !== status) await redraw();
+    });
+  }
+  const business = factsOf(kind).find((/** @type {any} */ { name }) => name === 'business');
+  /** @type {(name: string, keys: string[]) => unknown[]} */
+  const linked = (name, keys) => [word(name), keys.length > 0
+    && keys.map((one) => h('div', linkTo({ kind: kindNamed(name), key: one })))];
+  return [
+    ageWarning([record.proof]),
+    heading({
+      above: joined([shown(business, facts.business), insuranceOf(facts.insurance), day(facts.date)]),
+      title: recorded(key), ...verdict(record),
+      actions: [
+        worksAs('handler') && facts.assessment && !head.origin
+          && button(t('受理回执', 'Receipt'), () => receipt(record), { key: 'H' }),
+        mayOpen && !opens && facts.invoices.length > 0
+          && button(t('查看材料', 'Show the papers'), () => redraw({ opens: true }), { key: 'O' }),
+        facts.invoices.length === 0 && head.contents.length > 0 && openButton(record, null, 'O'),
+        stepButtons(record), dueButton(record, papers),
+      ],
+    }),
+    state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',
+      'Accepted and sent for review. The receipt is for the person.')),
+    strip(record),
+    h('div.halves.papers', h('div', calculationSection(record, papers), payeeSection(record, papers)),
+      h('div', invoices.map((one) => invoiceSection(one, record, state, opens)))),
+    columns(timeline(record), [
+      section(t('相关', 'Related'), null, pairs([linked('invoice', facts.invoices),
+        linked('settlement', facts.settlements), linked('payment', payment ? [payment] : [])])),
+      proofSection(record), factsSection(record)]),
+  ];
+}

@@ -1,0 +1,44 @@
+// The counter's refusals in a clerk's words. The desk's own remedies speak to sending systems.
+
+import { Problem } from '../api.js';
+import { h } from '../dom.js';
+import { addressOf, kindNamed } from '../kinds.js';
+import { failure, link, recorded } from '../parts.js';
+import { t } from '../words.js';
+
+/** @type {() => Record<string, [string, string]>} */
+const sentences = () => ({
+  'application.unknown_invoice': [t('开票方没有登记这张票据。', 'The issuer has not recorded this invoice.'),
+    t('请核对代码和号码，或请本人联系开票医院。', 'Check code and number, or have the hospital asked.')],
+  'application.other_payer': [t('这张票据不是此人的。', "This is not the person's invoice."),
+    t('请核对身份证号。', 'Check the identity number.')],
+  'application.ended_invoice': [t('票据是红票或已冲红，不能报销。', 'The invoice is red or reversed.'),
+    t('请本人向医院索取新票。', 'The person must ask the hospital for the new one.')],
+  'invoice.posted_in_full': [t('票据已全部报销，不能再报。', 'The invoice is reimbursed in full.'),
+    t('请把它移出这张报销单。', 'Take it out of this claim.')],
+  'claim.in_claim': [t('这张票据已在另一张报销单里。', 'Another claim has this invoice.'),
+    t('不能重复报销。', 'It cannot be claimed twice.')],
+  'application.no_check': [t('身份核验没有通过。', 'The identity check failed.'),
+    t('请核对姓名、身份证号和本人实名的手机号。', "Check the name, the number and the person's own phone.")],
+  'application.no_voucher': [t('票据写有医保结算，但还找不到这笔结算。', 'Its settlement cannot be found.'),
+    t('请就医地上传结算后再试。', 'Try again once the region of care has uploaded it.')],
+  'application.no_catalogue': [t('没有适用于这些项目的医保目录。', 'No catalogue lists these items.'),
+    t('请发布岗公布目录。', 'A publisher must publish it.')],
+  'application.no_policy': [t('这个险种没有适用的待遇政策。', 'No policy applies to this insurance.'),
+    t('请核对险种和参保地，或请发布岗公布政策。', 'Check insurance and region, or have it published.')],
+  'application.other_amount': [t('试算的金额变了。', 'The calculated amount has changed.'),
+    t('请看新的试算再办。', 'Read the new calculation first.')],
+  'record.not_reader': [t('本岗位没有获准调阅这些票据。', 'Your post may not open these invoices.'),
+    t('请票据的保管方准许调阅。', 'Ask their owner for the right.')],
+});
+
+/** @param {any} fields A problem of the desk, or an error. */
+export function refusal(fields) {
+  const problem = fields instanceof Error ? fields : new Problem(fields);
+  const words = sentences()[fields.code];
+  if (words && problem instanceof Problem) problem.saying(...words);
+  const other = fields.code === 'claim.in_claim'
+    && link(addressOf({ kind: kindNamed('claim'), key: fields.value }),
+      t('查看 ', 'See '), recorded(fields.value));
+  return [failure(problem), other && h('p', other)];
+}

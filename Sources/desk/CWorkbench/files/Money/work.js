@@ -1,0 +1,105 @@
+// Buttons that run a whole workflow of the desk, and the way on to the next piece of work.
+
+import { desk } from '../api.js';
+import { h } from '../dom.js';
+import { form } from '../forms.js';
+import { titleOf } from '../kinds.js';
+import { readTasks } from '../Pages/todo.js';
+import { announce, attempt, badge, dialog, message, payWarnings } from '../parts.js';
+import { confirm } from '../Proofs/ledger.js';
+import { go, redraw } from '../router.js';
+import { done, sendOnce } from '../steps.js';
+import { dayAt, happened, t } from '../words.js';
+
+/**
+ * @typedef {{ kind: any, key: string }} Named
+ * @typedef {Named & { value: any, events: any[], proof: any }} Proven
+ * @typedef {(...content: unknown[]) => void} Say
+ * @typedef {{ key: string, query: Record<string, string>, state: any,
+ *   every: (ms: number, look: () => Promise<void>) => void }} Visit
+ */
+
+/** The desk's declaration, which has no fields before the login. @type {any} */
+export const us = desk;
+
+/** Whether both the operator and the post have a role of the chain. @param {string} role */
+export const worksAs = (role) => us.roles.includes(role)
+  && Boolean(us.memberRoles[us.member]?.includes(role));
+
+/** Whether this post or this person has worked on a claim or batch. @param {Proven} record */
+export const hasHandled = ({ value }) => value.head.hands.includes(us.member)
+  || value.workers.some((/** @type {any} */ one) =>
+    one.member === us.member || one.staff === us.person);
+
+/** A name that no other counter draws, such as `110000:LX261227A41F09`. @param {string} sort */
+export function newName(sort) {
+  const drawn = [...crypto.getRandomValues(new Uint8Array(3))]
+    .map((byte) => byte.toString(16).padStart(2, '0')).join('').toUpperCase();
+  return `${us.region.slice(0, 2)}0000:${sort}${String(dayAt(Date.now())).slice(2)}${drawn}`;
+}
+
+/**
+ * Runs a workflow once, however often it is asked for, and proves the receipt of its `step`.
+ * @param {Named} record
+ * @param {string} route
+ * @param {object} body
+ * @param {string} step
+ * @param {Say} say
+ */
+export async function run(record, route, body, step, say) {
+  const answer = await sendOnce(record, route, body, say);
+  /** @type {any[]} */
+  const receipts = answer.receipts;
+  const checks = await Promise.all(
+    receipts.map((one) => confirm(one, step).then(() => true, () => false)));
+  // A repeated workflow has nothing left to do, so it has no success to prove.
+  if (checks.includes(true)) {
+    announce(badge('proven'), `${happened(step, record.kind)} · `, h('bdi', titleOf(record)));
+    done.unshift({ record, step });
+  } else {
+    announce(badge('reported'), t('已经办过，不用再交。', 'Already done; nothing to do.'));
+  }
+  dispatchEvent(new Event('step'));
+  return answer;
+}
+
+/** After a decision, the next record of the same kind that waits. @param {Named} record */
+export async function goOn({ kind }) {
+  const here = location.pathname;
+  /** @type {{ address: string, stage: string }[]} */
+  const tasks = await readTasks().catch(() => []);
+  // The operator may have gone elsewhere while the step was under way.
+  if (location.pathname !== here) return;
+  const next = tasks.find(({ address, stage }) =>
+    stage === 'review' && address !== here && address.startsWith(`/${kind.name}/`));
+  await (next ? go(next.address) : redraw());
+}
+
+/**
+ * The page's main button. It takes no second click while its work is under way.
+ * @param {string} text
+ * @param {(say: Say) => unknown} act
+ */
+export function mainButton(text, act) {
+  async function onclick() {
+    if (element.hasAttribute('aria-disabled')) return;
+    element.setAttribute('aria-disabled', 'true');
+    await attempt(() => act(announce));
+    element.removeAttribute('aria-disabled');
+  }
+  const element = h('button.main', { type: 'button', onclick, 'aria-keyshortcuts': 'A' }, text,
+    h('kbd', { 'aria-hidden': 'true' }, 'A'));
+  return element;
+}
+
+/**
+ * Asks once more before money moves.
+ * @param {string} title
+ * @param {unknown} question
+ * @param {(values: any, say: Say) => Promise<unknown>} act
+ * @param {{ controls?: object[], above?: unknown, action?: string }} [more]
+ */
+export function ask(title, question, act, { controls = [], above, action } = {}) {
+  return dialog(title, payWarnings(), message('wait', h('p.answer', question)), above,
+    form(controls, action ?? t('确认', 'Confirm'), act));
+}

@@ -1,0 +1,238 @@
+"""A bureau's day on the shipped network: one desk, several people, no command line."""
+
+import json
+import re
+
+from playwright.sync_api import expect
+
+import network
+from clerk import PHONE, WIDE, Story
+from network import FIXTURES
+
+HOME = network.FOLDER / "nation"
+BUREAU = HOME / "beijing"
+PATIENT = "460106201101199865"
+INVOICE = "46060125:3361672518"
+SCAN = "CZ-EI-46,1.0.0,46060125,3361672518,0,20250707,577.80"
+
+
+def address(member):
+    port = json.loads((BUREAU / f"desk-{member}/desk.json").read_text())["port"]
+    return f"http://127.0.0.1:{port}"
+
+
+def free_base():
+    """For nodes and routers, desks, the patients' pages, and links."""
+    offsets = [group + index for group in (0, 500, 750, 1000) for index in range(12)]
+    bases = range(17000, 17200, 20)
+    return next(base for base in bases if all(network.is_free(base + one) for one in offsets))
+
+
+def start():
+    """A patient from Beijing was treated in Hainan. Beijing has a catalogue and a policy."""
+    manifest = FIXTURES.parents[1] / "network/nation.json"
+    network.yilian(
+        "network", "create", "--manifest", manifest, "--base-port", str(free_base()),
+        home=HOME,
+    )
+    network.yilian("network", "start", home=HOME)
+    (invoice,), (settlement,) = (
+        (FIXTURES / name).glob("0005-*") for name in ("invoices", "settlements")
+    )
+    network.yilian("invoice", "import", invoice, "--as", "finance", home=HOME / "finance")
+    network.yilian("settlement", "import", settlement, home=HOME / "hainan")
+    for name, sort, file in [("YP", "catalogue", "catalogue.csv"), ("DY", "policy", "policy.jsonl")]:
+        options = ("--sort", sort, "--title", "门诊", "--from", "20250101")
+        network.yilian("publication", "publish", f"110000:{name}", *options, home=BUREAU)
+        network.yilian(
+            "publication", "items", f"110000:{name}", FIXTURES / "applications" / file, home=BUREAU
+        )
+
+
+def answer_to(order, result):
+    head, line = order.read_bytes().decode("gb18030").splitlines()
+    return f"{head}\r\n{line}|{result}\r\n".encode("gb18030")
+
+
+class Bureau(Story):
+    @classmethod
+    def setUpClass(cls):
+        cls.addClassCleanup(network.yilian, "network", "stop", home=HOME)
+        start()
+        super().setUpClass()
+
+    def person(self, login, password, language="zh", width=WIDE, desk="insurance"):
+        return self.clerk(address(desk), language, width).logs_in("/", login, password)
+
+    def first(self, login, file, **options):
+        return self.person(login, (BUREAU / file).read_text().strip(), **options)
+
+    def post(self, member, **options):
+        return self.first(member, f"desk-{member}/first-password", **options)
+
+    def opens(self, clerk, task):
+        """Takes a task from the queue, which follows the ledger a moment later."""
+        link = clerk.front.get_by_role("link", name=clerk.words(task), exact=True)
+
+        def is_there():
+            clerk.goes_to("待办|To do")
+            clerk.sees("等您处理|Waiting for you")
+            return link.count() > 0
+
+        network.eventually(is_there)
+        clerk.inspect("queue")
+        link.first.click()
+
+    def test_a_scanned_invoice_of_another_province_is_paid(self):
+        handler = self.appoint()
+        claim = self.take_in(handler)
+        self.review(handler, claim)
+        treasurer, bank = self.post("treasurer"), self.first(
+            "admin", "desk-bank/first-password", desk="bank"
+        )
+        reviewers = [self.post("review-1"), self.post("review-2", language="en", width=PHONE)]
+        self.pay(treasurer, [*reviewers, self.post("review-3")], bank)
+        handler.page.goto(claim)
+        handler.sees("46.31 元，银行已支付")
+        handler.inspect("claim-paid")
+
+    def appoint(self):
+        """One person gets two posts, once a second manager agrees."""
+        admin = self.first("admin", "desk-insurance/first-password")
+        admin.goes_to("人员与岗位")
+        admin.presses("添加人员")
+        admin.fills(login="A017", name="示例<b>员工")
+        for post in ("经办岗", "初审岗"):
+            admin.front.get_by_label(post).check()
+        admin.inspect("staff-new")
+        admin.presses("保存")
+        admin.sees("1 项变更等复核")
+        admin.presses("复核通过")
+        admin.sees("desk.same_manager")
+        admin.was_answered(409)
+        second = self.first("manager", "desk-insurance/second-password")
+        second.goes_to("人员与岗位")
+        second.inspect("staff")
+        second.presses("复核通过")
+        handler = self.person("A017", second.page.locator(".password").inner_text())
+        handler.sees("没有等您的事")
+        handler.inspect("queue-empty")
+        return handler
+
+    def fill_in(self, clerk):
+        """Six actions. The seventh sends the claim for review."""
+        clerk.presses("新建报销")
+        clerk.sees("先扫票据")
+        clerk.inspect("counter-empty")
+        clerk.page.keyboard.type(SCAN + "\n")
+        clerk.fills(person=PATIENT)
+        clerk.fills(name="周伟")
+        clerk.front.locator('[name="insurance"]').select_option("310")
+        clerk.fills(account="6217 0000 1001 2345 678")
+        clerk.fills(phone="13800000000")
+        clerk.sees("受理并送审 46.31 元", "统筹基金已在医院支付")
+
+    def take_in(self, handler):
+        rival = self.first("admin", "desk-insurance/first-password")
+        for clerk in (handler, rival):
+            self.fill_in(clerk)
+            clerk.was_answered(404)  # The chain proved that it lacks the invoice, or an account.
+        handler.front.get_by_text("费用总额").click()
+        handler.inspect("counter")
+
+        # The first answer is lost, and the second try is a double click.
+        def lose(route):
+            route.fetch()
+            route.abort()
+
+        handler.page.route("**/make", lose, times=1)
+        handler.presses("受理并送审 46.31 元")
+        handler.sees("不会重复办理")
+        handler.errors[:] = [line for line in handler.errors if "ERR_FAILED" not in line]
+        handler.front.get_by_role("button", name="受理并送审").dblclick()
+        handler.sees("46.31 元，等初审", "示例<b>员工")
+        expect(handler.page.locator(".timeline li", has_text="核定")).to_have_count(1)
+        handler.presses("受理回执")
+        self.assertRegex(handler.shows_code(), r"^http://127\.0\.0\.1:\d+")
+        handler.inspect("receipt")
+        handler.closes()
+
+        rival.presses("受理并送审 46.31 元")
+        rival.sees("不能重复报销")
+        rival.was_answered(409)
+        rival.finds(INVOICE)
+        rival.sees("入账随其终审办理")
+        expect(rival.front.get_by_role("button", name="入账", exact=True)).to_have_count(0)
+        rival.page.close()
+        return handler.page.url
+
+    def review(self, handler, claim):
+        # The handler's other post does not make a second person.
+        with handler.page.expect_navigation():
+            handler.page.get_by_label("当前岗位").select_option("review-1")
+        handler.sees("等初审")
+        refused = handler.page.request.post(
+            claim.replace("/claim/", "/v1/claim/") + "/pass",
+            headers={
+                "Authorization": "Bearer " + handler.page.evaluate("sessionStorage.token"),
+                "Yilian-Post": "review-1",
+            },
+        )
+        self.assertEqual((refused.status, refused.json()["code"]), (409, "desk.same_person"))
+
+        first, stale = self.post("review-1"), self.post("review-3", language="en", width=PHONE)
+        for one, task in [(first, "初审"), (stale, "Review")]:
+            self.opens(one, task)
+            one.sees("46.31 元，等您初审|¥46.31; waits for your first review", "6217 0000 1001 2345 678")
+            one.page.locator("main img").first.wait_for()
+            one.inspect("claim")
+        first.page.keyboard.press("a")
+        first.sees("等终审")
+        stale.presses("Pass the first review")
+        stale.sees("Somebody changed it just now")
+        stale.was_answered(409)
+        stale.page.close()
+        first.page.close()
+
+        last = self.post("review-2")
+        self.opens(last, "终审")
+        last.presses("终审通过")
+        last.sees("支付 46.31 元？")
+        last.presses("确认")
+        last.sees("46.31 元，等拨付")
+        last.page.close()
+
+    def pay(self, treasurer, reviewers, bank):
+        """Twelve actions make the bank's file, however many claims are ticked."""
+        self.opens(treasurer, "拨付")
+        treasurer.fills(account="9900000000000009")
+        treasurer.inspect("payable")
+        treasurer.presses("生成批次：1 笔，46.31 元")
+        treasurer.sees("等初审")
+        for reviewer, task in zip(reviewers, ["初审", "Recheck", "复核"], strict=True):
+            self.opens(reviewer, task)
+            reviewer.sees("周伟", "尾号 5678|ending in 5678")
+            reviewer.inspect("batch")
+            reviewer.presses(f"{task}通过|{task}")
+            expect(reviewer.page.locator(".yours")).to_have_count(0)
+            reviewer.page.close()
+        self.opens(treasurer, "下达")
+        treasurer.presses("下达并下载银行文件")
+        treasurer.sees("付出 1 笔，46.31 元？", "9900000000000009")
+        treasurer.inspect("order")
+        order = treasurer.saves("确认")
+        self.assertIn("6217000010012345678", order.read_bytes().decode("gb18030"))
+        treasurer.sees("等银行回盘")
+
+        self.opens(bank, "回盘")
+        bank.sees("把回盘文件拖到这里")
+        bank.drops(re.sub(rb"4631|46\.31", b"99", answer_to(order, "0000|")), onto=".batch")
+        expect(bank.front.get_by_role("alert")).to_be_visible()
+        bank.was_answered(422)
+        bank.closes()
+        bank.drops(answer_to(order, "0000|"), onto=".batch")
+        bank.sees("成功 1 · 失败 0")
+        bank.inspect("answer")
+        bank.presses("确认回盘")
+        bank.sees("成功 1 笔，46.31 元")
+        bank.inspect("batch-answered")
