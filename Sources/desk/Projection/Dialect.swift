@@ -40,9 +40,12 @@ enum Dialect {
 
   /// The condition that the column `body` contains all terms of a text.
   func bodyContains(_ text: FullText) -> String {
-    text.terms.map { literal($0) }
-      .map { self == .sqlite ? "instr(body, \($0)) > 0" : "position(\($0) IN body) > 0" }
-      .joined(separator: " AND ")
+    text.terms.map { contains(literal($0), in: "body") }.joined(separator: " AND ")
+  }
+
+  /// The condition that the bytes of a column contain those of a literal.
+  func contains(_ part: String, in column: String) -> String {
+    self == .sqlite ? "instr(\(column), \(part)) > 0" : "position(\(part) IN \(column)) > 0"
   }
 }
 

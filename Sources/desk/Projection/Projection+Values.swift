@@ -64,6 +64,8 @@ extension Projection {
   /// How a fact must relate to the value of a filter.
   public enum Comparison: Hashable, Sendable {
     case equal, atLeast, atMost
+    /// Of texts only, by their bytes.
+    case contains, endsWith
   }
 
   /// A condition on one fact. A row without that fact does not meet it.

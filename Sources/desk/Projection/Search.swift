@@ -13,8 +13,12 @@ struct Search {
 
   func hits(before: Int64, limit: Int) throws(ProjectionFault) -> [Projection.Hit] {
     guard filters.count + text.terms.count <= Limits.conditions else { throw .searchTooCostly }
-    let facts = try table.conditions(of: filters, connection.dialect)
-    let all = facts + (text.terms.isEmpty ? [] : [table.condition(for: text, connection.dialect)])
+    let dialect = connection.dialect
+    let indexed = filters.filter { $0.column != Projection.Filter.key }
+    let facts = try table.conditions(of: indexed, dialect)
+    let all =
+      try table.conditions(of: filters, dialect)
+      + (text.terms.isEmpty ? [] : [table.condition(for: text, dialect)])
     let withText = try positionsOfRareText()
     let starts = try integers(
       "SELECT start FROM \(table.segments) WHERE start < \(before) ORDER BY start DESC")

@@ -34,6 +34,8 @@ struct NaiveProjection {
     case .equal: fact == value
     case .atLeast: fact >= value
     case .atMost: fact <= value
+    case .contains: "\(value)".isEmpty || "\(fact)".contains("\(value)")
+    case .endsWith: "\(fact)".hasSuffix("\(value)")
     }
   }
 }

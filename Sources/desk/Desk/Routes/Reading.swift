@@ -21,6 +21,7 @@ extension Kind {
       "records": .array(.shape(record)), "proofs": .array(.file), "complete": .boolean,
     ]
     var filters = filterParameters + ["limit": .whole, "cursor": .string, "text": .string]
+    filters["textIn"] = textInParameter
     if hasComparison {
       filters[Self.comparison] = [
         "type": "string", "enum": .texts(InvoiceVerdict.allCases.map(\.rawValue)),
@@ -124,7 +125,8 @@ extension Desk {
     records: [ProvenValue], bundles: [WireProofBundle], cursor: String?,
     progress: ProjectionProgress
   ) {
-    let (filters, text) = (try kind.filters(of: call), call.query["text"])
+    let filters = try kind.filters(of: call)
+    let text = call.query["textIn"] == nil ? call.query["text"] : nil
     let cursor = try call.number("cursor").map { UInt64($0) }
     if text != nil {
       try call.user.need(.only(.opener))
@@ -267,51 +269,6 @@ extension Desk {
       }
     }
     return .base64(bundle.encoded)
-  }
-}
-
-extension Kind {
-  /// The parameters that `filters(of:)` reads, each with its JSON Schema.
-  var filterParameters: JSON {
-    var parameters: JSON = [:]
-    for column in columns {
-      for ending in column.field.isInteger ? ["", ".min", ".max"] : [""] {
-        parameters[column.name + ending] = .schema(of: column.field)
-      }
-    }
-    return parameters
-  }
-
-  func filters(of call: Call) throws(Problem) -> [Projection.Filter] {
-    var filters: [Projection.Filter] = []
-    for (name, field, _) in columns {
-      if !field.isInteger, let text = call.query[name]?.text {
-        let values = field.parts.map(\.name)
-        guard values.isEmpty || values.contains(text) else {
-          throw .invalid(name, .text(text), oneOf: values)
-        }
-        filters.append(.init(column: name, comparison: .equal, value: .text(text)))
-        continue
-      }
-      for ending in ["", ".min", ".max"] {
-        guard let number = try call.number(name + ending, in: .min ... .max) else { continue }
-        filters.append(
-          .init(
-            column: name, comparison: [".min": .atLeast, ".max": .atMost][ending] ?? .equal,
-            value: .integer(number)))
-      }
-    }
-    return filters
-  }
-}
-
-extension Projection.Row {
-  func passes(_ filter: Projection.Filter) -> Bool {
-    switch (filter.comparison, values[filter.column], filter.value) {
-    case (.atLeast, .integer(let value), .integer(let bound)): value >= bound
-    case (.atMost, .integer(let value), .integer(let bound)): value <= bound
-    case (_, let value, let wanted): value == wanted
-    }
   }
 }
 
