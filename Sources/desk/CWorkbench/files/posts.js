@@ -1,16 +1,16 @@
 // The operator's post: its lists, and the change to another post that the operator holds.
 
-import { desk } from './api.js';
 import { h } from './dom.js';
+import { us } from './typed.js';
 import { t } from './words.js';
-
-/** The declaration has no fields before the login. @type {any} */
-const us = desk;
 
 const RECORDS = ['issuer', 'reimburser', 'settler', 'handler', 'reviewer', 'archivist', 'registrar'];
 const PAYMENTS = ['reviewer', 'treasurer', 'bank'];
 
-/** The roles of the posts that work with each kind. @type {Record<string, string[]>} */
+/**
+ * The roles of the posts that work with each kind.
+ * @type {Record<string, string[]>}
+ */
 const USERS = {
   invoice: RECORDS, settlement: RECORDS, archive: RECORDS, authorisation: RECORDS,
   publication: [...RECORDS, 'publisher'], account: RECORDS.filter((role) => role !== 'reimburser'),

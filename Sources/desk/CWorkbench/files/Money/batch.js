@@ -6,16 +6,17 @@ import { control } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, linkTo, organisation, statusOf } from '../kinds.js';
 import { absence, factsSection, proofSection } from '../Pages/record.js';
 import {
-  ageWarning, attempt, button, chooseFiles, columns, failure, heading, link, listBadge, message, note,
-  payNothing, printButton, recorded, section, table,
+  ageWarning, attempt, chooseFiles, columns, failure, link, listBadge, message, note, payNothing,
+  printButton, recorded, section, table,
 } from '../parts.js';
 import { list, read } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { stepButtons, stepDialog, take } from '../steps.js';
 import { timeline } from '../timeline.js';
+import { button, heading, us } from '../typed.js';
 import { amount, counted, day, listed, t, word, yuan } from '../words.js';
 import { stageStrip } from './stages.js';
-import { ask, goOn, hasHandled, mainButton, run, us, worksAs } from './work.js';
+import { ask, goOn, hasHandled, mainButton, run, worksAs } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 
@@ -32,7 +33,10 @@ const MARKS = {
   overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
 };
 
-/** The step that this operator takes next, if any. @param {Proven} record */
+/**
+ * The step that this operator takes next, if any.
+ * @param {Proven} record
+ */
 export function dueStep(record) {
   const { status, head, facts, makers } = record.value;
   if (head.origin) return null;
@@ -47,7 +51,10 @@ export function dueStep(record) {
   return head.owner === us.member ? own[status] : null;
 }
 
-/** The payments that the bank is to make, or was. @param {Proven} record */
+/**
+ * The payments that the bank is to make, or was.
+ * @param {Proven} record
+ */
 export function dueOf({ value: { facts, stopped } }) {
   return { count: facts.count - (stopped?.count ?? 0), fen: facts.totalFen - (stopped?.fen ?? 0) };
 }
@@ -125,8 +132,10 @@ function orderDialog(record) {
 const orderTitle = ({ value }) => (value.status === 'ORDERED'
   ? t('再次下载银行文件', "Save the bank's file again") : t('下达并下载银行文件', "Order, and save the bank's file"));
 
-/** The file is compared with the order before anything is recorded.
- * @type {(record: Proven, files: File[]) => Promise<void>} */
+/**
+ * The file is compared with the order before anything is recorded.
+ * @type {(record: Proven, files: File[]) => Promise<void>}
+ */
 async function answerDialog(record, [file]) {
   const found = await call('POST', `${pathOf(record.kind, record.key)}/readAnswer`, file);
   const left = (record.value.waiting?.count ?? 0) - found.paid - found.failed;
@@ -175,7 +184,7 @@ function resultOf(payment) {
       t('更正账号并重付', 'Correct the account, and pay again')))];
 }
 
-/** @type {(payments: { records: Proven[] }, opened: any) => unknown} */
+/** @type {(payments: { records: Proven[], proof: any, unseen: number }, opened: any) => unknown} */
 function paymentSection(payments, opened) {
   /** @type {Map<string, any>} */
   const payees = new Map((opened?.payees ?? [])
@@ -221,7 +230,7 @@ export async function batchPage(kind, { key, state, every }) {
   ]);
   if (status === 'GENERATED') {
     every(REFRESH_MS, async () => {
-      if ((await read(kind, key)).value.status !== status) await redraw();
+      if ((await read(kind, key)).value?.status !== status) await redraw();
     });
   }
   /** @param {DragEvent} event */

@@ -23,7 +23,10 @@ function items(lines) {
     lines.map((line) => [recorded(line.name), grades[line.grade], line.yuan, line.eligibleYuan]));
 }
 
-/** The steps from the eligible part to the grant. @type {(a: Assessed, c?: Calculation) => Row[]} */
+/**
+ * The steps from the eligible part to the grant.
+ * @type {(a: Assessed, c?: Calculation) => Row[]}
+ */
 function policyRows({ eligibleFen, grantedFen }, calculation) {
   if (calculation?.eligibleFen !== eligibleFen) {
     return [[t('起付线、个人承担和统筹已付', "Deductible, own share and fund's part"),

@@ -8,19 +8,20 @@ import { control } from '../forms.js';
 import { factsOf, insuranceOf, kindNamed, linkTo, shown, statusOf } from '../kinds.js';
 import { absence, factsSection, proofSection } from '../Pages/record.js';
 import {
-  ageWarning, badge, button, columns, dialog, failure, heading, message, note, pairs, payNothing,
-  printButton, recorded, section,
+  ageWarning, badge, columns, dialog, failure, message, note, pairs, payNothing, printButton,
+  recorded, section,
 } from '../parts.js';
 import { read } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { stepButtons, stepDialog, take } from '../steps.js';
 import { timeline } from '../timeline.js';
+import { button, heading, us } from '../typed.js';
 import { day, t, word, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
 import { counterPage } from './counter.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
-import { ask, goOn, hasHandled, mainButton, run, us, worksAs } from './work.js';
+import { ask, goOn, hasHandled, mainButton, run, worksAs } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 
@@ -35,7 +36,10 @@ const isDecided = ({ value }) =>
 export const lacksSecondPayee = ({ value }) =>
   Boolean(value.payee?.enteredBy) && !value.payee.confirmedBy;
 
-/** The step that this operator takes next, if any. @param {Proven} record */
+/**
+ * The step that this operator takes next, if any.
+ * @param {Proven} record
+ */
 export function dueStep(record) {
   const { status, head, facts, payee } = record.value;
   if (head.origin) return null;
@@ -206,7 +210,10 @@ function invoiceSection(invoice, claim, state, isShown) {
     note(invoice.kind.verdict(invoice).answer), sheet);
 }
 
-/** The sheet that the applicant takes home. @param {Proven} record */
+/**
+ * The sheet that the applicant takes home.
+ * @param {Proven} record
+ */
 async function receipt(record) {
   const { url } = await call('GET', '/patientPage');
   const { facts } = record.value;
@@ -233,7 +240,7 @@ export async function claimPage(kind, visit) {
   const mayOpen = hasRole('opener') && (worksAs('handler') || worksAs('reviewer'));
   const opens = mayOpen && facts.invoices.length > 0
     && (state.opens || ['grant', 'review', 'decide', 'approve'].includes(step ?? ''));
-  /** @type {(name: string, keys: string[]) => Promise<Proven[]>} */
+  /** @type {(name: string, keys: string[]) => Promise<any[]>} */
   const readAll = async (name, keys) => (await Promise.all(keys.map((one) =>
     read(kindNamed(name), one).catch((error) => {
       if (error.status !== 403) throw error;
@@ -243,7 +250,7 @@ export async function claimPage(kind, visit) {
     opens ? call('POST', `${pathOf(kind, key)}/papers`, {}).catch((problem) => ({ problem })) : {}]);
   if (isDecided(record)) {
     every(REFRESH_MS, async () => {
-      if ((await read(kind, key)).value.status !== status) await redraw();
+      if ((await read(kind, key)).value?.status !== status) await redraw();
     });
   }
   const business = factsOf(kind).find((/** @type {any} */ { name }) => name === 'business');

@@ -6,15 +6,14 @@ import { invoiceIn } from '../Domains/invoice.js';
 import { control, form, valuesOf } from '../forms.js';
 import { addressOf, kindNamed, linkTo } from '../kinds.js';
 import { droppedFiles } from '../Pages/dropped.js';
-import {
-  attempt, badge, button, chooseFiles, heading, message, note, recorded, section,
-} from '../parts.js';
+import { attempt, badge, chooseFiles, message, note, recorded, section } from '../parts.js';
 import { read } from '../Proofs/ledger.js';
 import { go } from '../router.js';
+import { button, heading, us } from '../typed.js';
 import { day, dayAt, duration, glossary, t, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
 import { refusal } from './refusals.js';
-import { newName, run, us, worksAs } from './work.js';
+import { newName, run, worksAs } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 
@@ -48,7 +47,7 @@ function controlsOf(typed) {
 /** @type {(record: Proven | undefined, key: string, remove: () => void) => Element} */
 function invoiceRow(record, key, remove) {
   const facts = record?.value?.facts;
-  const { answer, tone = '' } = facts ? record.kind.verdict(record) : {};
+  const { answer, tone = '' } = facts ? record.kind.verdict(record) : { answer: '' };
   return h('li', h('div',
     facts ? linkTo(record) : recorded(key.replace(':', ' · ')),
     facts ? [h('small', joined([recorded(facts.institutionName), day(facts.issueDate),

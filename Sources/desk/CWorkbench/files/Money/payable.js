@@ -4,20 +4,21 @@ import { fill, h } from '../dom.js';
 import { control, form, valuesOf } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, linkTo } from '../kinds.js';
 import { eachProven } from '../Pages/list.js';
-import {
-  ageWarning, button, chooseFiles, heading, link, note, recorded, section, table,
-} from '../parts.js';
-import { search } from '../Proofs/ledger.js';
+import { ageWarning, chooseFiles, link, note, recorded, section, table } from '../parts.js';
 import { go } from '../router.js';
+import { button, heading, search, us } from '../typed.js';
 import { amount, counted, day, t, word, yuan } from '../words.js';
 import { dueStep, grantedOf } from './claim.js';
-import { ask, newName, run, us, worksAs } from './work.js';
+import { ask, newName, run, worksAs } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 
 const CLAIMS_MAX = 1000;
 
-/** The bank and the paying account, as the newest batch had them. @param {any} kind */
+/**
+ * The bank and the paying account, as the newest batch had them.
+ * @param {any} kind
+ */
 async function termControls(kind) {
   const [last] = (await search(kind, { limit: 1 })).records;
   const banks = [...new Set(Object.keys(us.members)

@@ -4,15 +4,18 @@ import { h, joined } from '../dom.js';
 import { member } from '../kinds.js';
 import { badge } from '../parts.js';
 import { operatorOf } from '../timeline.js';
+import { us } from '../typed.js';
 import { duration, t, time } from '../words.js';
-import { us } from './work.js';
 
 /**
  * @typedef {import('./work.js').Proven} Proven
  * @typedef {{ title: string, post: string, ends: string[] }} Stage
  */
 
-/** The time of the last event that moved a record on. @param {{ events: any[] }} record */
+/**
+ * The time of the last event that moved a record on.
+ * @param {{ events: any[] }} record
+ */
 export const waitingSince = ({ events }) => [...events].reverse().find(({ operation }) =>
   !['use', 'hit', 'addReader', 'send', 'acknowledge'].includes(operation))?.timeMs;
 

@@ -1,6 +1,5 @@
 // Buttons that run a whole workflow of the desk, and the way on to the next piece of work.
 
-import { desk } from '../api.js';
 import { h } from '../dom.js';
 import { form } from '../forms.js';
 import { titleOf } from '../kinds.js';
@@ -9,6 +8,7 @@ import { announce, attempt, badge, dialog, message, payWarnings } from '../parts
 import { confirm } from '../Proofs/ledger.js';
 import { go, redraw } from '../router.js';
 import { done, sendOnce } from '../steps.js';
+import { us } from '../typed.js';
 import { dayAt, happened, t } from '../words.js';
 
 /**
@@ -19,19 +19,25 @@ import { dayAt, happened, t } from '../words.js';
  *   every: (ms: number, look: () => Promise<void>) => void }} Visit
  */
 
-/** The desk's declaration, which has no fields before the login. @type {any} */
-export const us = desk;
-
-/** Whether both the operator and the post have a role of the chain. @param {string} role */
+/**
+ * Whether both the operator and the post have a role of the chain.
+ * @param {string} role
+ */
 export const worksAs = (role) => us.roles.includes(role)
   && Boolean(us.memberRoles[us.member]?.includes(role));
 
-/** Whether this post or this person has worked on a claim or batch. @param {Proven} record */
+/**
+ * Whether this post or this person has worked on a claim or batch.
+ * @param {Proven} record
+ */
 export const hasHandled = ({ value }) => value.head.hands.includes(us.member)
   || value.workers.some((/** @type {any} */ one) =>
     one.member === us.member || one.staff === us.person);
 
-/** A name that no other counter draws, such as `110000:LX261227A41F09`. @param {string} sort */
+/**
+ * A name that no other counter draws, such as `110000:LX261227A41F09`.
+ * @param {string} sort
+ */
 export function newName(sort) {
   const drawn = [...crypto.getRandomValues(new Uint8Array(3))]
     .map((byte) => byte.toString(16).padStart(2, '0')).join('').toUpperCase();
@@ -63,7 +69,10 @@ export async function run(record, route, body, step, say) {
   return answer;
 }
 
-/** After a decision, the next record of the same kind that waits. @param {Named} record */
+/**
+ * After a decision, the next record of the same kind that waits.
+ * @param {Named} record
+ */
 export async function goOn({ kind }) {
   const here = location.pathname;
   /** @type {{ address: string, stage: string }[]} */
@@ -97,7 +106,7 @@ export function mainButton(text, act) {
  * @param {string} title
  * @param {unknown} question
  * @param {(values: any, say: Say) => Promise<unknown>} act
- * @param {{ controls?: object[], above?: unknown, action?: string }} [more]
+ * @param {{ controls?: object[], above?: unknown, action?: string }} more
  */
 export function ask(title, question, act, { controls = [], above, action } = {}) {
   return dialog(title, payWarnings(), message('wait', h('p.answer', question)), above,

@@ -1,14 +1,13 @@
 // Who works here, and in which posts?
 
-import { call, desk, forgetLogin, hasRole } from '../api.js';
+import { call, forgetLogin, hasRole } from '../api.js';
 import { h, joined } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
 import { personOf } from '../kinds.js';
-import {
-  announce, badge, button, dialog, heading, message, note, recorded, section, table,
-} from '../parts.js';
+import { announce, badge, dialog, message, note, recorded, section, table } from '../parts.js';
 import { titleOfPost } from '../posts.js';
 import { redraw } from '../router.js';
+import { button, heading, us } from '../typed.js';
 import { counted, t, time, word } from '../words.js';
 
 /**
@@ -16,9 +15,6 @@ import { counted, t, time, word } from '../words.js';
  *   program?: boolean, left?: boolean, loginMs?: number }} Person
  * @typedef {Person & { id: string, by: string, newPassword: boolean }} Change
  */
-
-/** The declaration has no fields before the login. @type {any} */
-const us = desk;
 
 /** @type {(login: string, action?: string) => string} */
 const pathOf = (login, action = '') => `/staff/${encodeURIComponent(login)}${action}`;
