@@ -66,7 +66,7 @@ package struct ProofCertificate: Sendable {
   private func values(comparesOriginals: Bool) -> Outline {
     let stated = zip(facts.columns, facts.rows.first ?? []).dropFirst().compactMap { column, cell in
       let text = Self.text(of: cell)
-      return text.isEmpty ? nil : Outline.Entry(key: "", label: column.heading, value: .text(text))
+      return text.isEmpty ? nil : Outline(texts: ["name": column.heading, "value": text])
     }
     let events = trail.events.suffix(Self.eventsMax).map { event in
       Outline(texts: [
@@ -80,7 +80,7 @@ package struct ProofCertificate: Sendable {
       "chain": block.chain.name, "chainID": block.chain.id, "votes": "\(block.signed.votes)",
       "validators": "\(block.signed.validators)", "blindings": comparesOriginals ? "yes" : nil,
       "shortened": events.count < trail.events.count ? "\(events.count)" : nil,
-    ]).with("facts", .group(Outline(stated))).with("events", .list(events))
+    ]).with("facts", .list(stated)).with("events", .list(events))
   }
 
   private var trailWords: String {
@@ -111,10 +111,12 @@ package struct ProofCertificate: Sendable {
     {"margin": 18, "size": 3.4, "colour": "1F4470", "blocks": [
       {"cells": [{"text": "存 证 证 明", "size": 9, "align": "centre"}], "height": 18},
       {"cells": [
-        {"text": "记录：{kind} {key}\n出具单位：{issuer}\n截至 {time}（北京时间），账本中有下列记录，\#
+        {"text": "记录：{kind} {key}\n出具单位：{issuer}\n截至 {time}（北京时间），账本中有此记录。\n\#
     {validators} 家验证方中 {votes} 家签名。{trail}。", "width": 4, "size": 4},
         {"text": "{code}", "qr": 30, "align": "right"}]},
-      {"title": "登记内容", "fields": "facts", "across": 2, "frame": "grid"},
+      {"title": "登记内容", "each": "facts", "across": 2, "frame": "grid", "cells": [
+        {"text": "{name}", "width": 4, "size": 3, "colour": "1F4470"},
+        {"text": "{value}", "width": 5}]},
       {"title": "轨迹", "each": "events", "frame": "grid", "cells": [
         {"head": "时间", "text": "{time}", "width": 4},
         {"head": "事件", "text": "{operation}", "width": 5},
@@ -127,7 +129,7 @@ package struct ProofCertificate: Sendable {
       {"title": "如何核验", "cells": [{"text": "把本 PDF 文件拖入核验页或离线核验文件，无须登录。\#
     请把显示的链指纹与公布的指纹比对。\n二维码只指明记录和区块，装不下证明；只有纸件时，请向出具单位索取 PDF 文件。"}]},
       {"when": "blindings", "cells": [{"text": "本件可比对原件：再把原件拖入核验页即可。"}]},
-      {"title": "本件不证明", "cells": [
-        {"text": "登记的事属实；上述时间之后没有变化；经办的是哪一个人（链只证明单位和岗位）。"}]}]}
+      {"title": "证明的范围", "cells": [
+        {"text": "不证明登记的事属实，不证明之后没有变化，也不证明经办的是哪一个人（链只证明单位和岗位）。"}]}]}
     """#
 }

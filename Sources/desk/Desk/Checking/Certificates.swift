@@ -7,6 +7,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
+internal import Projection
 internal import Wire
 internal import Workflows
 
@@ -63,7 +64,7 @@ extension Desk {
       "YILIAN-PROOF-1", String(chain.prefix(16)), "\(header.height)", header.hash.hex,
       kind.assets.namespace, key,
     ]
-    let facts = kind.worksheet(of: [kind.row(trail.current)], in: form)
+    let facts = kind.worksheet(of: [kind.row(trail.current).naming(ownerBy: units)], in: form)
     let block = block(header, of: bundle)
     let issuer = units[identity.member] ?? identity.member
     do {
@@ -106,5 +107,14 @@ extension Desk {
       unit.members.map { ($0, unit.name) }
     }
     return Dictionary(names) { first, _ in first }
+  }
+}
+
+extension Projection.Row {
+  /// An outsider knows organisations, and not the ids of their members.
+  fileprivate func naming(ownerBy units: [String: String]) -> Self {
+    var values = values
+    if case .text(let id) = values["owner"] { values["owner"] = .text(units[id] ?? id) }
+    return .init(table: table, key: key, position: position, values: values)
   }
 }

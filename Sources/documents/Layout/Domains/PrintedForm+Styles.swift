@@ -19,7 +19,7 @@ extension PrintedForm {
           "width": 11},
         {"text": "\n票据号码：{number}\n校验码：{checkCode}\n开票日期：{date}", "width": 4},
         {"text": "{qr}", "qr": 16.5, "width": 2, "align": "right"}]},
-      {"each": "items", "across": 2, "frame": "box", "height": 38, "cells": [
+      {"each": "items", "across": 2, "frame": "box", "height": 34, "cells": [
         {"head": "项目名称", "text": "{name}", "width": 11},
         {"head": "数量/单位", "text": "{quantity}", "width": 6, "align": "right"},
         {"head": "金额（元）", "text": "{amount}", "width": 7, "align": "right"}, {}]},

@@ -106,11 +106,11 @@ export const chainSection = (proof) => section(t('依据哪条链', 'The chain')
 
 export const limitsSection = () => section(t('证明不说明什么', 'What is not proven'), null,
   h('ul.limits', [
-    t('登记的事属实。证明只说明谁在何时登记了什么。',
+    t('不证明登记的事属实，只证明谁在何时登记了什么。',
       'That the facts are true. A proof says who recorded what, and when.'),
-    t('之后没有变化。记录可能已被报销、更正或作废。',
+    t('不证明之后没有变化：记录可能已被报销、更正或作废。',
       'That nothing changed since. The record may have been paid, corrected or annulled.'),
-    t('经办的是哪一个人。链只证明单位和岗位。', 'Which person acted. The chain proves units and posts.'),
-    t('纸件或 PDF 页面上的文字。请以本页显示的为准。',
+    t('不证明经办的是哪一个人，只证明单位和岗位。', 'Which person acted. The chain proves units and posts.'),
+    t('不证明纸件或 PDF 页面上的文字，请以本页显示的为准。',
       'The words on a sheet or on the pages of a PDF file. Only this page counts.'),
   ].map((text) => h('li', text))));

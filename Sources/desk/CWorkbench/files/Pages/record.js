@@ -8,8 +8,8 @@ import { qrCode } from '../Domains/qr.js';
 import { fourEyes } from '../eyes.js';
 import { factsOf, labelOf, member, rowsOf, shown, statusOf, titleOf } from '../kinds.js';
 import {
-  ageWarning, badge, button, columns, heading, link, message, note, pairs, payNothing,
-  printButton, proofBadge, proofButton, section, signedBy,
+  ageWarning, badge, blockLink, button, columns, heading, link, message, note, pairs, payNothing,
+  printButton, proofBadge, proofButton, recorded, section, signedBy,
 } from '../parts.js';
 import { isOriginal } from '../Proofs/commitment.js';
 import { read } from '../Proofs/ledger.js';
@@ -39,9 +39,9 @@ export async function recordPage(kind, { key, state }) {
 export function path({ value: { head } }) {
   const { chain, through } = head?.origin ?? {};
   if (!through) return null;
-  const [origin, hub] = [chain, through].map((id) => id.slice(0, 8));
-  return message('', t(`这是链 ${origin} 上记录的副本，经枢纽链 ${hub} 转发。`,
-    `This is a copy from chain ${origin}, passed on by the hub ${hub}.`));
+  const [origin, hub] = [chain, through].map((id) => recorded(id.slice(0, 8)));
+  return message('', t(['这是链 ', origin, ' 上记录的副本，经枢纽链 ', hub, ' 转发。'],
+    ['This is a copy from chain ', origin, ', passed on by the hub ', hub, '.']));
 }
 
 // As in contracts/records/Record.swift.
@@ -55,7 +55,7 @@ export function lackedContents({ value: { head, status } }) {
 export function recordHeading(record, ...actions) {
   const { tone, answer = [statusOf(record), t('。', '.')] } = record.kind.verdict?.(record) ?? {};
   return [ageWarning([record.proof]), heading({
-    above: word(record.kind.name), title: titleOf(record), answer, tone,
+    above: word(record.kind.name), title: recorded(titleOf(record)), answer, tone,
     actions: [actions, stepButtons(record), printButton()],
   })];
 }
@@ -63,7 +63,7 @@ export function recordHeading(record, ...actions) {
 export const absence = (record) => [
   ageWarning([record.proof]),
   heading({
-    above: word(record.kind.name), title: titleOf(record), tone: 'wait',
+    above: word(record.kind.name), title: recorded(titleOf(record)), tone: 'wait',
     answer: t('账本里没有这条记录。请核对号码。', 'No such record on the ledger. Check the number.'),
     actions: record.kind.whenAbsent?.(record),
   }),
@@ -90,7 +90,7 @@ export function proofSection(record) {
   return section(t('本页验证了什么', 'What this page checked'), proofBadge(proof),
     pairs([
       [t('本浏览器核对', 'Checked by this browser'), signedBy(proof)],
-      [t(`区块 ${proof.height}`, `Block ${proof.height}`), time(proof.timeMs)],
+      [[t('区块 ', 'Block '), blockLink(proof.height)], time(proof.timeMs)],
     ]),
     h('p.printed.digest', sheetCode(record), h('small', t('区块摘要', 'Digest of the block')),
       h('code', proof.digest)),
