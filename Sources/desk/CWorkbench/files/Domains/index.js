@@ -19,15 +19,18 @@
 //   isDue(step, record)      whether it belongs in the to-do list
 //   recognise(text), hint    what to do with a text from the search field, if it is this kind's
 //   query(text)              filters for other texts
-//   importControls           asks for what files leave out
-//   listActions              more buttons above the list
+//   names                    the facts in which a part of a name is looked for
+//   importControls(options)  asks for what files leave out; `importOptions` are always sent
+//   dropsFiles               false if its list takes no files
+//   takeFiles(kind, files)   takes dropped files in place of the import, unless it gives undefined
+//   keepsFolders             its files name others beside them, so a folder is sent in one piece
+//   listActions, aboveList   more buttons above the list; a section before it
 //   covering, askButton      of consents: the one that opens a record, and the way to ask for one
 //   recordPage, listPage     in place of the general pages
 //   pages, entries           further pages, and those of them that the navigation shows
 
-import { textControl } from '../forms.js';
-import { t } from '../words.js';
-import { account, identityControl } from './account.js';
+import { account } from './account.js';
+import { archive } from './archive.js';
 import { authorisation } from './authorisation.js';
 import { invoice } from './invoice.js';
 import { budget, claim, fund, payment, statement } from './money.js';
@@ -36,11 +39,6 @@ import { settlement } from './settlement.js';
 
 /** In the order of the navigation; other kinds follow. */
 export const domains = {
-  invoice, settlement, account, authorisation,
-  archive: {
-    words: { archive: ['档案'], check: ['检测'], file: ['归档', 'Filed'] },
-    importControls: () => [textControl('place', t('区划代码', 'Place')), identityControl()],
-    proposes: () => ({ check: { version: null, timeMs: null } }),
-  },
-  publication, claim, fund, payment, budget, statement,
+  invoice, settlement, account, authorisation, archive, publication, claim, fund, payment, budget,
+  statement,
 };

@@ -1,22 +1,42 @@
 // One field for everything. What was typed stays out of the address: it may name a person.
 
 import { call, desk, hasRole } from '../api.js';
+import { checkDropped } from '../Checker/dropped.js';
+import { readSheet } from '../Checker/sheet.js';
 import { h } from '../dom.js';
 import { addressOf, kindNamed, pluralOf, recordTable } from '../kinds.js';
-import { button, chooseFiles, heading, note, pairs, section } from '../parts.js';
+import { button, chooseFiles, heading, link, note, pairs, section } from '../parts.js';
 import { read, search } from '../Proofs/ledger.js';
 import { go } from '../router.js';
 import { counted, listed, t } from '../words.js';
-import { eachProven } from './list.js';
+import { eachProven, namesOf } from './list.js';
+
+const ROWS = 20;
+/** Fewer signs begin too many numbers. */
+const BEGINNING_MIN = 3;
 
 export function find(typed) {
   // Chinese input methods give full-width digits and signs.
   const text = typed.normalize('NFKC').replace(/[‐-―]/g, '-').trim();
+  // A page may take scans for itself.
+  if (!dispatchEvent(new CustomEvent('scan', { detail: text, cancelable: true }))) return null;
+  const sheet = readSheet(typed);
+  if (sheet) return goToSheet(sheet);
   const known = desk.kinds.map((kind) => kind.recognise?.(text)).find(Boolean);
-  return known ? known() : go('/find', { text });
+  if (known) return known();
+  const hash = /^(?:0x)?([\da-f]{64})$/i.exec(text)?.[1];
+  if (hash) return go(`/transaction/${hash.toLowerCase()}`);
+  const height = /^(?:#|区块|block)\s*(\d{1,15})$/i.exec(text.replaceAll(',', ''))?.[1];
+  return height ? go(`/block/${Number(height)}`) : go('/find', { text, typed: typed.trim() });
+}
+
+function goToSheet({ namespace, key }) {
+  const kind = desk.kinds.find((one) => one.namespace === namespace);
+  return go(kind && key ? addressOf({ kind, key }) : `/${kind?.name ?? namespace}`);
 }
 
 export async function findFile([file]) {
+  if (await checkDropped(file)) return null;
   await go('/find');
   const { kind, key, facts, blinding } = await call('POST', '/files', file);
   const original = blinding && { blinding, bytes: new Uint8Array(await file.arrayBuffer()) };
@@ -29,48 +49,152 @@ export function unlessForbidden(error) {
   throw error;
 }
 
-const searchesWords = (kind) => desk.rules.index.includes(kind.name) && hasRole('opener');
+export const searchesWords = (kind) => desk.rules.index.includes(kind.name) && hasRole('opener');
 
-async function hitsOf(kind, text) {
-  if (/^\d+:\S+$/.test(text)) {
-    return { records: [await read(kind, text)].filter(({ value }) => value) };
-  }
-  const query = kind.query?.(text) ?? (searchesWords(kind) && { text });
-  if (!query) return { records: [] };
-  const { records, cursor } = await search(kind, query);
+const numberOf = (key) => key.slice(key.indexOf(':') + 1);
+
+/**
+ * The searches of a kind for a text. Each has its `query`, whether a hit `fits`, and whether it
+ * `opens` by itself if it is the only one. `ifCut` is asked too if there are more hits than rows.
+ */
+function searchesOf(kind, text, typed) {
+  const own = kind.query?.(text);
   // A single hit opens by itself, so a true proof of another number must not pass for it.
-  const matches = ({ value }) => query.text
-    || Object.entries(query).every(([name, wanted]) => value.facts[name] === wanted);
-  return { records: records.filter(matches), cursor };
+  const hasOwn = ({ value }) => Object.entries(own).every(([name, is]) => value.facts[name] === is);
+  if (own) return [{ query: own, fits: hasOwn, opens: () => true }];
+  function ofNumber(number) {
+    const opens = ({ key }) => numberOf(key) === number;
+    const whole = { query: { text: number, textIn: 'number' }, fits: opens, opens };
+    const fits = ({ key }) => key.includes(`:${number}`);
+    return number.length < BEGINNING_MIN ? whole
+      : { query: { text: number, textIn: 'beginning' }, fits, opens, ifCut: whole };
+  }
+  // Names keep their full-width brackets.
+  const ofName = (name) => ({
+    query: { text: typed, textIn: name }, fits: ({ value }) => value.facts[name].includes(typed),
+  });
+  const isPlain = /^[\w.-]{1,50}$/.test(text);
+  return [
+    ...isPlain ? [...new Set([text, text.toUpperCase()])].map(ofNumber) : [],
+    // Any other number is on the ledger as its digest.
+    !isPlain && /\d/.test(text) && { query: { text: typed, textIn: 'number' } },
+    ...text.length > 1 && /\p{L}/u.test(text) ? namesOf(kind).map(ofName) : [],
+    searchesWords(kind) && { query: { text }, opens: () => true },
+  ].filter(Boolean);
 }
 
-export async function findPage({ state: { text }, forward }) {
+/** `faults` are those of the searches that gave no answer. */
+async function hitsOf(kind, text, typed) {
+  const found = { kind, hits: [], faults: [], hasMore: false };
+  if (/^\d+:\S+$/.test(text)) {
+    const record = await read(kind, text).catch(unlessForbidden);
+    return { ...found, hits: record.value ? [{ record, opens: true }] : [] };
+  }
+  // The search of one large kind may take too long; the hits of the others still help.
+  function unlessTooCostly(error) {
+    if (error.field !== 'query') return unlessForbidden(error);
+    found.faults.push(error);
+    return { records: [] };
+  }
+  async function ask({ query, fits = () => true, opens = () => false, ifCut }) {
+    const { records, cursor } =
+      await search(kind, { ...query, limit: ROWS }).catch(unlessTooCostly);
+    if (cursor && ifCut) await ask(ifCut);
+    const isNew = ({ key }) => !found.hits.some(({ record }) => record.key === key);
+    const hits = records.filter(fits).filter(isNew);
+    found.hits.push(...hits.map((record) => ({ record, opens: opens(record) })));
+    found.hasMore ||= Boolean(cursor);
+  }
+  for (const one of searchesOf(kind, text, typed)) await ask(one);
+  found.hits.sort((a, b) => b.opens - a.opens);
+  return found;
+}
+
+/** The text as a block's number, if the chain is that high. */
+async function blockOf(text) {
+  if (!/^[1-9]\d{0,14}$/.test(text)) return null;
+  const { nodes } = await call('GET', '/network');
+  return nodes.some(({ status }) => Number(status?.height) >= Number(text)) ? text : null;
+}
+
+export async function findPage({ state: { text, typed = text }, forward }) {
   if (!text) return guide(t('要找哪一条记录？', 'Which record do you need?'));
   if (/^\d{17}[\dX]$/i.test(text)) {
     return guide(t('请核对号码。按身份证号查询需要保管岗。', 'Check the number. Only keepers look up persons.'));
   }
   const kinds = desk.kinds.filter((kind) => !kind.isPersonal);
-  const found = await Promise.all(kinds.map((kind) => hitsOf(kind, text).catch(unlessForbidden)));
-  const hits = found.flatMap(({ records }) => records);
-  if (hits.length === 0) return guide(t('工作台没有找到记录。', 'The desk found no records.'));
-  if (hits.length === 1) return forward(addressOf(hits[0]));
+  const [block, ...found] =
+    await Promise.all([blockOf(text), ...kinds.map((kind) => hitsOf(kind, text, typed))]);
+  const hits = found.flatMap((one) => one.hits);
+  const isWhole = found.every(({ faults }) => faults.length === 0);
+  if (hits.length === 0 && block && isWhole) return forward(`/block/${block}`);
+  if (hits.length === 1 && hits[0].opens && !block && isWhole) {
+    return forward(addressOf(hits[0].record));
+  }
+  if (hits.length === 0 && !block) {
+    return guide(t('工作台没有找到记录。', 'The desk found no records.'), unsearched(found, text));
+  }
+  const hasMore = found.some((one) => one.hasMore);
   return [
-    heading({ title: t(`找到 ${hits.length} 条记录。`, `Found ${counted(hits.length, 'record')}.`) }),
-    found.map(({ records, cursor }, index) => records.length > 0
-      && section(pluralOf(kinds[index]), eachProven(), recordTable(kinds[index], records),
-        cursor && note(t('还有更多，请多写几个词。', 'There are more; add a word.')))),
+    heading({
+      title: hasMore ? t(`找到的不止 ${hits.length} 条。`, `Found more than ${hits.length} records.`)
+        : t(`找到 ${hits.length} 条记录。`, `Found ${counted(hits.length, 'record')}.`),
+      below: block
+        && link(`/block/${block}`, t(`也可能是区块 ${block}`, `It may also be block ${block}`)),
+    }),
+    found.map((one) => one.hits.length > 0 && section(pluralOf(one.kind), eachProven(),
+      recordTable(one.kind, one.hits.map(({ record }) => record)),
+      one.hasMore && more(one, typed))),
+    !isWhole && unsearched(found, text),
   ];
 }
 
-const guide = (title) => [
+/** A text that is in the name of an institution is no secret, and may stand in an address. */
+function more({ kind, hits }, typed) {
+  const name = namesOf(kind)
+    .find((one) => hits.some(({ record }) => record.value.facts[one].includes(typed)));
+  return note(name
+    ? link(`/${kind.name}?${new URLSearchParams({ [`${name}.part`]: typed })}`,
+      t('在列表中查看全部', 'See all in the list'))
+    : t('还有更多，请多写几位或几个词。', 'There are more; add digits or a word.'));
+}
+
+function unsearched(found, text) {
+  const named = (test) => listed(found.filter(test).map(({ kind }) => pluralOf(kind)));
+  const slow = named(({ faults }) => faults.length > 0);
+  const off = named(({ kind }) => kind.indexable && !desk.rules.index.includes(kind.name));
+  const on = named(({ kind }) => desk.rules.index.includes(kind.name));
+  return section(t('没有查的地方', 'Where the desk did not look'), null, pairs([
+    slow && [slow, t('没有查完。请写完整的编号，或到列表里按月份筛选。',
+      'The search did not finish. Type the whole number, or filter the list by month.')],
+    text.length < BEGINNING_MIN && [t('编号的开头', 'Beginnings of numbers'),
+      t(`至少要写 ${BEGINNING_MIN} 位。`, `They need at least ${BEGINNING_MIN} signs.`)],
+    off && [t('姓名和原件内容', 'Names of persons, and contents'), [
+      t(`全文检索没有开：${off}。`, `Full text is off for: ${off}. `),
+      hasRole('manager') ? link('/rules', t('到“规则”里打开', 'Turn it on in Rules'))
+        : t('管理岗可以打开。', 'A manager can turn it on.')]],
+    on && !hasRole('opener') && [t('全文检索', 'Full text'),
+      t(`只有查阅岗能用：${on}。`, `Only openers may use it: ${on}.`)],
+    [t('别的单位的记录', 'Records of other units'), t(
+      '只查了您的岗位可以列出的记录。别的票据请写完整的代码和号码。',
+      'Only records that your post may list. For other invoices, type code and number.')],
+    [t('别的链', 'Other chains'), t('只查了这条链。', 'Only this chain was searched.')],
+  ]));
+}
+
+const guide = (title, limits) => [
   heading({ title, below: t('在上方输入，或在任何页面直接扫码。', 'Type above, or scan on any page.') }),
+  limits,
   h('div.drop', h('p', t('把 XML、OFD、PDF 或二维码照片拖到这里',
     'Drop an XML, OFD or PDF file here, or a picture of its QR code')),
   button(t('选择文件', 'Choose a file'), () => chooseFiles(findFile)),
   note(t('文件只交给本单位的工作台读取，不会上链。', 'Only your own desk reads it; it is not recorded.'))),
   section(t('可以输入什么', 'What the field takes'), null, pairs([
     ...desk.kinds.map((kind) => [pluralOf(kind), kind.hint?.()]),
-    [t('其他记录', 'Other records'), t('地区:编号', 'PLACE:NUMBER')],
+    [t('任何记录', 'Any record'), t('编号、档号或它的开头；也可以写 地区:编号',
+      'Its number or the beginning of it, or PLACE:NUMBER')],
+    [t('机构', 'Institutions'), t('名称的一部分，如“人民医院”', 'A part of the name')],
+    [t('区块与交易', 'Blocks and transactions'), t('区块号，或 64 位的交易号', 'The number, or the hash')],
     desk.kinds.some(searchesWords) && [t('文字', 'Words'), [
       t('姓名、凭证号码或任何内容，查：', 'A name, a voucher number or any other, in: '),
       listed(desk.kinds.filter(searchesWords).map(pluralOf))]],

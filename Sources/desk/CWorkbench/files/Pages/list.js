@@ -3,62 +3,118 @@
 import { call, request } from '../api.js';
 import { download, fill, h } from '../dom.js';
 import { control, form } from '../forms.js';
-import { factsOf, labelOf, linkTo, pluralOf, recordTable, shown, unitOf } from '../kinds.js';
+import { factsOf, labelOf, pluralOf, recordTable, shown, unitOf } from '../kinds.js';
 import {
-  attempt, badge, button, chooseFiles, dialog, failure, heading, link, message, note, pairs,
-  printButton, section,
+  attempt, badge, button, chooseFiles, dialog, heading, link, message, note, printButton, recorded,
+  section,
 } from '../parts.js';
-import { read, search } from '../Proofs/ledger.js';
+import { search } from '../Proofs/ledger.js';
 import { fieldOf, fieldsOf, isEnum } from '../Proofs/schemas.js';
-import { go, redraw } from '../router.js';
-import { counted, t, word } from '../words.js';
+import { go } from '../router.js';
+import { amount, counted, t } from '../words.js';
+import { chipsOf } from './chips.js';
+import { droppedFiles, meantFiles } from './dropped.js';
+import { importDialog } from './imports.js';
 
 const ROWS = 50;
+const FOR_PEOPLE = { columns: 'all', codes: 'words', lastRow: 'total' };
 
 export const eachProven = () =>
   badge('proven', t('每条都已证明，可能不全', 'Each is proven; some may be missing'));
 
+/** The facts in which people look for a part of a name. */
+export const namesOf = (kind) =>
+  kind.names ?? ['institutionName', 'title'].filter((name) => kind.filters.includes(name));
+
 export async function listPage(kind, { query }) {
-  const { records, cursor } = await search(kind, { ...query, limit: ROWS });
+  const { cursor: _, limit: __, ...asked } = query;
+  const [{ records, cursor }, totals] = await Promise.all([
+    search(kind, { ...query, limit: ROWS }),
+    // The records matter more than their sum.
+    call('GET', `/totals/${kind.name}?${new URLSearchParams(asked)}`).catch(() => null),
+  ]);
   const address = (changes) => `/${kind.name}?${new URLSearchParams(
     Object.entries({ ...query, cursor: '', ...changes }).filter(([, value]) => value))}`;
-  const tab = (status, text) => h('a',
-    { href: address({ status }), 'aria-current': query.status === status && 'true' }, text);
-  const statuses = fieldsOf(fieldOf(kind.value, 'status').type);
-  const filters = filtersOf(kind);
-  const chosen = filters.filter(({ name }) => query[name]);
+  const change = (changes) => go(address(changes));
+  const filters = filtersOf(kind, query);
+  const chips = chipsOf(kind, filters, query, change);
+  const shownElsewhere = ['status', ...chips.flatMap(({ names }) => names)];
+  const chosen = filters.filter(({ name }) => query[name] && !shownElsewhere.includes(name));
+  const cleared = Object.fromEntries(filters.map(({ name }) => [name, '']));
   const filter = () => dialog(t('筛选', 'Filter'), form(
     filters.map((field) => control(field, query[field.name])), t('筛选', 'Filter'),
-    (values) => go(`/${kind.name}?${new URLSearchParams(values)}`))).classList.add('filters');
-  const record = (files) => importDialog(kind, files);
+    (values) => change({ ...cleared, ...values }))).classList.add('filters');
+  const takesFiles = kind.imports && kind.dropsFiles !== false;
+  const record = (files) => kind.takeFiles?.(kind, files) ?? importDialog(kind, files);
+  const choose = (attributes) => () =>
+    chooseFiles((files) => record(meantFiles(files)), attributes);
   function ondrop(event) {
+    if (!event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();
-    attempt(() => record([...event.dataTransfer.files]));
+    attempt(async () => record(await droppedFiles(event.dataTransfer)));
   }
-  return h('div.list', kind.imports ? { ondrop } : {},
+  const isFiltered = Object.keys(asked).length > 0;
+  return h('div.list', takesFiles ? { ondrop } : {},
     heading({
       title: pluralOf(kind),
-      below: kind.imports && t('把文件拖到这里即可上链。', 'Drop files here to record them.'),
+      below: takesFiles && [
+        t('把文件、文件夹或压缩包拖到这里即可上链。', 'Drop files, folders or ZIP archives here to record them. '),
+        link('/imports', t('导入记录', 'Earlier imports'))],
       actions: [
-        kind.listActions?.(),
-        kind.imports && button(t('文件上链', 'Record files'),
-          () => chooseFiles(record, { multiple: true }), { key: 'I' }),
-        kind.imports && kind.hasTemplate
-          && button(t('导入模板', 'Template'), () => saveTemplate(kind)),
-        button(t('筛选', 'Filter'), filter, { key: 'F' }),
+        kind.listActions?.(kind),
+        takesFiles && [
+          button(t('文件上链', 'Record files'), choose({ multiple: true }), { key: 'I' }),
+          button(t('文件夹上链', 'Record a folder'), choose({ webkitdirectory: true }),
+            { look: 'folder' }),
+          kind.hasTemplate && button(t('导入模板', 'Template'), () => saveTemplate(kind)),
+        ],
         button(t('导出', 'Export'), () => exportList(kind, query), { key: 'X' }), printButton(),
       ],
     }),
-    section(t('最近变动', 'Latest changes'),
-      h('div.tabs', tab(undefined, t('全部', 'All')),
-        statuses.map((entry) => tab(entry.name, labelOf(entry)))),
-      chosen.length > 0 && h('div.tabs', chosen.map((field) => link(address({ [field.name]: '' }),
-        field.title, ' ', shown(field, query[field.name]), ' ×'))),
-      records.length === 0 ? note(t('工作台没有找到记录。', 'The desk found no records.')) : [
-        recordTable(kind, records),
-        h('div.foot', t(`${records.length} 件`, counted(records.length, 'record')), eachProven(),
-          cursor && link(address({ cursor }), t(`后 ${ROWS} 条`, `Next ${ROWS}`))),
-      ]));
+    kind.aboveList?.(kind),
+    section(t('最近变动', 'Latest changes'), statusTabs(kind, query, totals, address),
+      h('div.chips', chips.map(({ element }) => element),
+        button(t('筛选', 'Filter'), filter, { key: 'F', look: 'chip' }),
+        chosen.map((field) => h('a.chip.chosen', { href: address({ [field.name]: '' }) },
+          field.title, ' ', shown(field, query[field.name]), ' ×')),
+        isFiltered && link(`/${kind.name}`, t('清除条件', 'Clear'))),
+      records.length === 0 ? note(t('工作台没有找到记录。', 'The desk found no records.'))
+        : recordTable(kind, records),
+      (records.length > 0 || cursor) && h('div.foot',
+        t(`本页 ${records.length} 件`, `${counted(records.length, 'record')} here`), eachProven(),
+        cursor && link(address({ cursor }), t(`后 ${ROWS} 条`, `Next ${ROWS}`))),
+      totals?.count > 0 && totalLine(kind, totals)));
+}
+
+const figure = (count) => count.toLocaleString('en');
+
+/** With counts, a status that no record has gives no tab. */
+function statusTabs(kind, query, totals, address) {
+  const counts = totals?.statuses ?? {};
+  const isExact = totals && totals.complete !== false;
+  const tab = (status, text, count = 0) => h('a',
+    { href: address({ status }), 'aria-current': query.status === status && 'true' },
+    text, totals && [' ', h('b', figure(count), !isExact && '+')]);
+  const statuses = fieldsOf(fieldOf(kind.value, 'status')?.type)
+    .filter(({ name }) => !isExact || counts[name] > 0 || name === query.status);
+  const all =
+    query.status ? Object.values(counts).reduce((sum, count) => sum + count, 0) : totals?.count;
+  return h('div.tabs', tab(undefined, t('全部', 'All'), all),
+    statuses.map((entry) => tab(entry.name, labelOf(entry), counts[entry.name])));
+}
+
+/** The sums of the list's columns of amounts, over all its pages. */
+function totalLine(kind, { count, sums, complete }) {
+  const fields = factsOf(kind).filter(({ name }, place) =>
+    name in sums && (kind.columns?.includes(name) ?? place < 3));
+  const start = complete === false
+    ? t(`最近 ${figure(count)} 件（更早的没有算入）`, `The newest ${figure(count)}, without earlier ones`)
+    : t(`共 ${figure(count)} 件`, `${figure(count)} in all`);
+  return h('div.total',
+    h('strong', start,
+      fields.map((field) => t(`，${labelOf(field)}合计 ${amount(sums[field.name])}\u00a0元`,
+        `; ${labelOf(field).toLowerCase()} ¥${amount(sums[field.name])}`)), t('。', '.')),
+    badge('reported', t('工作台统计，未经证明', 'Counted by the desk, not proven')));
 }
 
 /** The empty workbook that an import of this kind reads. */
@@ -78,9 +134,9 @@ function exportList(kind, { cursor: _, ...filters }, format = 'xlsx') {
     const name = `${kind.name}${cursor || part > 1 ? `-${part}` : ''}.${format}`;
     download(name, await response.blob());
     fill(body, cursor ? [
-      message('wait', t(`${name} 已达行数上限，后面可能还有记录。`, `${name} is cut off; more may follow.`)),
+      message('wait', recorded(name), t(' 已达行数上限，后面可能还有记录。', ' is cut off; more may follow.')),
       button(t('导出下一部分', 'Export the next part'), () => save({ ...query, cursor }, part + 1)),
-    ] : message('', t(`${name} 已到列表末尾。`, `${name} reaches the end of the list.`)));
+    ] : message('', recorded(name), t(' 已到列表末尾。', ' reaches the end of the list.')));
     // Who closed the box and went on must still learn that rows are missing.
     if (cursor && !body.isConnected) show();
     body.querySelector('button')?.focus();
@@ -93,11 +149,11 @@ function exportList(kind, { cursor: _, ...filters }, format = 'xlsx') {
       t('文件不带证明，可能不全。', 'The file has no proofs, and may miss records.'), units),
     isWorkbook && button(t('另存为 CSV', 'Save as CSV'), () => exportList(kind, filters, 'csv')));
   show();
-  const choices = isWorkbook ? { format, lang: t('zh', 'en'), amounts: 'yuan' } : {};
+  const choices = isWorkbook ? { format, lang: t('zh', 'en'), amounts: 'yuan', ...FOR_PEOPLE } : {};
   return save({ ...filters, ...choices }, 1);
 }
 
-function filtersOf(kind) {
+function filtersOf(kind, query) {
   const nested = factsOf(kind).filter(({ type }) => !isEnum(type)).flatMap((outer) =>
     fieldsOf(outer.type).map((field) =>
       ({ ...field, name: outer.name + field.name[0].toUpperCase() + field.name.slice(1) })));
@@ -106,45 +162,13 @@ function filtersOf(kind) {
     const field = known.find((one) => one.name === name) ?? { name, type: 'string' };
     const [title, unit] = [labelOf(field), unitOf(field)];
     if (field.type === 'bytes') return [];
+    if (namesOf(kind).includes(name)) {
+      // A link from a report has the whole name.
+      const names = query[name] ? [`${name}.part`, name] : [`${name}.part`];
+      return names.map((one) => ({ ...field, title, name: one }));
+    }
     if (!unit) return [{ ...field, title }];
     return [['min', '≥'], ['max', '≤']].map(([end, sign]) =>
       ({ ...field, unit, name: `${name}.${end}`, title: `${title} ${sign}` }));
   }).sort((a, b) => Boolean(b.unit) - Boolean(a.unit));
-}
-
-// Nothing leaves the ledger again, so a slip of the hand must not record a file.
-function importDialog(kind, files) {
-  const body = h('div', { 'aria-live': 'polite' },
-    note(files.map(({ name }) => name).join(', ')),
-    form(kind.importControls?.() ?? [], t('上链', 'Record'), async (options) => {
-      fill(body);
-      for (const file of files) {
-        const outcome = h('div', badge('sent'));
-        body.append(note(file.name), outcome);
-        fill(outcome, await importFile(kind, file, options).catch(failure));
-      }
-      await redraw();
-    }));
-  dialog(t(`${files.length} 个文件上链`, `Record ${counted(files.length, 'file')}`), body);
-}
-
-async function importFile(kind, file, { person, ...options }) {
-  const path = `/${kind.name}?${new URLSearchParams({ ...options, name: file.name })}`;
-  const headers = person ? { 'Yilian-About': encodeURIComponent(person) } : {};
-  const answer = await call('POST', path, file, headers).catch((error) => {
-    if (error.records) return error;
-    throw error;
-  });
-  const words = {
-    recorded: t('已上链', 'Recorded'), known: t('已经上链，不用再交', 'Already recorded'),
-    filed: t('已附在记录上', 'Filed with the record'), refused: t('被拒', 'Refused'),
-    other: t('不是这一类文件', 'Not a file of this kind'),
-  };
-  const rows = [];
-  for (const { key, outcome } of answer.records) {
-    const record = ['recorded', 'known'].includes(outcome) && await read(kind, key);
-    rows.push([record.value ? linkTo(record) : key || '–',
-      badge(record.value ? 'proven' : 'reported', words[outcome] ?? word(outcome))]);
-  }
-  return [pairs(rows), answer instanceof Error && failure(answer)];
 }
