@@ -160,6 +160,8 @@ extension Desk {
     }
     var (values, bundles) = try await visible(hits.map { kind.asset($0.key) })
     let listable = try await listable(values, of: kind, standing)
+    // A cursor would tell, digit by digit, the numbers of records that the member may not list.
+    if call.query["textIn"] != nil, listable.count < hits.count { next = nil }
     // A proof shows its records too.
     if listable.count < values.count {
       (values, bundles) = try await visible(listable.map(\.asset))
