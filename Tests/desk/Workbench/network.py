@@ -17,6 +17,7 @@ CHAINS = FOLDER / "chains"
 CHANNEL = "hainan-government"
 FIXTURES = Path(__file__).resolve().parents[2] / "Fixtures"
 PERSON = "460107202101105065"
+CONTACTS = {"audit-office": "值班室 0898-5550123"}
 
 
 def run(*command):
@@ -50,6 +51,8 @@ def start():
     base = free_base()
     nodes = os.environ.get("WORKBENCH_NODES", "4")
     yilian("network", "create", "--nodes", nodes, "--suite", "sm", "--base-port", str(base))
+    file = desk_home("finance") / "desk.json"
+    file.write_text(json.dumps(json.loads(file.read_text()) | {"contacts": CONTACTS}))
     yilian("network", "start")
     yilian("invoice", "import", FIXTURES / "invoices")
     yilian("settlement", "import", FIXTURES / "settlements")

@@ -156,7 +156,8 @@ class Stories(Story):
         second.presses("Post")
         second.fills(postingId="X-9")
         second.presses("Post")
-        second.sees("invoice.exceeds_remaining")
+        second.sees("invoice.exceeds_remaining", "¥131.81 is too much: ¥31.81 of ¥292.90 remain.")
+        second.does_not_see("29290")
         expect(second.front.get_by_role("alert")).to_be_focused()
         second.was_answered(409)
         second.inspect("refusal")
@@ -370,7 +371,7 @@ class Stories(Story):
 
         clerk = self.clerk("insurance")
         clerk.page.route("**/v1/desk", rename)
-        clerk.page.route(re.compile("/v1/example"), lambda route: route.continue_(
+        clerk.page.route(re.compile("/v1/(totals/)?example"), lambda route: route.continue_(
             url=route.request.url.replace("/example", "/settlement")))
         clerk.logs_in().goes_to("Examples")
         clerk.front.get_by_role("link", name=SETTLEMENT).click()
@@ -442,7 +443,6 @@ class Stories(Story):
     def test_governor_reads_the_changes_and_votes(self):
         network.yilian("governance", "propose", "pause", "--suspend-member", "auditor",
                        "--reason", "密钥遗失", "--as", "audit-governor")
-        self.addCleanup(network.yilian, "governance", "withdraw", "pause", "--as", "audit-governor")
         clerk = self.clerk("finance", "zh").logs_in("/votes")
         clerk.sees("停用成员 auditor", "需要 3 家")
         clerk.inspect("vote")
@@ -450,6 +450,20 @@ class Stories(Story):
         clerk.fills(opinion="先更换密钥")
         clerk.presses("反对")
         clerk.sees("没有等本单位表决的事", "反对财政厅")
+
+        network.yilian("governance", "withdraw", "pause", "--as", "audit-governor")
+        clerk.presses("发起提案")
+        clerk.presses("停用成员")
+        clerk.front.get_by_role("combobox").select_option("auditor")
+        clerk.fills(reason="<i>再议</i>")
+        clerk.inspect("propose")
+        clerk.presses("发起提案")
+        clerk.sees("有 1 项等本单位表决", "<i>再议</i>", "财政厅的提案")
+        [proposal] = network.ask("finance", "/v1/votes")["proposals"]
+        self.addCleanup(network.yilian, "governance", "withdraw", proposal["id"],
+                        "--as", "finance-governor")
+        expect(clerk.page.locator("tr", has_text="密钥遗失")).to_contain_text("已撤回反对：财政厅")
+        clerk.inspect("decisions")
 
     def test_four_eyes_strip_says_whose_turn_it_is(self):
         def publish(name, member):
@@ -532,13 +546,26 @@ class Stories(Story):
             ("outward", "Delivered"), ("astray", "No such recipient"), ("inward", "Received"),
         ]:
             expect(clerk.page.locator("tr", has_text=purpose)).to_contain_text(state)
+        # Each direction counts from 1.
+        for name, texts in [
+            ("No. 1 to government", ["Delivered to government.", "Acknowledged", "its block"]),
+            ("No. 2 to government", ["Returned. No such recipient.", "Undone"]),
+            ("No. 1 from government", ["Sent by government", "sealed it anew", "Received here"]),
+        ]:
+            clerk.front.get_by_role("link", name=name).click()
+            clerk.sees(*texts)
+            clerk.inspect(f"packet-{name.split()[1]}-{name.split()[2]}")
+            clerk.goes_to("Packets")
 
         network.yilian("network", "stop", home=network.CHAINS / "government")
         network.send_notice("hainan", "insurance", "archives", "stranded")
         phone = self.clerk("province", "zh", PHONE).logs_in("/packets")
         for one in (phone, clerk):
-            one.sees("1 件在等 government 答复|1 packet waiting for government to answer")
+            one.sees("1 件在等政务链答复|1 packet waiting for government to answer")
             one.inspect("packets")
+        phone.front.get_by_role("link", name="发往政务链第 3 号").click()
+        phone.sees("等政务链答复", "不会丢，不用重发")
+        phone.inspect("packet-waiting")
         phone.page.close()
 
         with clerk.page.expect_response("**/v1/packets") as response:
@@ -624,3 +651,9 @@ class Stories(Story):
         clerk.goes_to("Health")
         clerk.sees("one more failure would stop it", "Missing: node-3", "node-3does not answer")
         clerk.inspect("missing")
+        clerk.page.get_by_role("button", name="中文").click()
+        silence = re.compile(r"审计厅的 node-3 自 [-\d ]*\d\d:\d\d 没有应答")
+        expect(clerk.front).to_contain_text(silence)
+        clerk.sees(f"请联系审计厅：{network.CONTACTS['audit-office']}", "检查电源和网络")
+        expect(clerk.page.locator(".pulse")).to_contain_text(silence)
+        clerk.inspect("contact")

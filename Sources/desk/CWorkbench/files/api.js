@@ -26,12 +26,12 @@ export class Problem extends Error {
   }
 }
 
-/** The ledger states amounts in fen. These refusals have some though their field does not say so. */
+/** The ledger states amounts in fen. These refusals have some, whatever their field. */
 const WITH_AMOUNTS = /sums_differ|other_amount|not_posted|over_recovered|message\.no_decision/;
 const hasAmounts = ({ code, field = '' }) => WITH_AMOUNTS.test(code)
   || /(\b|_)fen$|Fen$|^(recovery|facts\.assessment)$/.test(field);
 
-/** A refusal's value for its small line. Several amounts are said in its sentence, or not at all. */
+/** A refusal's value for its small line. Several amounts are left to its sentence. */
 export function valueForClerks(problem) {
   if (!hasAmounts(problem)) return problem.value;
   return /^-?\d+$/.test(problem.value) && yuan(Number(problem.value));

@@ -94,8 +94,8 @@ export function packetOf({ details }) {
       channel: reader.text(1), sequence: reader.uint64(2), type: reader.text(3),
       body: reader.bytes(4), failure: reader.uint32(5), result: reader.bytes(6),
     }));
-    return sequence > 0
-      ? { channel, key: `${channel}:${sequence}`, type, failure: Object.keys(FAILURES)[failure - 1] }
+    const key = `${channel}:${sequence}`;
+    return sequence > 0 ? { channel, key, type, failure: Object.keys(FAILURES)[failure - 1] }
       : null;
   } catch {
     return null;

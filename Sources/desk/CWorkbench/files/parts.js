@@ -67,7 +67,8 @@ export const signedBy = ({ signers, validators }) =>
 export const blockLink = (height) => link(`/block/${height}`, String(height));
 
 export const proofButton = (proof, look) => button(t('证明文件', 'Proof file'),
-  () => download(`${proof.name ?? `proof-${proof.height}`}.bundle`, proof.bytes), { key: 'D', look });
+  () => download(`${proof.name ?? `proof-${proof.height}`}.bundle`, proof.bytes),
+  { key: 'D', look });
 
 export const proofBadge = (proof, text) => button(badge('proven', text), () =>
   dialog(t('本浏览器核对了这份证明', 'This browser checked the proof'), pairs([

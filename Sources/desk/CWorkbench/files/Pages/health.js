@@ -64,7 +64,8 @@ export async function readHealth() {
   const state = { network, best, missing, absent, voting, ageMs };
   const detail = [
     t(`据节点报告，${best.validators} 家验证方中 ${voting} 家在投票，至少需要 ${best.quorum} 家。`,
-      `Nodes report that ${voting} of ${best.validators} validators vote; it takes ${best.quorum}.`),
+      `Nodes report that ${voting} of ${best.validators} validators vote; `
+      + `it takes ${best.quorum}.`),
     missing.length > 0
       && [t('缺 ', ' Missing: '), joined(missing.map(recorded), t('、', ', ')), t('。', '.')],
   ];

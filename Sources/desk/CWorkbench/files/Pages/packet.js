@@ -75,7 +75,8 @@ async function outcomesOf({ body, sourceChain, organisation }) {
     readJobs(),
   ]);
   const claim = records.find((/** @type {any} */ one) => one.key.endsWith(ending));
-  const job = jobs.find((/** @type {any} */ one) => one.records[0]?.key === `${APPLICATION}:${number}`);
+  const job = jobs.find((/** @type {any} */ one) =>
+    one.records[0]?.key === `${APPLICATION}:${number}`);
   return [
     [t('申请号', 'Application'), recorded(number)],
     [word('claim'), claim ? linkTo(claim) : t('还没有建立', 'None yet')],
@@ -180,7 +181,7 @@ export async function packetPage({ key, every }) {
       section(t('经过', 'Its way'), proofBadge(proven.proof),
         h('ol.timeline', way(journey, proven, there).reverse()),
         note(t('对方的步骤由本链在收到时核对；本浏览器核对的是本链的记载。',
-          "This chain checked the other side's steps on arrival. This browser checked this chain."))),
+          "This chain checked the other side's steps, and this browser checked this chain."))),
       section(t('内容', 'Facts'), null, pairs([
         ...await relatedRows(journey), [word('purpose'), purposeOf(journey.purpose)],
         [t('发件方', 'Sender'), (journey.isSent ? ours : theirs)(journey.sender)],

@@ -29,7 +29,8 @@ function choice(title, choices) {
 
 // The id stays beside the name: that is what is decided, and names can be alike.
 const members = () => choice(t('成员', 'Member'), Object.fromEntries(
-  Object.entries(declared.members).map(([id, of]) => [id, `${declared.organisations[of]} · ${id}`])));
+  Object.entries(declared.members)
+    .map(([id, of]) => [id, `${declared.organisations[of]} · ${id}`])));
 const organisations = () => choice(t('单位', 'Organisation'), declared.organisations);
 const safeguard = () => choice(t('保障措施', 'Safeguard'), safeguards());
 const seconds = () => control({
@@ -45,7 +46,8 @@ const sorts = () => [
   [t('恢复成员', 'Reinstate a member'), members, (id) => ({ reinstateMember: id })],
   [t('暂停单位', 'Suspend an organisation'), organisations, (id) => ({ suspendOrganisation: id })],
   [t('恢复单位', 'Reinstate an organisation'), organisations, (id) => ({ reinstateOrganisation: id })],
-  [t('开启保障措施', 'Turn a safeguard on'), safeguard, (name) => ({ setSettings: { safeguards: [name] } })],
+  [t('开启保障措施', 'Turn a safeguard on'), safeguard,
+    (name) => ({ setSettings: { safeguards: [name] } })],
   [t('关闭保障措施', 'Turn a safeguard off'), safeguard, (name) => ({ setSettings: { lifted: [name] } })],
   [t('调整出块间隔', 'Change the heartbeat'), seconds,
     (count) => ({ setSettings: { heartbeatMs: 1000 * count } })],
@@ -65,7 +67,8 @@ function proposalDialog([title, question, change]) {
     const body = { changes: [change(about)], reason, hours: 24 * count };
     const receipt = await call('POST', `/proposals/${id}`, body);
     if (!receipt.already) {
-      await confirm(receipt, 'propose', (member) => declared.members[member] === declared.organisation);
+      await confirm(receipt, 'propose',
+        (member) => declared.members[member] === declared.organisation);
     }
     announce(badge(receipt.already ? 'reported' : 'proven'),
       t(`已发起提案 ${id}。本单位也要表决。`, `Proposed as ${id}. Your own vote is still due.`));

@@ -189,7 +189,8 @@ export async function packet(direction, key) {
   const answer = await call('GET', path).catch(orAbsence);
   const isSent = direction === 'sent';
   const value = `yilian.relay.v1.${isSent ? 'Sent' : 'Received'}Packet`;
-  const found = recordIn(await prove(answer.proof), { namespace: `relay.${direction}`, value }, key);
+  const kind = { namespace: `relay.${direction}`, value };
+  const found = recordIn(await prove(answer.proof), kind, key);
   demand(!found.value || found.complete, 'the proof lacks a part of the way');
   return { ...found, isSent, chains: answer.chains };
 }

@@ -1,0 +1,87 @@
+"""Blocks, transactions, and the words of Chinese pages. These stories record nothing."""
+
+import network
+from clerk import PHONE, Story
+from playwright.sync_api import expect
+
+INVOICE = "46060225:4375657157"
+
+
+class NetworkStories(Story):
+    @classmethod
+    def setUpClass(cls):
+        network.start()
+        super().setUpClass()
+
+    def test_history_leads_to_its_transaction_and_block_which_are_proven(self):
+        clerk = self.clerk("finance", "zh").logs_in(f"/invoice/{INVOICE}")
+        with clerk.page.expect_response("**/v1/transactions/*") as response:
+            clerk.front.locator(".timeline time a").last.click()
+        true = response.value.json()
+        clerk.sees("已上链", "财政厅", "开具并上链", "已生效", "4375657157")
+        clerk.inspect("transaction")
+        clerk.front.locator('dd a[href^="/block/"]').click()
+        clerk.sees("定案，不可更改", "4375657157", "区块摘要")
+        clerk.inspect("block")
+        clerk.page.set_viewport_size({"width": PHONE, "height": 900})
+        clerk.inspect("block-narrow")
+
+        for address in ["/block/99999999", f"/transaction/{'0' * 64}"]:
+            clerk.page.goto(address)
+            clerk.sees("节点没有")
+            clerk.was_answered(404)
+
+        # True proofs, of something else.
+        block = network.ask("finance", f"/v1/blocks/{true['height']}")
+        clerk.page.route("**/v1/blocks/*", lambda route: route.fulfill(json=block))
+        clerk.page.route("**/v1/transactions/*", lambda route: route.fulfill(json=true))
+        for address in [f"/block/{true['height'] + 1}", f"/transaction/{'1' * 64}"]:
+            clerk.page.goto(address)
+            clerk.sees("内容不予显示", "otherAnswer")
+            clerk.does_not_see("4375657157")
+
+    def test_latin_word_on_a_chinese_page_is_found(self):
+        clerk = self.clerk("finance", "zh").logs_in("/rules")
+        clerk.front.evaluate("""async (main) => {
+          const { h } = await import('/static/dom.js');
+          main.append(h('p', '用途：index，经 beijing-finance:3'), h('p', '原件 PDF，单号 YD-1'),
+            h('bdi', 'fact'), h('code', 'record.same_member'), h('kbd', 'Esc'));
+        }""")
+        clerk.inspect("latin")
+        found = [error.split("'")[1] for error in clerk.errors]
+        self.assertEqual(found, ["index", "beijing-finance:3"], clerk.errors)
+        clerk.errors.clear()
+
+    def test_packets_fold_into_their_step_and_operators_have_names(self):
+        clerk = self.clerk("insurance", "zh").logs_in("/rules")
+        clerk.front.evaluate("""async (main) => {
+          const { desk } = await import('/static/api.js');
+          const { kindNamed } = await import('/static/kinds.js');
+          const { timeline } = await import('/static/timeline.js');
+          const text = (field, value) =>
+            [8 * field + 2, value.length, ...new TextEncoder().encode(value)];
+          const packet = (number, ...more) =>
+            [...text(1, 'province-national'), 16, number, ...text(3, 'claim.status'), ...more];
+          const events = [
+            ['submit', [10, 9, ...text(6, 'staff:7')]], ['send', packet(1)],
+            ['assess', text(4, 'li')], ['send', packet(2)], ['acknowledge', packet(1)],
+            ['compensate', packet(2, 40, 8)], ['decide', text(4, 'li'), 'insurer'],
+          ].map(([operation, details, actor = 'insurance']) => ({
+            operation, actor, details: new Uint8Array(details), timeMs: Date.now(),
+            transactionId: new Uint8Array(32),
+          }));
+          desk.people = { 'staff:7': '张伟', li: '李娜' };
+          main.append(timeline({ kind: kindNamed('claim'), events, complete: true }));
+        }""")
+        steps = clerk.front.locator(".timeline li")
+        expect(steps).to_have_count(3)
+        for place, texts in enumerate(
+            [
+                ["商业保险公司", "· li"],  # Another desk's login is not our colleague.
+                ["李娜", "国家平台没有收，已自动撤回", "收件方拒收"],
+                ["张伟", "已同步国家平台 · 报销单状态"],
+            ]
+        ):
+            for text in texts:
+                expect(steps.nth(place)).to_contain_text(text)
+        clerk.inspect("folded")
