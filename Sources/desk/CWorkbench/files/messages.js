@@ -53,12 +53,15 @@ export function typeInWords(type) {
 export const chainInWords = (name) => (has(CHAINS, name) && t(CHAINS[name], '')) || recorded(name);
 
 /** @param {string} channel Its name tells the other chain if it is that of both, as is usual. */
-export function otherChainOf(channel) {
+function chainBehind(channel) {
   const own = /** @type {any} */ (chain.genesis).name;
   const other = Object.keys(CHAINS)
     .find((name) => [`${own}-${name}`, `${name}-${own}`].includes(channel));
-  return other ? t(CHAINS[other], other) : t('他链', 'another chain');
+  return other && t(CHAINS[other], other);
 }
+
+/** @param {string} channel */
+export const otherChainOf = (channel) => chainBehind(channel) ?? t('他链', 'another chain');
 
 /** @param {string} failure Such as `FAILURE_REFUSED`. */
 export function failureInWords(failure) {
@@ -75,9 +78,9 @@ export const packetAddress = ({ key, isSent }) =>
 /** @param {PacketName} packet As an office numbers its outgoing and incoming letters. */
 export function packetTitle({ key, isSent }) {
   const [channel, number] = key.split(':');
-  const other = otherChainOf(channel);
-  return isSent ? t(`发往${other}第 ${number} 号`, `No. ${number} to ${other}`)
-    : t(`来自${other}第 ${number} 号`, `No. ${number} from ${other}`);
+  const other = chainBehind(channel) ?? recorded(channel);
+  return t([isSent ? '发往' : '来自', other, `第 ${number} 号`],
+    [`No. ${number} ${isSent ? 'to' : 'from'} `, other]);
 }
 
 /** @param {PacketName} packet */

@@ -98,7 +98,7 @@ export function ageWarning(proofs) {
 }
 
 /** The desk's Chinese quotes commands, fields and values, which are set apart as such. */
-const withCode = (text) => (typeof text === 'string' && /\p{sc=Han}/u.test(text)
+export const withCode = (text) => (typeof text === 'string' && /\p{sc=Han}/u.test(text)
   ? text.split(/([\w-]*[A-Za-z][!-~]*(?: [!-~]+)*)/).map((part, index) =>
     (index % 2 ? h('code', part) : part))
   : text);

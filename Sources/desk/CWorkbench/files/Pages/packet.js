@@ -32,7 +32,7 @@ const STEPS = {
   timeOut: ['证明已超时', 'Proven to have timed out'], compensate: ['已自动撤回', 'Undone'],
   giveUp: ['一个路由放弃转交', 'A router gave up'], decide: ['收件方已决定', 'Its recipient decided'],
   lapse: ['收件方逾期未答', 'Its recipient did not decide in time'], skip: ['已跳过', 'Skipped'],
-  answer: ['来源链已答复', 'Answered by the origin'],
+  answer: ['来源链已答复', 'Answered by the origin'], settle: ['网关报告结果', 'Reported by the gateway'],
 };
 
 /**
@@ -50,7 +50,8 @@ export function journeyOf({ key, isSent, value: { packet, state, outcome }, proo
 }
 
 /** @param {Record<string, string>} chains @param {string} id */
-export const chainName = (chains, id) => chainInWords(chains[id] || id.slice(0, 8));
+export const chainName = (chains, id) =>
+  (chains[id] ? chainInWords(chains[id]) : t('外部系统', 'an external system'));
 
 /** @param {any} journey Only a record's name is shown: other keys may be a person's number. */
 export function subjectOf({ messageType, businessKey }) {
@@ -111,7 +112,8 @@ function resealing({ body }) {
 }
 
 /** @param {any} journey @param {any} proven @param {() => unknown} there Oldest first. */
-function way(journey, { value, events }, there) {
+function way(journey, { value, events, chains }, there) {
+  const grade = chains[journey.other] ? 'proven' : 'reported';
   const own = events.map((/** @type {any} */ event) => {
     const words = STEPS[event.operation];
     return step(transactionLink(event, time(event.timeMs)), 'proven',
@@ -119,17 +121,18 @@ function way(journey, { value, events }, there) {
       joined([member(event.actor), [t('本链区块 ', 'block '), blockLink(event.height)]]));
   });
   if (!journey.isSent) {
-    const sent = step(time(journey.sentMs), 'proven', t([there(), '发出'], ['Sent by ', there()]),
+    const sent = step(time(journey.sentMs), grade, t([there(), '发出'], ['Sent by ', there()]),
       recorded(journey.sender));
     return [sent, ...value.records.map(resealing), ...own];
   }
   if (journey.waits) {
-    return [...own, step('', 'sent', t(['等', there(), '的回执'], ['Waits for ', there()]),
+    return [...own, step(t('现在', 'now'), 'sent',
+      t(['等', there(), '的回执'], ['Waits for ', there()]),
       t('本链看不到它此刻在哪里。', 'This chain cannot see where it is now.'),
       t('期限 ', 'Due by ') + time(journey.timeoutMs))];
   }
   const { height } = value.outcome;
-  const arrival = step('', journey.failure ? 'mismatch' : 'proven',
+  const arrival = step(t('其间', 'meanwhile'), journey.failure ? 'mismatch' : grade,
     journey.failure ? t([there(), '没有收'], ['Not accepted by ', there()])
       : t([there(), '收到'], ['Received by ', there()]),
     journey.failure && failureInWords(journey.failure),
@@ -180,8 +183,11 @@ export async function packetPage({ key, every }) {
     columns(
       section(t('经过', 'Its way'), proofBadge(proven.proof),
         h('ol.timeline', way(journey, proven, there).reverse()),
-        note(t('对方的步骤由本链在收到时核对；本浏览器核对的是本链的记载。',
-          "This chain checked the other side's steps, and this browser checked this chain."))),
+        note(proven.chains[journey.other]
+          ? t('本链核对过对方的步骤，本浏览器核对过本链。',
+            "This chain checked the other side's steps, and this browser checked this chain.")
+          : t('对方没有链，它的步骤是网关所述。',
+            "The other side has no chain: its steps are the gateway's word."))),
       section(t('内容', 'Facts'), null, pairs([
         ...await relatedRows(journey), [word('purpose'), purposeOf(journey.purpose)],
         [t('发件方', 'Sender'), (journey.isSent ? ours : theirs)(journey.sender)],

@@ -12,14 +12,25 @@ import { changesSection, unlessUnknown } from './block.js';
 /** @param {string} name A contract or a method. One that has no words stays a code. */
 const hasWords = (name) => Object.keys(glossary).includes(name);
 
-/** @param {Receipt} receipt */
-function row({ callIndex, contract, method, refusal }) {
+/** @param {Receipt[]} receipts An import has many calls that are alike, which share a row. */
+function rows(receipts) {
+  const groups = new Map();
+  for (const receipt of receipts) {
+    const name = [receipt.contract, receipt.method, receipt.refusal?.code].join();
+    groups.set(name, [...groups.get(name) ?? [], receipt]);
+  }
+  return [...groups.values()].map((alike) => row(alike[0], alike.length));
+}
+
+/** @param {Receipt} receipt @param {number} count */
+function row({ contract, method, refusal }, count) {
   return [
-    [`${callIndex + 1}. `, hasWords(contract) && [word(contract), ' · '],
+    [hasWords(contract) && [word(contract), ' · '],
       hasWords(method) && happened(method, kindNamed(contract)),
       h('small', h('code', `${contract}.${method}`))],
     refusal ? [h('span.bad', t('被拒，没有生效', 'Refused, without effect')),
       h('small', h('code', refusal.code))] : t('已生效', 'In effect'),
+    count,
   ];
 }
 
@@ -58,7 +69,8 @@ export async function transactionPage({ key = '0' }) {
       [t('时间', 'Time'), first && time(first.event.timeMs)],
     ])),
     section(t('回执', 'Receipts'), null,
-      receipts.length > 0 && table([t('步骤', 'Call'), t('结果', 'Outcome')], receipts.map(row)),
+      receipts.length > 0 && table(
+        [t('步骤', 'Call'), t('结果', 'Outcome'), { right: t('次数', 'Times') }], rows(receipts)),
       hidden > 0 && note(t(`另有 ${hidden} 步没有列出：您的岗位看不到，或超出了一页。`,
         `${counted(hidden, 'call')} not listed: hidden from your post, or beyond this page.`))),
     changesSection(changes, false));
