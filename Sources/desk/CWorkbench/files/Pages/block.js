@@ -42,22 +42,22 @@ export function changesSection({ found, more }, namesTransactions) {
 export async function blockPage({ key = '0' }) {
   const answer = await block(key).catch(unlessUnknown);
   if (!answer) {
-    return heading(/** @type {any} */ ({
+    return heading({
       tone: 'wait', title: t('节点没有这个区块。', 'The nodes have no such block.'),
       below: t('区块从 1 起编号。请核对号码。', 'Blocks count from 1. Check the number.'),
-    }));
+    });
   }
   const { header, proof, changes, newest } = answer;
   const [height, at] = [Number(header.height), time(Number(header.timeMs))];
   const count = `${changes.found.length}${changes.more ? '+' : ''}`;
   return h('div.explorer',
-    heading(/** @type {any} */ ({
+    heading({
       above: t('区块', 'Block'), title: height.toLocaleString('en'),
       answer: t(`${at} 定案，不可更改。其中有 ${count} 项您看得到的变动。`,
         `Final since ${at}. You can see ${counted(count === '1' ? 1 : count, 'change')} in it.`),
       actions: [height > 1 && link(`/block/${height - 1}`, t('上一个', 'Previous')),
         height < newest && link(`/block/${height + 1}`, t('下一个', 'Next'))],
-    })),
+    }),
     changesSection(changes, true),
     section(t('区块头', 'Header'), proofBadge(proof), pairs([
       [t('区块摘要', 'Digest of the block'), digest(header.hash)],

@@ -166,9 +166,9 @@ export async function packetPage({ key, every }) {
   const [, direction, name] = /^(sent|received):(.+:\d+)$/.exec(key) ?? [];
   const proven = name && await readPacket(direction, name);
   if (!proven || !proven.value?.packet) {
-    return heading(/** @type {any} */ ({
+    return heading({
       tone: 'wait', title: t('本链没有这个跨链件。', 'This chain has no such packet.'),
-    }));
+    });
   }
   const journey = journeyOf(proven);
   if (journey.waits) every(5000, redraw);
@@ -176,10 +176,10 @@ export async function packetPage({ key, every }) {
   const [ours, theirs] = [member, (/** @type {string} */ id) => joined([there(), recorded(id)])];
   return [
     ageWarning([proven.proof]),
-    heading(/** @type {any} */ ({
+    heading({
       above: joined([packetTitle(journey), typeInWords(journey.messageType)]),
       ...verdict(journey, there), actions: contentButton(journey),
-    })),
+    }),
     columns(
       section(t('经过', 'Its way'), proofBadge(proven.proof),
         h('ol.timeline', way(journey, proven, there).reverse()),

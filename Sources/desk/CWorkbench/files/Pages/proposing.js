@@ -87,4 +87,4 @@ export const proposeButton = () => button(t('发起提案', 'Propose'), () => di
   t('提议什么？', 'What do you propose?'),
   h('div.actions', sorts().map((sort) => button(sort[0], () => proposalDialog(sort)))),
   note(t('增加成员、节点或通道要带密钥，请管理员用 ', 'New members, nodes and channels bring keys: use '),
-    h('code', 'yilian governance propose'))), /** @type {any} */ ({ look: 'main' }));
+    h('code', 'yilian governance propose'))), { look: 'main' });

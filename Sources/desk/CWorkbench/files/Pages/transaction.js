@@ -48,20 +48,20 @@ function verdict(receipts, calls) {
 export async function transactionPage({ key = '0' }) {
   const answer = await transaction(key.toLowerCase()).catch(unlessUnknown);
   if (!answer) {
-    return heading(/** @type {any} */ ({
+    return heading({
       tone: 'wait', title: t('节点没有这笔交易。', 'The nodes have no such transaction.'),
       below: t('交易号有 64 位。刚提交的要等几秒；他链的交易不在这里。',
         "Its id has 64 digits. A new one takes some seconds, and another chain's is not here."),
-    }));
+    });
   }
   const { receipts, proof, changes, calls, height } = answer;
   const [first] = changes.found;
   const hidden = calls - receipts.length;
   return h('div.explorer',
-    heading(/** @type {any} */ ({
+    heading({
       above: t('交易', 'Transaction'), title: verdict(receipts, calls),
       tone: receipts.some((/** @type {Receipt} */ one) => one.refusal) ? 'wait' : '',
-    })),
+    }),
     section(t('概况', 'Facts'), proof ? proofBadge(proof) : badge('reported'), pairs([
       [t('交易号', 'Id'), h('code', key.toLowerCase())],
       [t('提交方', 'Sent by'), receipts.length > 0 && member(receipts[0].member)],
