@@ -2,16 +2,18 @@
 
 import { call, desk, hasRole, randomName } from '../api.js';
 import { h, svg } from '../dom.js';
-import { form, textControl } from '../forms.js';
+import { control, form, textControl } from '../forms.js';
 import { addressOf, kindNamed, pluralOf, recordTable, shown } from '../kinds.js';
 import { readerTable } from '../Pages/readings.js';
 import { factsSection, proofSection, recordHeading } from '../Pages/record.js';
 import {
-  badge, button, columns, dialog, heading, listBadge, message, note, pairs, section,
+  badge, button, closeDialogs, columns, dialog, heading, listBadge, message, note, pairs, recorded,
+  section,
 } from '../parts.js';
 import { list, read } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
-import { go } from '../router.js';
+import { go, redraw } from '../router.js';
+import { isPermitted } from '../steps.js';
 import { timeline } from '../timeline.js';
 import { day, dayAt, t, word, yuan } from '../words.js';
 import { qrCode } from './qr.js';
@@ -66,10 +68,12 @@ async function recordPage(kind, { key: handle }) {
   lists.sort((a, b) => desk.kinds.indexOf(a.kind) - desk.kinds.indexOf(b.kind) || b.year - a.year);
   const records = lists.flatMap((one) => one.records);
   const doubts = lists.map((one) => one.kind.doubts?.(one.records));
-  const wide = [doubts, await readings([record, ...records]), lists.map(listSection)];
+  const wide = [doubts, await readings([record, ...records]), merged(lists).map(listSection)];
   if (!record.value) {
     const answer = t('还没有开立账户。', 'No account was opened yet.');
-    return [heading({ above: word('account'), title: title(holder.key), answer }), wide];
+    const actions = isPermitted(kind, 'checkIdentity') && button(t('开户', 'Open an account'),
+      () => openDialog(holder.who), { key: 'O', look: 'main' });
+    return [heading({ above: word('account'), title: title(holder.key), answer, actions }), wide];
   }
   const code = () => showCode(holder.who);
   return [
@@ -80,8 +84,33 @@ async function recordPage(kind, { key: handle }) {
   ];
 }
 
+function openDialog(who) {
+  const fact = (name) => fieldOf('yilian.accounts.v1.Facts', name);
+  const region = who.person?.match(/^\d{6}(?=\d{9})/)?.[0];
+  const choices = ['310', '390'].map((name) => ({ name }));
+  dialog(t('开户', 'Open an account'), form([
+    textControl('name', who.unit ? t('单位名称', 'Name') : t('姓名', 'Name')),
+    control({ ...fact('place'), required: true, attributes: { pattern: '\\d{6}' } }, region),
+    ...who.unit ? [] : [control({ ...fact('insurance'), choices })],
+  ], t('开户', 'Open the account'), async (values) => {
+    await call('POST', '/accounts', { ...who, ...values });
+    closeDialogs();
+    await redraw();
+  }));
+}
+
+// Consents are listed by the year in which they end, which would read as the year they were given.
+function merged(lists) {
+  const consents = lists.filter(({ kind }) => kind.isPersonal);
+  const whole = consents.slice(0, 1).map((first) => ({
+    ...first, year: '', records: consents.flatMap(({ records }) => records),
+    unseen: consents.reduce((sum, { unseen }) => sum + unseen, 0),
+  }));
+  return [...lists.filter((one) => !consents.includes(one)), ...whole];
+}
+
 const listSection = ({ kind, year, records, ...found }) => section(
-  `${pluralOf(kind)} ${year}`, listBadge(found),
+  `${pluralOf(kind)} ${year}`.trim(), listBadge(found),
   recordTable(kind, records));
 
 // A list of authorisations counts the revoked ones too, so its total says nothing here.
@@ -107,8 +136,8 @@ async function readings(records) {
 /** Says whose word a check is: a provider's, a stand-in's, or without them a clerk's. */
 export function checkOrigin({ provider, standIn } = {}) {
   if (!provider) return t('柜台核验', 'At the counter');
-  return standIn ? t(`${provider}：模拟核验，不核验任何人`, `${provider}, a stand-in that checks nobody`)
-    : t(`${provider}，有其签名`, `${provider}, with its signature`);
+  return [recorded(provider), standIn ? t('：模拟核验，不核验任何人', ', a stand-in that checks nobody')
+    : t('，有其签名', ', with its signature')];
 }
 
 const latestCheck = ({ value: { check, signed } }) => check?.timeMs > 0 && section(
@@ -155,7 +184,7 @@ export const account = {
     checkIdentity: ['柜台核验', 'Check at the counter'], recordCheck: ['机构核验', 'Check by a provider'],
     adoptFiling: ['接收异地备案', 'Enter a filing'], sendFiling: ['发送异地备案', 'Send a filing'],
     answerQuery: ['答复他链查询', 'Answer a query'], passDocument: ['转发文件', 'Pass a document on'],
-    setStanding: ['登记状态'], confirmStanding: ['复核状态'], endStanding: ['终止状态'],
+    setStanding: ['黑白名单与待遇'], confirmStanding: ['复核名单或待遇'], endStanding: ['终止名单或待遇'],
     moveEnrolment: ['转移参保'], ID_CARD: ['身份证', 'Identity card'], SMS: ['短信', 'SMS'],
     BLACK: ['黑名单', 'Blacklist'], WHITE: ['白名单', 'Whitelist'],
   },

@@ -1,6 +1,6 @@
 // A consent from its request to its end (docs/spec/26-authorisations.md).
 
-import { desk, hasRole, randomName } from '../api.js';
+import { call, desk, hasRole, randomName } from '../api.js';
 import { openButton } from '../contents.js';
 import { h } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
@@ -69,12 +69,18 @@ function progress({ events }, waits) {
     consent, stage(t('首次调阅', 'First reading'), 'use'));
 }
 
-const invitation = async ({ key }) => section(t('给本人扫', 'For the person to scan'), null,
-  h('div.invitation', await qrCode(key), h('div',
-    h('p', t('请本人把此码带到登记其账户的窗口，核验身份后表示是否同意。',
-      'The person takes this code to the registrar of their account, and answers there.')),
-    note(t('扫不了？输入授权号：', 'No scanner? Type the number:')), h('code', inFours(key)),
-    note(t('有了答复，本页会自己更新。', 'This page changes by itself when they have answered.')))));
+async function invitation({ key }) {
+  const { url } = await call('GET', '/patientPage');
+  const way = url
+    ? t('请本人用手机扫码，核验身份后表示是否同意。也可以把此码带到登记其账户的窗口。',
+      'The person scans this with a phone and answers there, or takes it to their registrar.')
+    : t('请本人把此码带到登记其账户的窗口，核验身份后表示是否同意。',
+      'The person takes this code to the registrar of their account, and answers there.');
+  return section(t('给本人扫', 'For the person to scan'), null,
+    h('div.invitation', await qrCode(url ? `${url}/consent/${key}` : key), h('div', h('p', way),
+      note(t('扫不了？输入授权号：', 'No scanner? Type the number:')), h('code', inFours(key)),
+      note(t('有了答复，本页会自己更新。', 'This page changes by itself when they have answered.')))));
+}
 
 function covered(record) {
   const { facts } = record.value;
@@ -143,7 +149,7 @@ const askButton = (wanted, key) => isPermitted(kindNamed('authorisation'), 'requ
 
 function recognise(text) {
   if (text.startsWith('yilian:')) return () => requestDialog(text);
-  const key = text.replaceAll(' ', '').toLowerCase();
+  const key = text.replaceAll(' ', '').toLowerCase().replace(/^https?:\/\/[^/]+\/consent\//, '');
   return /^[\da-f]{32}$/.test(key) && (() => go(`/authorisation/${key}`));
 }
 
@@ -176,8 +182,8 @@ export const authorisation = {
   listActions: () => askButton(null, 'A'),
   hint: () => t('授权号，或本人出示的授权码', "Its number, or a person's one-time code"),
   decisions: {
-    answerUses: () => [t('本人已同意。要交出钥匙吗？', 'Consent was given. Release the keys?'),
-      t('交出钥匙', 'Release the keys'), t('拒绝', 'Deny')],
+    answerUses: () => [t('本人已同意。要准许调阅吗？', 'Consent was given. Release the keys?'),
+      t('准许调阅', 'Release the keys'), t('拒绝', 'Deny')],
   },
   pages: { consent: consentPage },
   verdict, recordPage, recognise, covering, askButton,

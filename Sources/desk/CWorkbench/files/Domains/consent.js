@@ -1,16 +1,16 @@
 // The page that the registrar turns to the person: who wants to see what of mine?
 
-import { call, desk, hasRole } from '../api.js';
+import { call, desk, hasRole, Problem } from '../api.js';
 import { h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { addressOf, kindNamed, organisation } from '../kinds.js';
 import { button, dialog, heading, message, note, pairs, recorded } from '../parts.js';
 import { read } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
-import { go } from '../router.js';
 import { take } from '../steps.js';
 import { day, listed, t, time, word } from '../words.js';
 import { checkOrigin, identityControl } from './account.js';
+import { checkClerk, face, isFacing, leave, passwordControl } from './counter.js';
 
 export const isOver = ({ value, proof }) => value.facts.expiresMs <= proof.timeMs;
 
@@ -39,7 +39,18 @@ export const terms = ({ value: { facts, used, grantedMs, provider, standIn } }) 
 
 export async function consentPage(kind, { key, forward }) {
   const record = await read(kind, key);
-  if (!record.value || !isOursToRegister(record)) return forward(addressOf(record));
+  const handBack = button(t('交还经办人', 'Back to the operator'), () =>
+    dialog(t('交还经办人', 'Back to the operator'),
+      form([passwordControl()], t('继续', 'Go on'), async ({ password }) => {
+        await checkClerk(password);
+        await leave(addressOf(record));
+      })), { look: 'plain' });
+  if (!record.value || !isOursToRegister(record)) {
+    if (!isFacing()) return forward(addressOf(record));
+    const title = t('这份申请已经答复过，或已过期。', 'This request was answered, or has expired.');
+    return h('div.consent', heading({ title }), handBack);
+  }
+  face();
   const { facts } = record.value;
   return h('div.consent',
     heading({
@@ -47,10 +58,12 @@ export async function consentPage(kind, { key, forward }) {
     }),
     h('section', terms(record)),
     button(t('同意，去核验身份', 'Agree, and show who I am'), () => agree(record), { look: 'main' }),
-    button(t('不同意', 'Decline'), () => decline(record, t('本人不同意', 'The person declined'))),
+    button(t('不同意', 'Decline'), () =>
+      decline(record, t('本人不同意', 'The person declined'), [passwordControl()])),
     note(t('不同意没有别的影响，只是要您自己带材料来。您随时可以撤回，已看过的收不回来。谁看过都会记下来。',
       'If you decline, you only have to bring the papers yourself. You can revoke at any time, '
-      + 'but what was read cannot be recalled. Every reading is logged.')));
+      + 'but what was read cannot be recalled. Every reading is logged.')),
+    handBack);
 }
 
 // The workbench checks nobody's face. It records the operator's word, so nothing is filled in.
@@ -59,15 +72,28 @@ function agree(record) {
     control({ ...fieldOf('yilian.accounts.v1.IdentityCheck', name), required: true });
   const title = t('我已核验，确是本人', 'I checked that this is the person');
   const controls = [identityControl(), asked('means'), asked('provider'),
-    control({ name: 'checked', type: 'bool', required: true, title })];
+    control({ name: 'checked', type: 'bool', required: true, title }), passwordControl()];
   dialog(t('由经办人核验身份', 'The operator checks the identity'),
-    form(controls, t('登记同意', 'Register consent'), async ({ person, means, provider }, say) => {
-      const { account: key } = await call('POST', '/persons', { person });
+    form(controls, t('登记同意', 'Register consent'), async (values, say) => {
+      const { person, means, provider, password } = values;
+      await checkClerk(password);
+      const key = await accountOf(person);
       const check = { purpose: record.key, means, provider, outcome: 'VERIFIED' };
       await take({ kind: kindNamed('account'), key }, 'checkIdentity', { check }, say);
       await take(record, 'accept', { person }, say)
-        .then(() => go(addressOf(record)), (error) => unfitDays(record, error));
+        .then(() => leave(addressOf(record)), (error) => unfitDays(record, error));
     }));
+}
+
+// A person whose records came first has no account yet. A slip of the hand must not open one.
+async function accountOf(person) {
+  const { account: key, lists } = await call('POST', '/persons', { person });
+  if ((await read(kindNamed('account'), key)).value) return key;
+  if (lists.length === 0) {
+    throw new Problem({ remedy: t('这个证件号名下没有账户，也没有记录。请核对号码。',
+      'This number has neither an account nor a record. Check it.') });
+  }
+  return (await call('POST', '/accounts', { person })).account;
 }
 
 // A consent names its records. Only a new request can have other days, so the asker must be told.
@@ -76,13 +102,14 @@ function unfitDays(record, error) {
   const reason = error.value === '0'
     ? t('此人在这段时间没有这类记录', 'This person has no such records in these dates')
     : t('这段时间的记录太多，一次授权容不下', 'These dates have too many records for one consent');
-  decline(record, reason, message('wait', h('strong', reason, t('。', '.')),
+  decline(record, reason, [], message('wait', h('strong', reason, t('。', '.')),
     h('p', t('登记不同意后，申请单位会看到这个理由，可以改日期重新申请。',
       'Register a refusal: who asked then sees this reason, and can ask for other dates.'))));
 }
 
-const decline = (record, reason, explanation) => dialog(t('不同意', 'Decline'), explanation,
-  form([], t('登记不同意', 'Register the refusal'), async (_, say) => {
+const decline = (record, reason, controls, explanation) => dialog(t('不同意', 'Decline'), explanation,
+  form(controls, t('登记不同意', 'Register the refusal'), async ({ password }, say) => {
+    if (controls.length > 0) await checkClerk(password);
     await take(record, 'refuse', { reason }, say);
-    await go(addressOf(record));
+    await leave(addressOf(record));
   }));

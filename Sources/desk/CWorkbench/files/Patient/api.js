@@ -13,7 +13,10 @@ const storage = isFramed ? null : sessionStorage;
 export let login = JSON.parse(storage?.getItem('login') ?? 'null');
 let idleTimer = 0;
 
-/** Tells the page by the event `login`. @param {Login | null} value */
+/**
+ * Tells the page by the event `login`.
+ * @param {Login | null} value
+ */
 export function setLogin(value) {
   login = value;
   storage?.setItem('login', JSON.stringify(value));
@@ -54,7 +57,10 @@ export class Refusal extends Error {
   }
 }
 
-/** Keys of requests whose answers were lost. @type {Map<string, string>} */
+/**
+ * Keys of requests whose answers were lost.
+ * @type {Map<string, string>}
+ */
 const unanswered = new Map();
 
 /**

@@ -11,7 +11,10 @@ import { note, recorded } from './parts.js';
  *   grantedFen?: number, steps: { operation: string, timeMs: number }[] }} Claim
  */
 
-/** The steps that mean something to the claimant. @type {Record<string, [string, string]>} */
+/**
+ * The steps that mean something to the claimant.
+ * @type {Record<string, [string, string]>}
+ */
 const STEPS = {
   submit: ['已收到申请', 'Application received'], update: ['材料已补正', 'Papers corrected'],
   accept: ['已受理', 'Accepted'], assess: ['金额已核定', 'Amount assessed'],
@@ -23,8 +26,10 @@ const STEPS = {
   unpaid: ['付款没有完成，将重新安排', 'Not paid; it will be arranged again'],
 };
 
-/** For each status its sentence, and the step that comes next.
- * @type {Record<string, [[string, string], [string, string]?]>} */
+/**
+ * For each status its sentence, and the step that comes next.
+ * @type {Record<string, [[string, string], [string, string]?]>}
+ */
 const STATUSES = {
   submitted: [['等待受理', 'Waits to be accepted'], ['受理', 'acceptance']],
   accepted: [['正在核定', 'Being assessed'], ['核定金额', 'assessment']],
@@ -47,7 +52,8 @@ function claimSection({ number, agency, status, askedFen, grantedFen, steps }) {
     h('div.head', h('h2', { class: { paid: 'ok', refused: 'bad' }[status] }, t(...sentence)),
       h('strong.small', grantedFen === undefined ? t('申请 ', 'Asked ') : t('报销 ', 'Granted '),
         yuan(grantedFen ?? askedFen))),
-    h('small', recorded(agency), t(' · 受理单号 ', ' · number '), recorded(number.replace(/^\d+:/, ''))),
+    h('small', recorded(agency), t(' · 受理单号 ', ' · number '),
+      recorded(number.replace(/^\d+:/, ''))),
     status === 'refused' && note(t('理由请向经办机构询问。', 'The agency tells you why.')),
     h('ol.way', next && h('li.next', t('下一步：', 'Next: '), t(...next)),
       way.map(({ operation, timeMs }, index) =>

@@ -29,7 +29,8 @@ export async function confirmPage(redraw) {
     return [h('h1', outcomeOf(request), t('。', '.')),
       h('section', h('h2', recorded(request.grantee)), terms(request)),
       request.status === 'granted'
-        && note(t('在“谁看过”里可以看到每一次调阅，也可以撤回。', '“Who read” shows each reading, and lets you revoke.')),
+        && note(t('在“谁看过”里可以看到每一次调阅，也可以撤回。',
+          '“Who read” shows each reading, and lets you revoke.')),
       wayBack(number)];
   }
   const ask = form([], t(`同意，向尾号 ${phoneEnd} 发验证码`, `Agree: send a code to …${phoneEnd}`),

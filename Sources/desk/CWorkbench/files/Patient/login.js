@@ -17,7 +17,8 @@ export function loginPage() {
     const { challenge, standIn } = await call('POST', '/codes', claimed);
     advance(box,
       form([sentNote(phone.slice(-4), standIn), codeField()], t('登录', 'Log in'),
-        async ({ code }) => setLogin(await call('POST', '/login', { ...claimed, challenge, code }))),
+        async ({ code }) =>
+          setLogin(await call('POST', '/login', { ...claimed, challenge, code }))),
       button(t('没有收到，重新发送', 'No code came'), () => advance(box, who)));
   });
   const box = h('div', who);

@@ -39,12 +39,15 @@ function drawFrame(main) {
       service?.standIn && h('p.trial', t('模拟核验，不核验任何人。请勿输入真实信息。',
         'The stand-in checks nobody. Enter no real data.'))),
     hasTabs && h('nav', tabs().map(({ title }, index) => h('button',
-      { 'aria-current': index === place && 'page', onclick: then(() => { place = index; }) }, title))),
+      { 'aria-current': index === place && 'page', onclick: then(() => { place = index; }) },
+      title))),
     main);
 }
 
-/** Each drawing has a `main` of its own, so a late answer never reaches a later login.
- * @param {string} [news] */
+/**
+ * Each drawing has a `main` of its own, so a late answer never reaches a later login.
+ * @param {string} [news]
+ */
 async function redraw(news) {
   const main = h('main', { tabindex: -1, 'aria-busy': 'true' }, note(t('正在读取…', 'Reading…')));
   // A frame must not take the focus from its embedder.

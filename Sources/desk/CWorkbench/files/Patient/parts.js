@@ -7,11 +7,15 @@ import { t } from './language.js';
 
 /**
  * @typedef {{ number: string, grantee: string, purpose: string, kinds: string[], fromDate: number,
- *   untilDate: number, expiresMs: number, uses: number, status: string, grantedMs: number }} Consent
+ *   untilDate: number, expiresMs: number, uses: number, status: string, grantedMs: number
+ * }} Consent
  * @typedef {(news?: string) => Promise<void>} Redraw
  */
 
-/** Recorded text is never translated. @param {string} text */
+/**
+ * Recorded text is never translated.
+ * @param {string} text
+ */
 export const recorded = (text) => h('bdi', { lang: /\p{sc=Han}/u.test(text) && 'zh-CN' }, text);
 
 /** @param {string} text */
@@ -63,13 +67,15 @@ export function form(content, action, send, look = 'main') {
     await send(Object.fromEntries(values)).catch((error) => fill(outcome, failure(error)));
     element.removeAttribute('aria-busy');
   }
-  /** @type {HTMLFormElement} */
+  /** @type {HTMLElement} */
   const element = h('form', { onsubmit }, content, outcome, h(`button.${look}`, action));
   return element;
 }
 
-/** Replaces what a box shows, and keeps the keyboard in it.
- * @param {HTMLElement} box @param {...unknown} content */
+/**
+ * Replaces what a box shows, and keeps the keyboard in it.
+ * @param {HTMLElement} box @param {...unknown} content
+ */
 export function advance(box, ...content) {
   fill(box, content);
   /** @type {HTMLElement | null} */ (box.querySelector('input, button'))?.focus();
@@ -101,7 +107,8 @@ export function terms(consent, count) {
     [t('看什么', 'What'), kindsOf(consent), count ? t(`，共 ${count} 份`, `, ${count} in all`) : '',
       h('small', days.join(t(' 至 ', ' to ')))],
     [t('期限', 'Until'), time(expiresMs),
-      h('small', uses ? t(`最多看 ${uses} 次`, `At most ${uses} times`) : t('不限次数', 'Any number of times'))],
+      h('small', uses ? t(`最多看 ${uses} 次`, `At most ${uses} times`)
+        : t('不限次数', 'Any number of times'))],
     [t('看不到', 'Not shown'), t('您的其他记录', 'Your other records')],
   ].map(([label, ...value]) => h('div', h('dt', label), h('dd', value))));
 }
@@ -118,5 +125,5 @@ export function outcomeOf({ status }) {
 
 export const promise = () => note(t(
   '不同意也能办事，只是要您自己带材料。您随时可以撤回，已看过的收不回来。谁看过都会记下来给您看。',
-  'If you decline, you only have to bring the papers yourself. You can revoke at any time, but what '
-    + 'was read cannot be recalled. You are shown every reading.'));
+  'If you decline, you only have to bring the papers yourself. You can revoke at any time, but '
+    + 'what was read cannot be recalled. You are shown every reading.'));

@@ -20,7 +20,10 @@ function recordOf({ record }) {
   return [kindWord(kind), ' ', recorded(key.join('/').replace(/^\d+:/, ''))];
 }
 
-/** Programs record their purposes in English. @param {Reading} reading */
+/**
+ * Programs record their purposes in English.
+ * @param {Reading} reading
+ */
 const purposeOf = ({ purpose }) => recorded(t(purposeWord(purpose)?.[0] ?? purpose, purpose));
 
 /** @param {unknown[]} items */
@@ -41,7 +44,8 @@ function consentSection(consent, readings, redraw) {
     h('div.head',
       h('div', h('h2', recorded(grantee)), h('small', recorded(purpose), ' · ', kindsOf(consent)),
         isInForce && h('small', t(`${time(expiresMs)} 前可以看`, `May read until ${time(expiresMs)}`))),
-      isInForce ? button(t('撤回', 'Revoke'), ask, 'small') : h('span.small.wait', outcomeOf(consent))),
+      isInForce ? button(t('撤回', 'Revoke'), ask, 'small')
+        : h('span.small.wait', outcomeOf(consent))),
     box, rows(readings.length === 0 ? [h('small', t('没有看过。', 'Nothing was read.'))]
       : readings.map((one) => [t('看了', 'Read '), recordOf(one), h('small', time(one.timeMs))])));
 }

@@ -16,8 +16,10 @@ let watch = 0;
 /** @returns {Promise<Consent[]>} */
 const readRequests = async () => (await call('POST', '/requests', { number: brought })).requests;
 
-/** The consent is given in another window, which tells no frame.
- * @param {Element} section @param {string} number @param {Redraw} redraw */
+/**
+ * The consent is given in another window, which tells no frame.
+ * @param {Element} section @param {string} number @param {Redraw} redraw
+ */
 function watchFor(section, number, redraw, left = WATCHES_MAX) {
   clearTimeout(watch);
   watch = window.setTimeout(async () => {

@@ -181,13 +181,21 @@ extension PatientPage {
     try visitors.withLock { try $0.attempt([.address(address), count], atMs: steadyMs) }
   }
 
-  /// Only a success takes the attempt back: a fault after the check could hide a wrong guess.
+  /// A fault after the provider's check counts too: it could hide a wrong guess.
   private func guessing(
     for patient: Patient, _ visit: Visit, _ check: () async throws -> Void
   ) async throws {
     let count = Visitors.Count.wrongCodes(number: patient.number, phone: patient.phone)
     try attempt(count, visit)
-    try await check()
+    do { try await check() } catch {
+      let isBeforeCheck =
+        switch error {
+        case PatientFault.unknown, PatientFault.closed, is UnfitRecordCount: true
+        default: (error as? ProviderFault)?.kind == .away
+        }
+      if isBeforeCheck { visitors.withLock { $0.forgive(count) } }
+      throw error
+    }
     visitors.withLock { $0.forgive(count) }
   }
 
