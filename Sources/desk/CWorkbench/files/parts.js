@@ -66,7 +66,7 @@ export function badge(grade, text) {
 export const signedBy = ({ signers, validators }) =>
   t(`${validators} 家中 ${signers.length} 家签名`, `${signers.length} of ${validators} signed`);
 
-export const blockLink = (height) => link(`/block/${height}`, String(height));
+export const blockLink = (height) => h('a.height', { href: `/block/${height}` }, String(height));
 
 export const proofButton = (proof, look) => button(t('证明文件', 'Proof file'),
   () => download(`${proof.name ?? `proof-${proof.height}`}.bundle`, proof.bytes),
