@@ -37,7 +37,7 @@ class Stories(Story):
 
     def agree(self, registrar):
         registrar.presses("同意，去核验身份|Agree, and show who I am")
-        registrar.fills(person=PERSON, provider="公安")
+        registrar.fills(person=PERSON, provider="公安", password=network.password("insurance"))
         registrar.front.get_by_role("combobox").select_option("FACE")
         registrar.front.get_by_role("checkbox").check()
         registrar.presses("登记同意|Register consent")
@@ -115,6 +115,7 @@ class Stories(Story):
         registrar = self.clerk("insurance", "zh", PHONE).logs_in(f"/consent/{number}")
         registrar.sees("<b>核保</b>\ufffd")
         registrar.presses("不同意")
+        registrar.fills(password=network.password("insurance"))
         registrar.presses("登记不同意")
         insurer.sees("They can bring the papers")
         insurer.goes_to("Authorisations")
@@ -511,13 +512,13 @@ class Stories(Story):
         manager.sees("逐件由人决定")
         insurer.presses("Open contents")
         insurer.presses("Open")
-        manager.sees("要交出钥匙吗")  # The page changes by itself.
+        manager.sees("要准许调阅吗")  # The page changes by itself.
         keeper.goes_to("To do")
         for one in (manager, keeper):
             one.sees("逐件由人决定|a person decides")
             one.inspect("waiting")
             one.front.get_by_role("link", name=one.words("答复调阅|Answer readings")).click()
-            one.sees("要交出钥匙吗|Release the keys?", "商业保险公司", "7766385917")
+            one.sees("要准许调阅吗|Release the keys?", "商业保险公司", "7766385917")
             one.inspect("job")
         keeper.presses("Release the keys")
         keeper.presses("Confirm")
@@ -587,7 +588,10 @@ class Stories(Story):
         clerk.sees("invoice-1.xlsx 已达行数上限")
         clerk.inspect("export-workbook")
         with zipfile.ZipFile(clerk.saves("导出下一部分")) as workbook:
-            self.assertEqual(workbook.read("xl/worksheets/sheet1.xml").count(b"<row "), 1)
+            sheet = workbook.read("xl/worksheets/sheet1.xml").decode()
+        self.assertEqual(sheet.count("<row "), 2)  # The heads, and the total of no records.
+        self.assertIn("合计", sheet)
+        self.assertNotIn(INVOICE, sheet)
         clerk.sees("invoice-2.xlsx 已到列表末尾")
         self.assertIn(INVOICE, clerk.saves("另存为 CSV").read_text())
         clerk.sees("invoice-1.csv 已达行数上限")

@@ -10,7 +10,9 @@ import { amount, day, glossary, purposeWord, t, time, word, yuan } from './words
 export const kindNamed = (name) => desk.kinds.find((kind) => kind.name === name);
 export const pluralOf = (kind) => t(word(kind.name), `${word(kind.name)}s`);
 export const factsOf = (kind) => fieldsOf(fieldOf(kind.value, 'facts')?.type);
-export const labelOf = (field) => word(field.name, field.label);
+// A schema's label ends at the colon of 票据代码:号码, which leaves the name of another field.
+export const labelOf = ({ name, label }) =>
+  word(name, /^invoices?$/.test(name) && label === '票据代码' ? '关联票据' : label);
 export const statusOf = ({ kind, value }) => shown(fieldOf(kind.value, 'status'), value.status);
 export const titleOf = ({ kind, key }) => kind.title?.(key) ?? key;
 export const linkTo = (record) => link(addressOf(record), recorded(titleOf(record)));
