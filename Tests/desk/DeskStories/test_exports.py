@@ -69,12 +69,35 @@ class Exports(unittest.TestCase):
         (row,) = records(self.sheet(f"{query}&format=xlsx&amounts=yuan"))
         self.assertEqual((row["status"], row["amountYuan"]), ("RECORDED", 292.9))
 
+    def test_posted_amounts_words_and_a_total_row_are_there_only_on_request(self):
+        key = "46060225:7766385917"
+        self.desk.done(f"/v1/invoice/{key}/post", {"amountFen": 10000, "postingId": "V1"})
+        *rows, total = records(self.sheet(f"invoice?{CHINESE}&columns=all&lastRow=total"))
+        (row,) = (row for row in rows if row["记录编号"] == key)
+        self.assertEqual((row["已入账（元）"], row["还可报销（元）"]), (100, 31.81))
+        self.assertEqual({row["还可报销（元）"] for row in rows if row["状态"] == "已冲红"}, {0})
+        self.assertEqual((total["记录编号"], total["已入账（元）"]), (f"合计 {self.count} 件", 100))
+        self.assertAlmostEqual(total["金额（元）"], sum(row["金额（元）"] for row in rows))
+        self.assertIn(b'"10000","3181"', self.desk.done("/v1/exports/invoice?columns=all"))
+        self.assertNotIn(b"postedFen", self.desk.done("/v1/exports/invoice"))
+
+        facts = {"business": "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310"}
+        facts |= {"date": 20251009, "askedFen": 100, "basis": "filing/460000:F1"}
+        claim = {"name": "460000:C1", "person": "X1", "facts": facts}
+        self.desk.done("/v1/claim?name=a.jsonl", claim)
+        eventually(lambda: self.desk.done("/v1/claim")["records"])
+        (plain,) = records(self.sheet(f"claim?{CHINESE}"))
+        (row,) = records(self.sheet(f"claim?{CHINESE}&columns=all&codes=words"))
+        self.assertEqual(row, plain | {"险种": "职工基本医疗保险", "终审支付（元）": None})
+        self.assertEqual(plain["险种"], "310")
+
     def test_every_kind_has_its_own_chinese_heading_for_each_column(self):
         desk = self.desk.program("everything", "clerk,keeper")
         paths = [path for path in desk.done("/v1/openapi.json")["paths"] if "/exports/" in path]
         self.assertGreater(len(paths), 8)
         for path in paths:
-            heads = next(self.sheet(f"{path.split('/')[-1]}?{CHINESE}", desk).values)
+            query = f"{path.split('/')[-1]}?{CHINESE}&columns=all"
+            heads = next(self.sheet(query, desk).values)
             self.assertEqual(len(heads), len(set(heads)), heads)
             for head in heads:
                 self.assertRegex(head or "", r"^[一-鿿]+(：[一-鿿]+(ID)?)?(（.+）)?$", heads)
@@ -99,6 +122,8 @@ class Exports(unittest.TestCase):
             "format=xls",
             "lang=fr&format=xlsx",
             "lang=zh",
+            "lastRow=total",
+            "codes=words",
             "amounts=yuan&format=csv",
         ]:
             answer = self.desk.ask(f"/v1/exports/invoice?{query}")

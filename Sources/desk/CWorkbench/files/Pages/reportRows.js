@@ -7,7 +7,7 @@ import { badge, heading, link, note, printButton, section, table } from '../part
 import { prove } from '../Proofs/ledger.js';
 import { decode } from '../Proofs/schemas.js';
 import { NotProven } from '../verifier/index.js';
-import { amount, day, duration, t, time } from '../words.js';
+import { amount, day, duration, t, time, yuan } from '../words.js';
 import {
   addressWith, countedBadge, groupValue, groupWords, monthName, rowsAddress, stageWords,
 } from './reportWords.js';
@@ -96,6 +96,7 @@ export async function rowsPage(query) {
   const period = query.day ? day(query.day)
     : query.month && figure !== 'waiting' && monthName(Number(query.month), { withYear: true });
   const groups = Object.keys(groupWords()).filter((name) => name in query);
+  const sum = yuan(rows.reduce((all, { fen }) => all + fen, 0));
   const isChecked = !['stopped', 'passed'].includes(figure);
   return h('div.report',
     heading(/** @type {any} */ ({
@@ -110,5 +111,9 @@ export async function rowsPage(query) {
     })),
     section(t('明细', 'Rows'), countedBadge(),
       rows.length === 0 ? note(t('没有这样的记录。', 'There are no such rows.')) : rowsTable(rows, query),
-      cursor && h('div.foot', link(rowsAddress({ ...query, cursor }), t('后 50 条', 'Next 50')))));
+      rows.length > 0 && h('div.foot',
+        cursor || query.cursor ? t(`本页 ${rows.length} 件`, `${rows.length} on this page`)
+          : t(`${rows.length} 件`, `${rows.length} in all`),
+        figure !== 'passed' && t(`，共 ${sum}`, `, ${sum}`),
+        cursor && link(rowsAddress({ ...query, cursor }), t('后 50 条', 'Next 50')))));
 }

@@ -4,7 +4,7 @@ import { call } from '../api.js';
 import { h } from '../dom.js';
 import { organisation } from '../kinds.js';
 import { heading, link, message, note, printButton, section, table } from '../parts.js';
-import { go } from '../router.js';
+import { go, redraw } from '../router.js';
 import { amount, day, dayAt, duration, t, yuan } from '../words.js';
 import { dayBars, legend, runningSums, shareBar } from './reportPlots.js';
 import { readRows, rowsPage, rowsTable } from './reportRows.js';
@@ -52,7 +52,7 @@ export async function reportsPage({ key, query }) {
 }
 
 /** @param {Report} report */
-function answer({ month, reimbursed, stopped }) {
+function answer({ month, reimbursed, stopped, unit }) {
   const name = monthName(month);
   const paid = opening({ month }, t(`${grouped(reimbursed.count)}\u00a0件，${yuan(reimbursed.fen)}`,
     `${grouped(reimbursed.count)} for ${yuan(reimbursed.fen)}`));
@@ -62,9 +62,10 @@ function answer({ month, reimbursed, stopped }) {
   return [
     reimbursed.count > 0 ? t([`${name}已报销 `, paid], [`Reimbursed in ${name}: `, paid])
       : t(`${name}没有报销`, `Nothing was reimbursed in ${name}`),
-    t('；', '. '),
-    stopped.count > 0 ? t(['拦下重复报销 ', refused], ['Double claims stopped: ', refused])
-      : t('没有遇到重复报销', 'No double claim was met'),
+    // A desk that reimburses nothing stops nothing.
+    unit && [t('；', '. '), stopped.count > 0
+      ? t(['拦下重复报销 ', refused], ['Double claims stopped: ', refused])
+      : t('没有遇到重复报销', 'No double claim was met')],
     t('。', '.'),
   ];
 }
@@ -99,8 +100,10 @@ function comparison(report) {
   return h('ul.strip',
     cell(t('报销金额（元）', 'Reimbursed (¥)'), 'reimbursed', (one) => amount(one.reimbursed.fen)),
     cell(t('报销件数', 'Reimbursements'), 'reimbursed', (one) => grouped(one.reimbursed.count)),
-    cell(t('拦下金额（元）', 'Stopped (¥)'), 'stopped', (one) => amount(one.stopped.fen)),
-    cell(t('拦下次数', 'Double claims'), 'stopped', (one) => grouped(one.stopped.count)));
+    report.unit && [
+      cell(t('拦下金额（元）', 'Stopped (¥)'), 'stopped', (one) => amount(one.stopped.fen)),
+      cell(t('拦下次数', 'Double claims'), 'stopped', (one) => grouped(one.stopped.count)),
+    ]);
 }
 
 /** @param {Report} report */
@@ -126,6 +129,24 @@ function plots(report) {
       note(more === 0 ? t(`与${last}持平。`, `As much as in ${last}.`) : change)));
 }
 
+/**
+ * A link to another view of the table, after which the page stays where it is scrolled to.
+ * @param {import('./reportWords.js').Query} query
+ * @param {string} text
+ * @param {boolean} isCurrent
+ */
+function inPlace(query, text, isCurrent) {
+  const href = addressWith('/reports', query);
+  function onclick(/** @type {MouseEvent} */ event) {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    history.replaceState(null, '', href);
+    redraw();
+  }
+  return h('a', { href, onclick, 'aria-current': isCurrent && 'true' }, text);
+}
+
 /** @param {Report} report @param {Record<string, string>} query */
 function byGroup({ month, groups, days, reimbursed }, query) {
   /** @type {Record<string, string>} */
@@ -140,9 +161,8 @@ function byGroup({ month, groups, days, reimbursed }, query) {
   const rest = shown.reduce((left, { count, fen }) =>
     ({ count: left.count - count, fen: left.fen - fen }), reimbursed);
   const others = t('其余', 'The others');
-  const tabs = h('div.tabs', Object.entries(words).map(([name, text]) => h('a', {
-    href: addressWith('/reports', { month, by: name }), 'aria-current': name === by && 'true',
-  }, text)));
+  const tabs = h('div.tabs', Object.entries(words).map(([name, text]) =>
+    inPlace({ month, by: name }, text, name === by)));
   return section(t('分项', 'By group'), [tabs, countedBadge()], all.length === 0
     ? note(t('报销单终审通过，或在票据上入账之后，会计入这里。',
       'A claim counts here once it is approved, and an invoice once it is posted.'))
@@ -153,8 +173,7 @@ function byGroup({ month, groups, days, reimbursed }, query) {
       ...shown.map((one) => row(by === 'day' ? day(one.value) : groupValue(by, one.value), one,
         shareBar(one.fen, most), { [by]: one.value })),
       ...(rest.count > 0 ? [[
-        shown.length < all.length ? link(addressWith('/reports', { month, by, all: 1 }), others)
-          : others,
+        shown.length < all.length ? inPlace({ month, by, all: 1 }, others, false) : others,
         '', grouped(rest.count), amount(rest.fen),
       ]] : []),
       row(t('合计', 'Total'), reimbursed, '', {}),

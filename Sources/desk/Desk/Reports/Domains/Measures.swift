@@ -42,7 +42,8 @@ extension CalendarDate {
 struct TalliedValues: Sendable {
   /// The stage into which an operation takes a claim; `nil` if it waits no longer.
   static let stageAfter: [String: String?] = [
-    "submit": "SUBMITTED", "return": "SUBMITTED", "accept": "ACCEPTED", "assess": "ASSESSED",
+    "submit": "SUBMITTED", "update": "SUBMITTED", "return": "SUBMITTED",
+    "accept": "ACCEPTED", "assess": "ASSESSED",
     "review": "REVIEWED", "approve": "APPROVED", "complete": "APPROVED", "unpaid": "APPROVED",
     "paying": "PAYING", "paid": nil, "refuse": nil, "withdraw": nil, "annulReview": nil,
     "annul": nil,

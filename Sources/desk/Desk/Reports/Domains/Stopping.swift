@@ -17,7 +17,7 @@ extension Desk {
   /// Other errors are ignored, and it never fails.
   /// - Parameters:
   ///   - invoice: `CODE:NUMBER`.
-  ///   - fen: The amount that was asked for. At most the invoice's amount counts.
+  ///   - fen: The amount that was asked for. No more counts than the invoice was ever worth.
   func noteStopped(_ error: any Error, invoice: String, fen: Int64, by call: Call) async {
     guard let code = Problem(error)?.code, Self.doubleClaims.contains(code),
       let asset = AssetID(named: "\(InvoiceContract.name)/\(invoice)")
@@ -32,10 +32,10 @@ extension Desk {
       guard let state = values.invoices[invoice] else { return }
       // Too much for an invoice that nobody has posted is a slip.
       guard code != Self.exceeds || max(state.postedFen, state.use.postedFen) > 0 else { return }
-      let now = nowMs()
+      let (now, own) = (nowMs(), state.facts.amountFen - state.fundFen)
       let stop = StoppedClaims.Stop(
         invoice: invoice, unit: unit, timeMs: Int64(clamping: now),
-        fen: max(0, min(fen, state.facts.amountFen)), code: code,
+        fen: max(0, min(fen, own > 0 ? own : state.facts.amountFen)), code: code,
         groups: values.groups(of: state) + [call.user.person])
       try await blocking(on: .home) {
         try stops.add(stop, in: Measure.day(atMs: now) / 100, mark: mark)
