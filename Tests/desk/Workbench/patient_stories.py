@@ -21,6 +21,7 @@ CHAIN = HOME / "province"
 INVOICE = "46060225:7766385917"
 OTHER_PERSON = "460106201101199865"
 STAND_IN = "模拟核验，不核验任何人|The stand-in checks nobody"
+TAP_TWICE = "(button) => { button.click(); button.click(); }"
 
 
 class Site(http.server.SimpleHTTPRequestHandler):
@@ -36,18 +37,18 @@ def address(member):
     return f"http://127.0.0.1:{json.loads(desk_file(member, 'desk.json').read_text())['port']}"
 
 
-def ask(member, path, body):
+def ask(member, path, body=None):
     token = desk_file(member, "first-token").read_text().strip()
     headers = {"Authorization": f"Bearer {token}"}
-    request = Request(address(member) + path, json.dumps(body).encode(), headers)
+    request = Request(address(member) + path, body and json.dumps(body).encode(), headers)
     return json.load(build_opener(ProxyHandler({})).open(request, timeout=60))
 
 
-def request_consent(purpose):
+def request_consent(purpose, code=None):
     number = random.randbytes(16).hex()
     facts = {"kinds": ["invoice"], "fromDate": 20250101, "purpose": purpose, "uses": 3}
     facts["expiresMs"] = int(time.time() + 7 * 86400) * 1000
-    ask("insurer", f"/v1/authorisation/{number}/request", {"facts": facts})
+    ask("insurer", f"/v1/authorisation/{number}/request", {"facts": facts, "code": code})
     return number
 
 
@@ -140,7 +141,7 @@ class Patients(Story):
         window.route("**/consent", lose, times=1)
         phone.presses("确认同意")
         phone.sees("不会重复办理")
-        window.get_by_role("button", name="确认同意").dblclick()
+        window.get_by_role("button", name="确认同意").evaluate(TAP_TWICE)
         expect(window.locator("h1")).to_have_text("已同意。")
         window.close()
         phone.page = site
@@ -151,10 +152,10 @@ class Patients(Story):
         ask("insurer", f"/v1/invoice/{INVOICE}/open", use)
         widget.get_by_role("button", name="谁看过").click()
         reader = widget.locator("section", has_text="商业保险公司")
-        expect(reader).to_contain_text("看了票据 7766385917")
+        expect(reader).to_contain_text("调阅了票据 7766385917")
         phone.inspect("patient-widget-readings")
         reader.get_by_role("button", name="撤回").click()
-        reader.get_by_role("button", name="确认撤回").dblclick()
+        reader.get_by_role("button", name="确认撤回").evaluate(TAP_TWICE)
         expect(widget.get_by_role("status")).to_have_text("已撤回，对方不能再打开。")
         insurer.sees("授权已撤回")
 
@@ -180,12 +181,14 @@ class Patients(Story):
         phone.sees("1 笔报销正在办理", "131.81", "已受理", "下一步：核定金额")
         phone.inspect("patient-claims")
 
-        phone.page.goto(f"/consent/{request_consent('核保')}")
-        phone.inspect("patient-requests")
+        number = request_consent("核保", ask("insurance", "/v1/codes", {"person": PERSON})["code"])
+        phone.page.goto(f"/consent/{number}")
         phone.presses("不同意")
         phone.sees("已告知对方您不同意")
+        refused = "/v1/authorisation?status=REFUSED"
+        network.eventually(lambda: ask("insurance", refused)["records"])
         phone.page.get_by_role("button", name="谁看过").click()
-        phone.sees("已撤回", "7766385917")
+        phone.sees("已撤回", "7766385917", "申请过，您没有同意")
         phone.inspect("patient-readings")
         phone.page.get_by_role("button", name="EN").click()
         phone.sees("Revoked")

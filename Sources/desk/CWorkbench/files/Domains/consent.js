@@ -50,7 +50,8 @@ export async function consentPage(kind, { key, forward }) {
     const title = t('这份申请已经答复过，或已过期。', 'This request was answered, or has expired.');
     return h('div.consent', heading({ title }), handBack);
   }
-  face();
+  // The clerk may have gone on while the record was read.
+  if (location.pathname.startsWith(`/consent/${key}`)) face();
   const { facts } = record.value;
   return h('div.consent',
     heading({

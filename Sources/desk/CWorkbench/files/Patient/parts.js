@@ -101,11 +101,12 @@ export const question = (consent) =>
 /** @param {Consent} consent @param {number} [count] Of the records that it would open. */
 export function terms(consent, count) {
   const { purpose, fromDate, untilDate, expiresMs, uses } = consent;
-  const days = [fromDate, untilDate].map((end) => (end ? day(end) : t('不限', 'any')));
+  const from = fromDate ? t(`${day(fromDate)} 起`, `from ${day(fromDate)}`) : '';
+  const until = untilDate ? t(`至 ${day(untilDate)}`, `until ${day(untilDate)}`) : '';
   return h('dl', [
     [t('为什么', 'Why'), recorded(purpose)],
     [t('看什么', 'What'), kindsOf(consent), count ? t(`，共 ${count} 份`, `, ${count} in all`) : '',
-      h('small', days.join(t(' 至 ', ' to ')))],
+      h('small', `${from} ${until}`.trim() || t('不限日期', 'of any day'))],
     [t('期限', 'Until'), time(expiresMs),
       h('small', uses ? t(`最多看 ${uses} 次`, `At most ${uses} times`)
         : t('不限次数', 'Any number of times'))],

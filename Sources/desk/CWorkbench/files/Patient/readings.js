@@ -47,7 +47,7 @@ function consentSection(consent, readings, redraw) {
       isInForce ? button(t('撤回', 'Revoke'), ask, 'small')
         : h('span.small.wait', outcomeOf(consent))),
     box, rows(readings.length === 0 ? [h('small', t('没有看过。', 'Nothing was read.'))]
-      : readings.map((one) => [t('看了', 'Read '), recordOf(one), h('small', time(one.timeMs))])));
+      : readings.map((one) => [t('调阅了', 'Read '), recordOf(one), h('small', time(one.timeMs))])));
 }
 
 /** @param {Redraw} redraw */
@@ -81,7 +81,7 @@ export async function readingsPage(redraw) {
     byDuty.length > 0 && h('section', h('h2', t('保管和经办单位', 'Custodians and agencies')),
       note(t('它们为办理业务调阅，不需要授权，所以不能撤回。有疑问请联系该单位。',
         'They read for their work and need no consent, so there is none to revoke.')),
-      rows(byDuty.map((one) => [recorded(one.reader), t('看了', ' read '), recordOf(one),
+      rows(byDuty.map((one) => [recorded(one.reader), t('调阅了', ' read '), recordOf(one),
         h('small', time(one.timeMs), ' · ', purposeOf(one))]))),
     !isComplete && message('wait', t('这里只列出最近的。全部记录请到窗口查询。',
       'Only the latest are listed. A counter can show you all.')),
