@@ -13,7 +13,6 @@ import {
 } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { go } from '../router.js';
-import { isPermitted } from '../steps.js';
 import { dayAt, t } from '../words.js';
 import { searchForm, searchPage } from './archiveSearch.js';
 
@@ -250,10 +249,9 @@ export const archive = {
     return true;
   },
   listActions: (/** @type {any} */ kind) => kind.imports
-    && button(t('新建档案', 'New archive'), () => scanDialog(kind, {}), { key: 'C', look: 'main' }),
+    && button(t('新建档案', 'New archive'), () => scanDialog(kind, {}), { key: 'C' }),
   actions: (/** @type {any} */ record) => record.value.status === 'FILED'
-    && isPermitted(record.kind, 'put')
-    && button(t('更新', 'Update'), () => updateDialog(record), { key: 'U' }),
+    && record.kind.imports && button(t('更新', 'Update'), () => updateDialog(record), { key: 'U' }),
   aboveList: (/** @type {any} */ kind) => searchForm(kind, {}),
   /** @type {(kind: any, visit: any) => unknown} */
   listPage: (kind, visit) =>

@@ -169,10 +169,10 @@ function unsearched(found, text) {
       'The search did not finish. Type the whole number, or filter the list by month.')],
     text.length < BEGINNING_MIN && [t('编号的开头', 'Beginnings of numbers'),
       t(`至少要写 ${BEGINNING_MIN} 位。`, `They need at least ${BEGINNING_MIN} signs.`)],
-    off && [t('姓名和原件内容', 'Names of persons, and contents'), [
+    off && [t('姓名和原件内容', 'Names of persons, and contents'), h('p',
       t(`全文检索没有开：${off}。`, `Full text is off for: ${off}. `),
       hasRole('manager') ? link('/rules', t('到“规则”里打开', 'Turn it on in Rules'))
-        : t('管理岗可以打开。', 'A manager can turn it on.')]],
+        : t('管理岗可以打开。', 'A manager can turn it on.'))],
     on && !hasRole('opener') && [t('全文检索', 'Full text'),
       t(`只有查阅岗能用：${on}。`, `Only openers may use it: ${on}.`)],
     [t('别的单位的记录', 'Records of other units'), t(

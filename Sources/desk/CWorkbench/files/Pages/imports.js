@@ -6,7 +6,7 @@ import { form } from '../forms.js';
 import { kindNamed, linkTo, pluralOf } from '../kinds.js';
 import {
   badge, button, chooseFiles, dialog, failure, heading, link, message, note, recorded, section,
-  table,
+  table, withCode,
 } from '../parts.js';
 import { read } from '../Proofs/ledger.js';
 import { go } from '../router.js';
@@ -197,7 +197,7 @@ function refusals(kind, list) {
     const { reason, code, place } = reasonOf(row);
     return [
       h('strong.bad', recorded(row.file)),
-      [h('p.remedy', recorded(reason)),
+      [h('p.remedy', withCode(reason)),
         code && h('small', h('code', joined([code, row.key, place])))],
       kind.imports && button(t('重新选择', 'Choose again'), () => again(row)),
     ];

@@ -57,9 +57,8 @@ export async function listPage(kind, { query }) {
   return h('div.list', takesFiles ? { ondrop } : {},
     heading({
       title: pluralOf(kind),
-      below: takesFiles && [
-        t('把文件、文件夹或压缩包拖到这里即可上链。', 'Drop files, folders or ZIP archives here to record them. '),
-        link('/imports', t('导入记录', 'Earlier imports'))],
+      below: takesFiles
+        && t('把文件、文件夹或压缩包拖到这里即可上链。', 'Drop files, folders or ZIP archives here to record them.'),
       actions: [
         kind.listActions?.(kind),
         takesFiles && [
