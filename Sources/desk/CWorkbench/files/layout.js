@@ -16,7 +16,7 @@ function mark({ sort, text, colour, boxes }) {
   const [all, ink] = [boxes.map((box) => box.map(unit)), `#${colour}`];
   if (sort === 'text') {
     const [[x, y, width, size]] = all;
-    // The browser's font is another one, so each run is fitted to the width that it has in the file.
+    // The browser's font is another one, so each run is fitted to its width in the file.
     return svg('text', {
       x, y: y + size * ASCENT, 'font-size': size, fill: ink, textLength: width,
       lengthAdjust: 'spacingAndGlyphs',

@@ -64,7 +64,8 @@ extension Desk {
       "YILIAN-PROOF-1", String(chain.prefix(16)), "\(header.height)", header.hash.hex,
       kind.assets.namespace, key,
     ]
-    let facts = kind.worksheet(of: [kind.row(trail.current).naming(ownerBy: units)], in: form)
+    let row = try await blocking { kind.row(trail.current).inWords(units: units) }
+    let facts = kind.worksheet(of: [row], in: form)
     let block = block(header, of: bundle)
     let issuer = units[identity.member] ?? identity.member
     do {
@@ -111,10 +112,13 @@ extension Desk {
 }
 
 extension Projection.Row {
-  /// An outsider knows organisations, and not the ids of their members.
-  fileprivate func naming(ownerBy units: [String: String]) -> Self {
+  /// An outsider knows neither the ids of members nor the codes of insurances.
+  fileprivate func inWords(units: [String: String]) -> Self {
     var values = values
     if case .text(let id) = values["owner"] { values["owner"] = .text(units[id] ?? id) }
+    if case .text(let code) = values["insurance"] {
+      values["insurance"] = .text(Glossary.chinese(code))
+    }
     return .init(table: table, key: key, position: position, values: values)
   }
 }

@@ -6,7 +6,7 @@ enum Glossary {
     var entries: [String: [String]] = [:]
     for script in scripts where script.path.contains("/Domains/") || script.path.contains("words") {
       for line in script.text.split(separator: "\n") where line.contains(": ['") {
-        for entry in line.matches(of: #/([A-Za-z_.]+)'?: \[('[^\x00-\x7F][^\]]*)\]/#) {
+        for entry in line.matches(of: #/([A-Za-z0-9_.]+)'?: \[('[^\x00-\x7F][^\]]*)\]/#) {
           let texts = entry.2.matches(of: #/'([^']*)'|"([^"]*)"/#)
           entries[String(entry.1)] = texts.map { String($0.1 ?? $0.2 ?? "") }
         }

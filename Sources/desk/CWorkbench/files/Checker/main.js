@@ -59,7 +59,7 @@ function draw() {
   fill($('#frame'), h('header.alone', h('div.brand', logo(), name), languages()),
     h('main.alone', panel.element, h('footer', !carried && downloads(),
       note(t('核验别的链：把它的创世文件拖到本页。本页的程序也要来自您信任的地方。',
-        'For another chain, drop its genesis file. Take this page, too, from a source you trust.')))));
+        'For another chain, drop its genesis file. Get this page from a source you trust.')))));
   return panel.draw();
 }
 

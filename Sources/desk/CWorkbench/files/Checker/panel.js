@@ -131,7 +131,7 @@ export class Panel {
   entrance() {
     const input = /** @type {HTMLInputElement} */ (h('input', {
       name: 'sheet', autocomplete: 'off', 'aria-label': t('二维码的内容', 'Text of the QR code'),
-      placeholder: t('扫纸件上的二维码，或粘贴其内容', "Scan a sheet's QR code, or paste its text"),
+      placeholder: t('扫纸件的二维码，或粘贴', "Scan or paste a sheet's code"),
     }));
     const onsubmit = (/** @type {Event} */ event) => {
       event.preventDefault();
@@ -142,7 +142,7 @@ export class Panel {
       ? t('把原件也拖到这里，即可比对', 'Drop the original here too, to compare it')
       : t('把存证证明（PDF）或证明文件拖到这里', 'Drop a certificate (PDF) or a proof file here');
     return h(`div.drop.${this.checked ? 'again' : ''}`, h('p', words),
-      button(t('选择文件', 'Choose a file'), choose, { key: null, look: this.checked ? '' : 'main' }),
+      button(t('选择文件', 'Choose a file'), choose, { look: this.checked ? '' : 'main' }),
       h('form', { onsubmit }, input, h('button', t('核对', 'Check'))));
   }
 

@@ -12,6 +12,8 @@ import { publicKey } from './sheet.js';
 /** The proof of a list may have a thousand records, and a trail many more events. */
 const RECORDS_MAX = 20;
 const EVENTS_MAX = 200;
+/** A true proof of such a record must not look like leave to use it. */
+const ENDED = ['ANNULLED', 'REVERSED', 'REVOKED', 'WITHDRAWN', 'REFUSED'];
 
 /** @param {string} namespace */
 export const kindOf = (namespace) =>
@@ -28,13 +30,14 @@ export const recordsIn = (facts) => facts.filter(({ namespace }) => kindOf(names
   });
 
 /** @param {{ kind: any, key: string }} record */
-export const nameOf = ({ kind, key }) => [word(kind.name), ' ', recorded(publicKey(key))];
+export const nameOf = ({ kind, key }) => joined([word(kind.name), recorded(publicKey(key))], ' ');
 
 /** @param {any} record */
 function trailWords({ events: { length }, complete }) {
   if (length === 0) return t('不含轨迹', 'its history is not in this proof');
-  return complete ? t(`${length} 条轨迹完整`, `its history of ${counted(length, 'event')} is complete`)
-    : t(`只含最近 ${length} 条轨迹`, `only its latest ${counted(length, 'event')} are in this proof`);
+  const events = counted(length, 'event');
+  return complete ? t(`${length}\u00a0条轨迹完整`, `its history of ${events} is complete`)
+    : t(`只含最近 ${length}\u00a0条轨迹`, `this proof has only its latest ${events}`);
 }
 
 /** @param {any[]} facts @param {any[]} records */
@@ -53,8 +56,9 @@ export function sentence(facts, records) {
     return { tone: 'wait', title, answer: [nameOf(record), t('。', '. '), asOf] };
   }
   return {
-    tone: 'ok',
-    title: t(`记录确在账本中，${trailWords(record)}。`, `The record is on the ledger; ${trailWords(record)}.`),
+    tone: ENDED.includes(record.value.status) ? 'wait' : 'ok',
+    title: [t('记录确在账本中，', 'The record is on the ledger; '), h('wbr'), trailWords(record),
+      t('。', '.')],
     answer: [nameOf(record), t('，', ', '), h('strong', statusOf(record)), t('。', '. '), asOf],
   };
 }
@@ -70,6 +74,7 @@ function recordSections(record) {
     section(nameOf(record), badge('proven', undefined), pairs([
       [word('status'), statusOf(record)], ...rowsOf(factsOf(kind), value.facts ?? {}),
       value.head && [word('owner'), member(value.head.owner)],
+      !publicKey(record.key) && [t('是谁的', 'Whose'), t('本页不能说明', 'This page cannot tell')],
       value.head?.origin && [t('来源', 'Origin'), t('他链记录的副本', 'A copy from another chain')],
     ])),
     rows.length > 0 && section(t('轨迹', 'History'), badge('proven', undefined),

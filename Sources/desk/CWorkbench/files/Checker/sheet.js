@@ -7,7 +7,8 @@ const MARK = 'YILIAN-PROOF-1';
 const FORM = new RegExp(`^${MARK},([\\da-f]{16}),(\\d{1,15}),([\\da-f]{64}),([\\w.]+),(.*)$`, 'i');
 
 /**
- * @typedef {{ chain: string, height: number, digest: string, namespace: string, key: string }} Sheet
+ * @typedef {{ chain: string, height: number, digest: string, namespace: string,
+ *   key: string }} Sheet
  */
 
 /**

@@ -6,7 +6,6 @@ import { isOriginal } from '../Proofs/commitment.js';
 import { chain } from '../Proofs/ledger.js';
 import { t } from '../words.js';
 import { kindOf, nameOf } from './report.js';
-import { publicKey } from './sheet.js';
 
 /** @typedef {{ tone: string, title: string, answer: any }} Verdict */
 /** @typedef {{ facts: any[], records: any[], blindings: string[] }} Checked */
@@ -72,20 +71,26 @@ export const noSheet = (scanned) => verdict('wait',
 /** @param {import('./sheet.js').Sheet} sheet @param {Checked | null} checked */
 export function ofSheet(sheet, checked) {
   const kind = kindOf(sheet.namespace);
-  const claim = [t('二维码自称：', 'The code claims: '), kind && [nameOf({ ...sheet, kind }), t('，', ', ')],
+  const claim = [t('二维码自称：', 'The code claims: '),
+    kind && [nameOf({ ...sheet, kind }), t('，', ', ')],
     t(`区块 ${sheet.height}。`, `block ${sheet.height}. `)];
   if (!chain.id.startsWith(sheet.chain)) {
-    return verdict('bad', t('纸件写的不是下面这条链。', 'The sheet names another chain than the one below.'), claim);
+    return verdict('bad', t('纸件写的不是下面这条链。', 'The sheet names another chain than the one below.'),
+      claim);
   }
   if (!checked) {
     return verdict('wait', t('只凭二维码，什么也不能证明。', 'A QR code alone proves nothing.'), claim,
       t('二维码装不下证明，谁都能印。请向出具单位索取 PDF 或证明文件，拖到这里比对。',
-        'No proof fits into it, and anybody can print one. Ask the issuer for the PDF or proof file, '
-        + 'and drop it here.'));
+        'No proof fits into it, and anybody can print one. Ask the issuer for the PDF '
+        + 'or proof file, and drop it here.'));
+  }
+  if (!sheet.key) {
+    return verdict('wait', t('二维码不指明是谁的账户，无法比对。', 'The code does not say whose account it is.'),
+      t('请以下面的内容为准。', 'Rely only on the facts below.'));
   }
   const { height, digest } = checked.facts[0].proof;
   const record = checked.records.find((one) =>
-    one.value && one.kind === kind && publicKey(one.key) === sheet.key);
+    one.value && one.kind === kind && one.key === sheet.key);
   if (!record || (height === sheet.height && digest !== sheet.digest)) {
     return verdict('bad', t('纸件与这份证明不符。', 'The sheet does not belong to this proof.'), claim);
   }
