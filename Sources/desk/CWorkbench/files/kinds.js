@@ -11,8 +11,8 @@ export const kindNamed = (name) => desk.kinds.find((kind) => kind.name === name)
 export const pluralOf = (kind) => t(word(kind.name), `${word(kind.name)}s`);
 export const factsOf = (kind) => fieldsOf(fieldOf(kind.value, 'facts')?.type);
 // A schema's label ends at the colon of 票据代码:号码, which leaves the name of another field.
-export const labelOf = ({ name, label }) =>
-  word(name, /^invoices?$/.test(name) && label === '票据代码' ? '关联票据' : label);
+export const labelOf = (field) =>
+  word(field.name, field.name === 'invoice' && field.label === '票据代码' ? '关联票据' : field.label);
 export const statusOf = ({ kind, value }) => shown(fieldOf(kind.value, 'status'), value.status);
 export const titleOf = ({ kind, key }) => kind.title?.(key) ?? key;
 export const linkTo = (record) => link(addressOf(record), recorded(titleOf(record)));
@@ -62,7 +62,8 @@ export const insuranceOf = (code) =>
 /** Texts that are ids or codes, by the names of their fields. */
 const NAMED = {
   grantee: organisation, custodian: organisation, organisation, registrar: organisation,
-  member, owner: member, reviewer: member, proposer: member, bank: member, by: member,
+  agency: organisation, bank: organisation,
+  member, owner: member, reviewer: member, proposer: member, by: member,
   recipient: (id) => (entry(desk.organisations, id) ? organisation(id) : member(id)),
   operator: (name) => personOf(name), purpose: purposeOf, insurance: insuranceOf,
 };

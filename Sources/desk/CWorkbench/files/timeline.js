@@ -10,13 +10,16 @@ import { hex } from './verifier/src/bytes.js';
 import { counted, DAY_MS, duration, happened, t, time, word } from './words.js';
 
 export const REASON = 'yilian.authorisations.v1.Reason';
-const COMMON_DETAILS = { use: REASON };
+const COMMON_DETAILS = {
+  use: REASON, addReader: 'yilian.records.v1.AddReader',
+  removeReader: 'yilian.records.v1.RemoveReader',
+};
 const STEP = 'yilian.records.v1.Step';
 const OF_PACKETS = ['send', 'acknowledge', 'compensate'];
 /** Events of methods that take files, and so are not among a kind's steps: their details. */
 const FIRST_STEPS = { submit: 'Submit', generate: 'Generate', issue: 'Issue' };
-/** These repeat the heading, or hold a person's tag. */
-const UNSAID = ['record', 'records', 'name', 'code', 'number', 'version', 'authorisation'];
+/** These repeat the heading, or hold a person's tag or keys. */
+const UNSAID = ['record', 'records', 'name', 'code', 'number', 'version', 'authorisation', 'keys'];
 
 // Events do not name the type of their details, so those of an unknown type stay unread.
 function typeOf(kind, { operation, origin }) {

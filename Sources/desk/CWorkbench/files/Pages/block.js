@@ -2,11 +2,10 @@
 
 import { h, joined } from '../dom.js';
 import { linkTo, member } from '../kinds.js';
-import {
-  heading, link, note, pairs, proofBadge, section, table,
-} from '../parts.js';
+import { link, note, pairs, proofBadge, section, table } from '../parts.js';
 import { block } from '../Proofs/ledger.js';
 import { operatorOf, transactionLink } from '../timeline.js';
+import { heading } from '../typed.js';
 import { hex } from '../verifier/src/bytes.js';
 import { counted, happened, t, time, word } from '../words.js';
 import { eachProven } from './list.js';

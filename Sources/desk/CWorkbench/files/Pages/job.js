@@ -59,7 +59,9 @@ export async function jobPage({ key }) {
     job.problem && failure(new Problem(job.problem)),
     section(t('情况', 'What it is about'), badge('reported'), pairs([
       ...recordsOf(job).map((record) => [word(record.kind.name), linkTo(record)]),
-      details.member && [t('谁要看', 'Who'), member(details.member)],
+      details.member && (details.member.includes('@')
+        ? [t('他链的申请方', 'Asked from another chain by'), h('code', details.member)]
+        : [t('谁要看', 'Who'), member(details.member)]),
       [word('purpose'), details.purpose && purposeOf(details.purpose)],
       details.registrar && [t('登记同意的机构', 'Consent registered by'),
         organisation(details.registrar)],

@@ -6,12 +6,13 @@ import { h, joined } from '../dom.js';
 import { kindNamed, linkTo, member, purposeOf } from '../kinds.js';
 import { chainInWords, failureInWords, packetTitle, typeInWords } from '../messages.js';
 import {
-  ageWarning, blockLink, columns, heading, icon, link, note, pairs, proofBadge, recorded, section,
+  ageWarning, blockLink, columns, icon, link, note, pairs, proofBadge, recorded, section,
 } from '../parts.js';
-import { packet as readPacket, search } from '../Proofs/ledger.js';
+import { packet as readPacket } from '../Proofs/ledger.js';
 import { sm3 } from '../Proofs/sm3.js';
 import { redraw } from '../router.js';
 import { transactionLink } from '../timeline.js';
+import { heading, search } from '../typed.js';
 import { hex, unhex, utf8 } from '../verifier/src/bytes.js';
 import { decode as decodeWire } from '../verifier/src/wire.js';
 import { duration, t, time, word } from '../words.js';
@@ -72,7 +73,7 @@ async function outcomesOf({ body, sourceChain, organisation }) {
   const lines = ['yilian claim 1', sourceChain, organisation, number, ''].join('\n');
   const ending = `:YD${hex(sm3(utf8(lines))).slice(0, 20).toUpperCase()}`;
   const [{ records }, jobs] = await Promise.all([
-    search(kindNamed('claim'), /** @type {any} */ ({ application: number })).catch(unlessForbidden),
+    search(kindNamed('claim'), { application: number }).catch(unlessForbidden),
     readJobs(),
   ]);
   const claim = records.find((/** @type {any} */ one) => one.key.endsWith(ending));
@@ -107,7 +108,7 @@ function resealing({ body }) {
     sealed: [reader.bytes(9), reader.bytes(10)], timeMs: Number(reader.uint64(11)),
   }));
   return step(time(timeMs), 'proven', t('路由重新加密', 'A router sealed it anew'),
-    joined([recorded(router), h('code', `${from} → ${to}`)]),
+    h('code', `${router} · ${from} → ${to}`),
     t('路由已签名；时间按它的时钟。', 'Signed by the router; the time is by its clock.'));
 }
 
@@ -121,8 +122,7 @@ function way(journey, { value, events, chains }, there) {
       joined([member(event.actor), [t('本链区块 ', 'block '), blockLink(event.height)]]));
   });
   if (!journey.isSent) {
-    const sent = step(time(journey.sentMs), grade, t([there(), '发出'], ['Sent by ', there()]),
-      recorded(journey.sender));
+    const sent = step(time(journey.sentMs), grade, t([there(), '发出'], ['Sent by ', there()]));
     return [sent, ...value.records.map(resealing), ...own];
   }
   if (journey.waits) {
@@ -173,7 +173,7 @@ export async function packetPage({ key, every }) {
   const journey = journeyOf(proven);
   if (journey.waits) every(5000, redraw);
   const there = () => chainName(proven.chains, journey.other);
-  const [ours, theirs] = [member, (/** @type {string} */ id) => joined([there(), recorded(id)])];
+  const theirs = (/** @type {string} */ id) => joined([there(), h('code', id)]);
   return [
     ageWarning([proven.proof]),
     heading({
@@ -190,8 +190,8 @@ export async function packetPage({ key, every }) {
             "The other side has no chain: its steps are the gateway's word."))),
       section(t('内容', 'Facts'), null, pairs([
         ...await relatedRows(journey), [word('purpose'), purposeOf(journey.purpose)],
-        [t('发件方', 'Sender'), (journey.isSent ? ours : theirs)(journey.sender)],
-        [t('收件方', 'Recipient'), (journey.isSent ? theirs : ours)(journey.recipient)],
+        [t('发件方', 'Sender'), (journey.isSent ? member : theirs)(journey.sender)],
+        [t('收件方', 'Recipient'), (journey.isSent ? theirs : member)(journey.recipient)],
         [t('期限', 'Due by'), time(journey.timeoutMs)],
         [t('通道与序号', 'Channel and number'), h('code', name)],
       ]))),

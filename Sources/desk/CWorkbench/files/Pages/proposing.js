@@ -1,15 +1,13 @@
 // Proposes a joint decision. Changes that bring keys or certificates need the command line.
 
-import { call, desk, randomName } from '../api.js';
+import { call, randomName } from '../api.js';
 import { h } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
-import { announce, badge, button, dialog, note } from '../parts.js';
+import { announce, badge, dialog, note } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
+import { button, us } from '../typed.js';
 import { dayAt, t } from '../words.js';
-
-/** @type {any} */
-const declared = desk;
 
 export const safeguards = () => ({
   payees: t('只向经两人确认的收款人付款', 'only payees that two members confirmed are paid'),
@@ -29,14 +27,14 @@ function choice(title, choices) {
 
 // The id stays beside the name: that is what is decided, and names can be alike.
 const members = () => choice(t('成员', 'Member'), Object.fromEntries(
-  Object.entries(declared.members)
-    .map(([id, of]) => [id, `${declared.organisations[of]} · ${id}`])));
-const organisations = () => choice(t('单位', 'Organisation'), declared.organisations);
+  Object.entries(us.members)
+    .map(([id, of]) => [id, `${us.organisations[of]} · ${id}`])));
+const organisations = () => choice(t('单位', 'Organisation'), us.organisations);
 const safeguard = () => choice(t('保障措施', 'Safeguard'), safeguards());
 const seconds = () => control({
   name: 'about', type: 'uint32', required: true, attributes: { min: 1 },
   title: t('空闲时每几秒出一个区块', 'Seconds between idle blocks'),
-}, declared.heartbeatMs / 1000);
+}, us.heartbeatMs / 1000);
 
 /** @typedef {[string, () => any, (about: any) => object]} Sort Title, question, and change. */
 
@@ -68,7 +66,7 @@ function proposalDialog([title, question, change]) {
     const receipt = await call('POST', `/proposals/${id}`, body);
     if (!receipt.already) {
       await confirm(receipt, 'propose',
-        (member) => declared.members[member] === declared.organisation);
+        (member) => us.members[member] === us.organisation);
     }
     announce(badge(receipt.already ? 'reported' : 'proven'),
       t(`已发起提案 ${id}。本单位也要表决。`, `Proposed as ${id}. Your own vote is still due.`));

@@ -2,8 +2,9 @@
 
 import { h } from '../dom.js';
 import { kindNamed, member } from '../kinds.js';
-import { badge, blockLink, heading, note, pairs, proofBadge, section, table } from '../parts.js';
+import { badge, blockLink, note, pairs, proofBadge, section, table } from '../parts.js';
 import { transaction } from '../Proofs/ledger.js';
+import { heading } from '../typed.js';
 import { counted, glossary, happened, t, time, word } from '../words.js';
 import { changesSection, unlessUnknown } from './block.js';
 
