@@ -1,6 +1,6 @@
 // Archives: a form for prints and scans, new versions, and the sealed title.
 
-import { call, desk, fromBase64, hasRole, pathOf, Problem, randomName } from '../api.js';
+import { call, fromBase64, hasRole, pathOf, Problem, randomName } from '../api.js';
 import { fill, h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { addressOf, titleOf } from '../kinds.js';
@@ -8,11 +8,10 @@ import { meantFiles } from '../Pages/dropped.js';
 import { isPrint } from '../Pages/importing.js';
 import { importDialog } from '../Pages/imports.js';
 import { listPage } from '../Pages/list.js';
-import {
-  announce, badge, button, chooseFiles, dialog, note, pairs, recorded, section,
-} from '../parts.js';
+import { announce, badge, chooseFiles, dialog, note, pairs, recorded, section } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { go } from '../router.js';
+import { button, us } from '../typed.js';
 import { dayAt, t } from '../words.js';
 import { searchForm, searchPage } from './archiveSearch.js';
 
@@ -28,7 +27,7 @@ const ENTRY = {
   证件号码: 'about',
 };
 
-const region = () => /** @type {any} */ (desk).region ?? undefined;
+const region = () => us.region ?? undefined;
 
 /** @type {(name: string, title: string, value?: unknown, more?: object) => any} */
 const field = (name, title, value, more) =>
@@ -92,7 +91,7 @@ function filesControl(first, kept) {
  * @param {{ files?: File[], record?: any, entry?: Record<string, string>, kept?: Scan[] }} start
  */
 function scanDialog(kind, { files = [], record, entry = {}, kept = [] }) {
-  const { organisations, organisation } = /** @type {any} */ (desk);
+  const { organisations, organisation } = us;
   const facts = record?.value.facts
     ?? { date: dayAt(Date.now()), institution: organisations[organisation] };
   const required = { required: true };
@@ -182,7 +181,7 @@ async function opened(record, purpose) {
 const mayOpen = (/** @type {any} */ { value: { head } }) =>
   hasRole('opener') && head.contents.length > 0
   && [head.owner, ...head.readers.map((/** @type {any} */ one) => one.member)]
-    .includes(/** @type {any} */ (desk).member);
+    .includes(us.member);
 
 /** @param {any} record */
 function updateDialog(record) {
@@ -227,7 +226,7 @@ function titleSection(record) {
   fill(body, note(t('题名可能有人名，所以加密保存。查看会记入查阅记录，本人看得到。',
     'A title may name a person, so it is sealed. Seeing it is logged, and the person sees that.')),
   mayOpen(record) && h('div.actions', button(t('查看题名', 'Show the title'), show, { key: 'T' })));
-  return section(t('题名', 'Title'), null, body);
+  return section(t('著录', 'Description'), null, body);
 }
 
 export const archive = {

@@ -1,16 +1,17 @@
 // Archives by name, date, identity number, voucher number, status, trail and details at once.
 // The question stays out of the address: it may name a person.
 
-import { call, desk, hasRole } from '../api.js';
+import { call, hasRole } from '../api.js';
 import { h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { pluralOf, recordTable } from '../kinds.js';
 import { searchesWords } from '../Pages/find.js';
 import { eachProven } from '../Pages/list.js';
-import { button, heading, link, message, note, section } from '../parts.js';
-import { changes, list, read, search } from '../Proofs/ledger.js';
+import { link, message, note, section } from '../parts.js';
+import { changes, list, read } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
 import { go } from '../router.js';
+import { button, heading, search, us } from '../typed.js';
 import { counted, t } from '../words.js';
 
 /**
@@ -46,7 +47,7 @@ export function searchForm(kind, asked) {
     field('status', t('档案状态', 'Status'), { type: fieldOf(kind.value, 'status').type }),
     field('trail', t('轨迹中有', 'In its history'), { choices: OPERATIONS.map((name) => ({ name })) }),
   ];
-  const isIndexed = /** @type {any} */ (desk).rules.index.includes(kind.name);
+  const isIndexed = us.rules.index.includes(kind.name);
   const limits = [
     !isIndexed && [t('档案的全文检索没有开，不能按姓名、凭证号码和详情查。',
       'Full text is off for archives, so name, voucher number and details cannot be searched. '),
@@ -86,7 +87,6 @@ async function ofPerson(kind, asked, cursor) {
   const own = await Promise.all(lists.filter((one) => one.kind === kind.name)
     .map(({ namespace, key }) => list(kind, namespace, key)));
   const text = textOf(asked);
-  /** @type {Found | null} */
   const hits = text ? await search(kind, { text, ...filtersOf(asked), limit: TEXT_HITS }) : null;
   const records = own.flatMap((one) => one.records).filter((record) => hasFacts(asked, record)
     && (!hits || hits.records.some((/** @type {any} */ { key }) => key === record.key)))

@@ -3,8 +3,9 @@
 import { h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { labelOf, unitOf } from '../kinds.js';
-import { button, dialog } from '../parts.js';
+import { dialog } from '../parts.js';
 import { fieldsOf, isEnum } from '../Proofs/schemas.js';
+import { button } from '../typed.js';
 import { day, dayAt, glossary, t, word } from '../words.js';
 
 /**
@@ -78,7 +79,7 @@ function choiceChip({ name, type, title }, query, change) {
   const codes =
     [...new Set([...Object.keys(glossary).filter((code) => /^\d{3}$/.test(code)), chosen])];
   const choices = isEnum(type)
-    ? fieldsOf(type).map((/** @type {Field} */ entry) => [entry.name, labelOf(entry)])
+    ? fieldsOf(type).map((/** @type {any} */ entry) => [entry.name, labelOf(entry)])
     : codes.filter(Boolean).map((code) => [code, word(code, '')]);
   const element = select(title, choices, chosen, (value) => change({ [name]: value }));
   return { element, names: [name] };

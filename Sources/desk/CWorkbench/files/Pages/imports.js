@@ -1,15 +1,15 @@
 // Imports of files: the question before, the list of what became of each, and earlier lists.
 
-import { call, desk, Problem, randomName } from '../api.js';
+import { call, Problem, randomName } from '../api.js';
 import { download, fill, h, joined } from '../dom.js';
 import { form } from '../forms.js';
 import { kindNamed, linkTo, pluralOf } from '../kinds.js';
 import {
-  badge, button, chooseFiles, dialog, failure, heading, link, message, note, recorded, section,
-  table, withCode,
+  badge, chooseFiles, dialog, failure, link, message, note, recorded, section, table, withCode,
 } from '../parts.js';
 import { read } from '../Proofs/ledger.js';
 import { go } from '../router.js';
+import { button, heading, us } from '../typed.js';
 import { counted, t, time } from '../words.js';
 import { meantFiles, pathOfFile } from './dropped.js';
 import { importPortion, portionsOf, rowsOfAll } from './importing.js';
@@ -276,7 +276,7 @@ export async function importsPage({ key, state }) {
   /** @type {List[]} */
   const lists = (await call('GET', '/imports')).imports;
   /** @type {any[]} */
-  const kinds = /** @type {any} */ (desk).kinds;
+  const kinds = us.kinds;
   const rows = lists.map(({ key: name, timeMs, summary }) => [
     link(`/imports/${name}`, time(timeMs)), pluralOf({ name: summary.kind }),
     recorded(summary.first),
