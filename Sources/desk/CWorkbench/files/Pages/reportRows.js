@@ -3,13 +3,14 @@
 import { call } from '../api.js';
 import { h, joined } from '../dom.js';
 import { kindNamed, linkTo } from '../kinds.js';
-import { badge, heading, link, note, printButton, section, table } from '../parts.js';
+import { badge, link, note, printButton, section, table } from '../parts.js';
 import { prove } from '../Proofs/ledger.js';
 import { decode } from '../Proofs/schemas.js';
 import { NotProven } from '../verifier/index.js';
-import { amount, day, duration, t, time, yuan } from '../words.js';
+import { heading } from '../typed.js';
+import { amount, day, t, time, yuan } from '../words.js';
 import {
-  addressWith, countedBadge, groupValue, groupWords, monthName, rowsAddress, stageWords,
+  addressWith, countedBadge, groupValue, groupWords, monthName, rowsAddress, stageWords, waited,
 } from './reportWords.js';
 
 /**
@@ -63,7 +64,7 @@ export function rowsTable(rows, query) {
   /** @param {string} head @returns {Column} */
   const when = (head) => [head, (row) => time(row.timeMs)];
   /** @param {string} head @returns {Column} */
-  const long = (head) => [{ right: head }, (row) => duration(row.seconds * 1000)];
+  const long = (head) => [{ right: head }, (row) => waited(row.seconds)];
   /** @type {Column} */
   const sum = [{ right: t('金额（元）', 'Amount (¥)') }, (row) => amount(row.fen)];
   /** @type {Column} */
@@ -99,7 +100,7 @@ export async function rowsPage(query) {
   const sum = yuan(rows.reduce((all, { fen }) => all + fen, 0));
   const isChecked = !['stopped', 'passed'].includes(figure);
   return h('div.report',
-    heading(/** @type {any} */ ({
+    heading({
       above: link(addressWith('/reports', { month: query.month }), t('返回统计', 'Back to the report')),
       title: joined([period, title, ...groups.map((name) => groupValue(name, query[name]))]),
       below: isChecked
@@ -108,7 +109,7 @@ export async function rowsPage(query) {
         : t('每条记录都已证明存在；本表的其余内容由工作台统计。',
           "Each record is proven to exist. The rest of this table is the desk's word."),
       actions: printButton(),
-    })),
+    }),
     section(t('明细', 'Rows'), countedBadge(),
       rows.length === 0 ? note(t('没有这样的记录。', 'There are no such rows.')) : rowsTable(rows, query),
       rows.length > 0 && h('div.foot',

@@ -1,9 +1,9 @@
 // The figures of reports in words, and the addresses of their rows.
 
-import { desk } from '../api.js';
 import { insuranceOf, member, personOf } from '../kinds.js';
 import { badge, link, recorded } from '../parts.js';
-import { t } from '../words.js';
+import { us } from '../typed.js';
+import { duration, t } from '../words.js';
 
 /** @typedef {Record<string, string | number | undefined>} Query */
 
@@ -37,8 +37,7 @@ export function groupValue(group, value) {
   if (value === '*') return t('不止一个', 'Several');
   if (group === 'insurance') return insuranceOf(value);
   if (group === 'clerk') {
-    const { members, member: own } = /** @type {any} */ (desk);
-    return Object.keys(members).includes(value) ? member(value) : personOf(value, own);
+    return Object.keys(us.members).includes(value) ? member(value) : personOf(value, us.member);
   }
   const province = group === 'region' && PROVINCES.get(value.slice(0, 2));
   return [province && `${t(province[0], province[1])} `, recorded(value)];
@@ -46,6 +45,15 @@ export function groupValue(group, value) {
 
 /** @param {number} count */
 export const grouped = (count) => count.toLocaleString('en');
+
+/**
+ * A waiting time. The first days are told in hours, or most stages would take "1 d".
+ * @param {number} seconds
+ */
+export function waited(seconds) {
+  const hours = Math.floor(seconds / 3600);
+  return hours >= 24 && hours < 96 ? `${hours}\u00a0${t('小时', 'h')}` : duration(seconds * 1000);
+}
 
 /** @param {number} month As yyyymm. @param {number} steps */
 export function monthAfter(month, steps) {

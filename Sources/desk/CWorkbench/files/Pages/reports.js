@@ -3,14 +3,15 @@
 import { call } from '../api.js';
 import { h } from '../dom.js';
 import { organisation } from '../kinds.js';
-import { heading, link, message, note, printButton, section, table } from '../parts.js';
+import { link, message, note, printButton, section, table } from '../parts.js';
 import { go, redraw } from '../router.js';
-import { amount, day, dayAt, duration, t, yuan } from '../words.js';
+import { heading } from '../typed.js';
+import { amount, day, dayAt, t, yuan } from '../words.js';
 import { dayBars, legend, runningSums, shareBar } from './reportPlots.js';
 import { readRows, rowsPage, rowsTable } from './reportRows.js';
 import {
   addressWith, countedBadge, grouped, groupValue, groupWords, monthAfter, monthName, opening,
-  stageWords,
+  stageWords, waited,
 } from './reportWords.js';
 
 /**
@@ -37,13 +38,13 @@ export async function reportsPage({ key, query }) {
   const { position, logSize } = report.projection;
   const done = Math.floor(100 * position / logSize);
   return h('div.report',
-    heading(/** @type {any} */ ({
+    heading({
       above: [t('统计', 'Reports'), ' · ',
         report.unit ? organisation(report.unit) : t('各单位合计', 'All organisations')],
       title: answer(report),
       below: [countedBadge(), ' ', t('点开任一数字，可看明细及其证明。',
         'Open any figure for its rows and their proofs.')],
-    })),
+    }),
     monthChoice(report, query),
     logSize - position > LAG_MAX && message('wait', t(
       `工作台还在统计，已完成 ${done}%，数字暂不完整。`,
@@ -182,7 +183,6 @@ function byGroup({ month, groups, days, reimbursed }, query) {
 
 /** @param {Report} report */
 function stages({ month, stages: all, postings }) {
-  const seconds = (/** @type {number} */ count) => duration(count * 1000);
   const hasClaims = all.some(({ waiting, passed }) => waiting.count + passed.count > 0);
   const most = Math.max(1, ...all.map(({ passed }) => passed.meanSeconds));
   /** @param {Stage} stage */
@@ -190,14 +190,14 @@ function stages({ month, stages: all, postings }) {
     const [now, done] = ['waiting', 'passed'].map((figure) => ({ month, figure, status }));
     return [
       opening(now, stageWords()[status]), shareBar(passed.meanSeconds, most),
-      passed.count > 0 ? opening(done, seconds(passed.meanSeconds)) : '–',
+      passed.count > 0 ? opening(done, waited(passed.meanSeconds)) : '–',
       opening(done, grouped(passed.count)), opening(now, grouped(waiting.count)),
       opening(now, amount(waiting.fen)),
-      waiting.count > 0 ? opening(now, seconds(waiting.longestSeconds)) : '–',
+      waiting.count > 0 ? opening(now, waited(waiting.longestSeconds)) : '–',
     ];
   }
   const posted = (/** @type {string} */ text) => opening({ month, figure: 'postings' }, text);
-  const [count, mean] = [posted(grouped(postings.count)), posted(seconds(postings.meanSeconds))];
+  const [count, mean] = [posted(grouped(postings.count)), posted(waited(postings.meanSeconds))];
   return (hasClaims || postings.count > 0) && section(t('各环节用时', 'Waiting times'), countedBadge(),
     hasClaims && h('div.report-bars', table([
       t('环节', 'Stage'), t('用时对比', 'Share'), ...[
