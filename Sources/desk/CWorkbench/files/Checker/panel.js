@@ -1,8 +1,9 @@
 // The checker: takes files and scans, and answers about the last one. It calls no server.
 
 import { fill, h } from '../dom.js';
-import { attempt, button, chooseFiles, columns } from '../parts.js';
+import { attempt, chooseFiles, columns } from '../parts.js';
 import { prove } from '../Proofs/ledger.js';
+import { button } from '../typed.js';
 import { NotProven } from '../verifier/index.js';
 import { t } from '../words.js';
 import { FILE_BYTES_MAX, proofIn, toBase64 } from './attachments.js';
