@@ -47,6 +47,8 @@ extension WireProofBundle {
     for (place, item) in items.enumerated() {
       if case .trail(let trail) = item.proof { bundle.items[place].value = trail.current }
     }
+    // Further pages of a long trail have purposes too.
+    bundle.items.removeAll { if case .page = $0.proof { true } else { false } }
     return bundle
   }
 }
