@@ -12,14 +12,47 @@ static const unsigned char file_examples_json[] = {
 static const unsigned char file_index_html[] = {
 #embed "files/index.html"
 };
+static const unsigned char file_static_Checker_attachments_js[] = {
+#embed "files/Checker/attachments.js"
+};
+static const unsigned char file_static_Checker_dropped_js[] = {
+#embed "files/Checker/dropped.js"
+};
+static const unsigned char file_static_Checker_main_js[] = {
+#embed "files/Checker/main.js"
+};
+static const unsigned char file_static_Checker_page_html[] = {
+#embed "files/Checker/page.html"
+};
+static const unsigned char file_static_Checker_panel_js[] = {
+#embed "files/Checker/panel.js"
+};
+static const unsigned char file_static_Checker_report_js[] = {
+#embed "files/Checker/report.js"
+};
+static const unsigned char file_static_Checker_sheet_js[] = {
+#embed "files/Checker/sheet.js"
+};
+static const unsigned char file_static_Checker_verdicts_js[] = {
+#embed "files/Checker/verdicts.js"
+};
 static const unsigned char file_static_Domains_account_js[] = {
 #embed "files/Domains/account.js"
+};
+static const unsigned char file_static_Domains_archive_js[] = {
+#embed "files/Domains/archive.js"
+};
+static const unsigned char file_static_Domains_archiveSearch_js[] = {
+#embed "files/Domains/archiveSearch.js"
 };
 static const unsigned char file_static_Domains_authorisation_js[] = {
 #embed "files/Domains/authorisation.js"
 };
 static const unsigned char file_static_Domains_consent_js[] = {
 #embed "files/Domains/consent.js"
+};
+static const unsigned char file_static_Domains_counter_js[] = {
+#embed "files/Domains/counter.js"
 };
 static const unsigned char file_static_Domains_index_js[] = {
 #embed "files/Domains/index.js"
@@ -39,6 +72,39 @@ static const unsigned char file_static_Domains_qr_js[] = {
 static const unsigned char file_static_Domains_settlement_js[] = {
 #embed "files/Domains/settlement.js"
 };
+static const unsigned char file_static_Money_batch_js[] = {
+#embed "files/Money/batch.js"
+};
+static const unsigned char file_static_Money_calculation_js[] = {
+#embed "files/Money/calculation.js"
+};
+static const unsigned char file_static_Money_claim_js[] = {
+#embed "files/Money/claim.js"
+};
+static const unsigned char file_static_Money_counter_js[] = {
+#embed "files/Money/counter.js"
+};
+static const unsigned char file_static_Money_payable_js[] = {
+#embed "files/Money/payable.js"
+};
+static const unsigned char file_static_Money_refusals_js[] = {
+#embed "files/Money/refusals.js"
+};
+static const unsigned char file_static_Money_stages_js[] = {
+#embed "files/Money/stages.js"
+};
+static const unsigned char file_static_Money_work_js[] = {
+#embed "files/Money/work.js"
+};
+static const unsigned char file_static_Pages_block_js[] = {
+#embed "files/Pages/block.js"
+};
+static const unsigned char file_static_Pages_chips_js[] = {
+#embed "files/Pages/chips.js"
+};
+static const unsigned char file_static_Pages_dropped_js[] = {
+#embed "files/Pages/dropped.js"
+};
 static const unsigned char file_static_Pages_find_js[] = {
 #embed "files/Pages/find.js"
 };
@@ -47,6 +113,12 @@ static const unsigned char file_static_Pages_health_js[] = {
 };
 static const unsigned char file_static_Pages_help_js[] = {
 #embed "files/Pages/help.js"
+};
+static const unsigned char file_static_Pages_importing_js[] = {
+#embed "files/Pages/importing.js"
+};
+static const unsigned char file_static_Pages_imports_js[] = {
+#embed "files/Pages/imports.js"
 };
 static const unsigned char file_static_Pages_job_js[] = {
 #embed "files/Pages/job.js"
@@ -57,8 +129,14 @@ static const unsigned char file_static_Pages_list_js[] = {
 static const unsigned char file_static_Pages_login_js[] = {
 #embed "files/Pages/login.js"
 };
+static const unsigned char file_static_Pages_packet_js[] = {
+#embed "files/Pages/packet.js"
+};
 static const unsigned char file_static_Pages_packets_js[] = {
 #embed "files/Pages/packets.js"
+};
+static const unsigned char file_static_Pages_proposing_js[] = {
+#embed "files/Pages/proposing.js"
 };
 static const unsigned char file_static_Pages_readings_js[] = {
 #embed "files/Pages/readings.js"
@@ -66,14 +144,68 @@ static const unsigned char file_static_Pages_readings_js[] = {
 static const unsigned char file_static_Pages_record_js[] = {
 #embed "files/Pages/record.js"
 };
+static const unsigned char file_static_Pages_reportPlots_js[] = {
+#embed "files/Pages/reportPlots.js"
+};
+static const unsigned char file_static_Pages_reportRows_js[] = {
+#embed "files/Pages/reportRows.js"
+};
+static const unsigned char file_static_Pages_reportWords_js[] = {
+#embed "files/Pages/reportWords.js"
+};
+static const unsigned char file_static_Pages_reports_js[] = {
+#embed "files/Pages/reports.js"
+};
 static const unsigned char file_static_Pages_rules_js[] = {
 #embed "files/Pages/rules.js"
+};
+static const unsigned char file_static_Pages_staff_js[] = {
+#embed "files/Pages/staff.js"
 };
 static const unsigned char file_static_Pages_todo_js[] = {
 #embed "files/Pages/todo.js"
 };
+static const unsigned char file_static_Pages_transaction_js[] = {
+#embed "files/Pages/transaction.js"
+};
 static const unsigned char file_static_Pages_votes_js[] = {
 #embed "files/Pages/votes.js"
+};
+static const unsigned char file_static_Pages_zip_js[] = {
+#embed "files/Pages/zip.js"
+};
+static const unsigned char file_static_Patient_api_js[] = {
+#embed "files/Patient/api.js"
+};
+static const unsigned char file_static_Patient_claims_js[] = {
+#embed "files/Patient/claims.js"
+};
+static const unsigned char file_static_Patient_confirm_js[] = {
+#embed "files/Patient/confirm.js"
+};
+static const unsigned char file_static_Patient_index_html[] = {
+#embed "files/Patient/index.html"
+};
+static const unsigned char file_static_Patient_language_js[] = {
+#embed "files/Patient/language.js"
+};
+static const unsigned char file_static_Patient_login_js[] = {
+#embed "files/Patient/login.js"
+};
+static const unsigned char file_static_Patient_main_js[] = {
+#embed "files/Patient/main.js"
+};
+static const unsigned char file_static_Patient_parts_js[] = {
+#embed "files/Patient/parts.js"
+};
+static const unsigned char file_static_Patient_patient_css[] = {
+#embed "files/Patient/patient.css"
+};
+static const unsigned char file_static_Patient_readings_js[] = {
+#embed "files/Patient/readings.js"
+};
+static const unsigned char file_static_Patient_requests_js[] = {
+#embed "files/Patient/requests.js"
 };
 static const unsigned char file_static_Proofs_arithmetic_js[] = {
 #embed "files/Proofs/arithmetic.js"
@@ -98,6 +230,24 @@ static const unsigned char file_static_Proofs_sm3_js[] = {
 };
 static const unsigned char file_static_Proofs_suites_js[] = {
 #embed "files/Proofs/suites.js"
+};
+static const unsigned char file_static_Styles_contents_css[] = {
+#embed "files/Styles/contents.css"
+};
+static const unsigned char file_static_Styles_counter_css[] = {
+#embed "files/Styles/counter.css"
+};
+static const unsigned char file_static_Styles_lists_css[] = {
+#embed "files/Styles/lists.css"
+};
+static const unsigned char file_static_Styles_money_css[] = {
+#embed "files/Styles/money.css"
+};
+static const unsigned char file_static_Styles_network_css[] = {
+#embed "files/Styles/network.css"
+};
+static const unsigned char file_static_Styles_reports_css[] = {
+#embed "files/Styles/reports.css"
 };
 static const unsigned char file_static_api_js[] = {
 #embed "files/api.js"
@@ -129,11 +279,20 @@ static const unsigned char file_static_keys_js[] = {
 static const unsigned char file_static_kinds_js[] = {
 #embed "files/kinds.js"
 };
+static const unsigned char file_static_layout_js[] = {
+#embed "files/layout.js"
+};
 static const unsigned char file_static_main_js[] = {
 #embed "files/main.js"
 };
+static const unsigned char file_static_messages_js[] = {
+#embed "files/messages.js"
+};
 static const unsigned char file_static_parts_js[] = {
 #embed "files/parts.js"
+};
+static const unsigned char file_static_posts_js[] = {
+#embed "files/posts.js"
 };
 static const unsigned char file_static_router_js[] = {
 #embed "files/router.js"
@@ -143,6 +302,9 @@ static const unsigned char file_static_steps_js[] = {
 };
 static const unsigned char file_static_timeline_js[] = {
 #embed "files/timeline.js"
+};
+static const unsigned char file_static_typed_js[] = {
+#embed "files/typed.js"
 };
 static const unsigned char file_static_verifier_index_js[] = {
 #embed "../../../clients/javascript/index.js"
@@ -185,27 +347,71 @@ static const struct {
 } files[] = {
     {"/examples.json", file_examples_json, sizeof file_examples_json},
     {"/index.html", file_index_html, sizeof file_index_html},
+    {"/static/Checker/attachments.js", file_static_Checker_attachments_js, sizeof file_static_Checker_attachments_js},
+    {"/static/Checker/dropped.js", file_static_Checker_dropped_js, sizeof file_static_Checker_dropped_js},
+    {"/static/Checker/main.js", file_static_Checker_main_js, sizeof file_static_Checker_main_js},
+    {"/static/Checker/page.html", file_static_Checker_page_html, sizeof file_static_Checker_page_html},
+    {"/static/Checker/panel.js", file_static_Checker_panel_js, sizeof file_static_Checker_panel_js},
+    {"/static/Checker/report.js", file_static_Checker_report_js, sizeof file_static_Checker_report_js},
+    {"/static/Checker/sheet.js", file_static_Checker_sheet_js, sizeof file_static_Checker_sheet_js},
+    {"/static/Checker/verdicts.js", file_static_Checker_verdicts_js, sizeof file_static_Checker_verdicts_js},
     {"/static/Domains/account.js", file_static_Domains_account_js, sizeof file_static_Domains_account_js},
+    {"/static/Domains/archive.js", file_static_Domains_archive_js, sizeof file_static_Domains_archive_js},
+    {"/static/Domains/archiveSearch.js", file_static_Domains_archiveSearch_js, sizeof file_static_Domains_archiveSearch_js},
     {"/static/Domains/authorisation.js", file_static_Domains_authorisation_js, sizeof file_static_Domains_authorisation_js},
     {"/static/Domains/consent.js", file_static_Domains_consent_js, sizeof file_static_Domains_consent_js},
+    {"/static/Domains/counter.js", file_static_Domains_counter_js, sizeof file_static_Domains_counter_js},
     {"/static/Domains/index.js", file_static_Domains_index_js, sizeof file_static_Domains_index_js},
     {"/static/Domains/invoice.js", file_static_Domains_invoice_js, sizeof file_static_Domains_invoice_js},
     {"/static/Domains/money.js", file_static_Domains_money_js, sizeof file_static_Domains_money_js},
     {"/static/Domains/publication.js", file_static_Domains_publication_js, sizeof file_static_Domains_publication_js},
     {"/static/Domains/qr.js", file_static_Domains_qr_js, sizeof file_static_Domains_qr_js},
     {"/static/Domains/settlement.js", file_static_Domains_settlement_js, sizeof file_static_Domains_settlement_js},
+    {"/static/Money/batch.js", file_static_Money_batch_js, sizeof file_static_Money_batch_js},
+    {"/static/Money/calculation.js", file_static_Money_calculation_js, sizeof file_static_Money_calculation_js},
+    {"/static/Money/claim.js", file_static_Money_claim_js, sizeof file_static_Money_claim_js},
+    {"/static/Money/counter.js", file_static_Money_counter_js, sizeof file_static_Money_counter_js},
+    {"/static/Money/payable.js", file_static_Money_payable_js, sizeof file_static_Money_payable_js},
+    {"/static/Money/refusals.js", file_static_Money_refusals_js, sizeof file_static_Money_refusals_js},
+    {"/static/Money/stages.js", file_static_Money_stages_js, sizeof file_static_Money_stages_js},
+    {"/static/Money/work.js", file_static_Money_work_js, sizeof file_static_Money_work_js},
+    {"/static/Pages/block.js", file_static_Pages_block_js, sizeof file_static_Pages_block_js},
+    {"/static/Pages/chips.js", file_static_Pages_chips_js, sizeof file_static_Pages_chips_js},
+    {"/static/Pages/dropped.js", file_static_Pages_dropped_js, sizeof file_static_Pages_dropped_js},
     {"/static/Pages/find.js", file_static_Pages_find_js, sizeof file_static_Pages_find_js},
     {"/static/Pages/health.js", file_static_Pages_health_js, sizeof file_static_Pages_health_js},
     {"/static/Pages/help.js", file_static_Pages_help_js, sizeof file_static_Pages_help_js},
+    {"/static/Pages/importing.js", file_static_Pages_importing_js, sizeof file_static_Pages_importing_js},
+    {"/static/Pages/imports.js", file_static_Pages_imports_js, sizeof file_static_Pages_imports_js},
     {"/static/Pages/job.js", file_static_Pages_job_js, sizeof file_static_Pages_job_js},
     {"/static/Pages/list.js", file_static_Pages_list_js, sizeof file_static_Pages_list_js},
     {"/static/Pages/login.js", file_static_Pages_login_js, sizeof file_static_Pages_login_js},
+    {"/static/Pages/packet.js", file_static_Pages_packet_js, sizeof file_static_Pages_packet_js},
     {"/static/Pages/packets.js", file_static_Pages_packets_js, sizeof file_static_Pages_packets_js},
+    {"/static/Pages/proposing.js", file_static_Pages_proposing_js, sizeof file_static_Pages_proposing_js},
     {"/static/Pages/readings.js", file_static_Pages_readings_js, sizeof file_static_Pages_readings_js},
     {"/static/Pages/record.js", file_static_Pages_record_js, sizeof file_static_Pages_record_js},
+    {"/static/Pages/reportPlots.js", file_static_Pages_reportPlots_js, sizeof file_static_Pages_reportPlots_js},
+    {"/static/Pages/reportRows.js", file_static_Pages_reportRows_js, sizeof file_static_Pages_reportRows_js},
+    {"/static/Pages/reportWords.js", file_static_Pages_reportWords_js, sizeof file_static_Pages_reportWords_js},
+    {"/static/Pages/reports.js", file_static_Pages_reports_js, sizeof file_static_Pages_reports_js},
     {"/static/Pages/rules.js", file_static_Pages_rules_js, sizeof file_static_Pages_rules_js},
+    {"/static/Pages/staff.js", file_static_Pages_staff_js, sizeof file_static_Pages_staff_js},
     {"/static/Pages/todo.js", file_static_Pages_todo_js, sizeof file_static_Pages_todo_js},
+    {"/static/Pages/transaction.js", file_static_Pages_transaction_js, sizeof file_static_Pages_transaction_js},
     {"/static/Pages/votes.js", file_static_Pages_votes_js, sizeof file_static_Pages_votes_js},
+    {"/static/Pages/zip.js", file_static_Pages_zip_js, sizeof file_static_Pages_zip_js},
+    {"/static/Patient/api.js", file_static_Patient_api_js, sizeof file_static_Patient_api_js},
+    {"/static/Patient/claims.js", file_static_Patient_claims_js, sizeof file_static_Patient_claims_js},
+    {"/static/Patient/confirm.js", file_static_Patient_confirm_js, sizeof file_static_Patient_confirm_js},
+    {"/static/Patient/index.html", file_static_Patient_index_html, sizeof file_static_Patient_index_html},
+    {"/static/Patient/language.js", file_static_Patient_language_js, sizeof file_static_Patient_language_js},
+    {"/static/Patient/login.js", file_static_Patient_login_js, sizeof file_static_Patient_login_js},
+    {"/static/Patient/main.js", file_static_Patient_main_js, sizeof file_static_Patient_main_js},
+    {"/static/Patient/parts.js", file_static_Patient_parts_js, sizeof file_static_Patient_parts_js},
+    {"/static/Patient/patient.css", file_static_Patient_patient_css, sizeof file_static_Patient_patient_css},
+    {"/static/Patient/readings.js", file_static_Patient_readings_js, sizeof file_static_Patient_readings_js},
+    {"/static/Patient/requests.js", file_static_Patient_requests_js, sizeof file_static_Patient_requests_js},
     {"/static/Proofs/arithmetic.js", file_static_Proofs_arithmetic_js, sizeof file_static_Proofs_arithmetic_js},
     {"/static/Proofs/commitment.js", file_static_Proofs_commitment_js, sizeof file_static_Proofs_commitment_js},
     {"/static/Proofs/ed25519.js", file_static_Proofs_ed25519_js, sizeof file_static_Proofs_ed25519_js},
@@ -214,6 +420,12 @@ static const struct {
     {"/static/Proofs/sm2.js", file_static_Proofs_sm2_js, sizeof file_static_Proofs_sm2_js},
     {"/static/Proofs/sm3.js", file_static_Proofs_sm3_js, sizeof file_static_Proofs_sm3_js},
     {"/static/Proofs/suites.js", file_static_Proofs_suites_js, sizeof file_static_Proofs_suites_js},
+    {"/static/Styles/contents.css", file_static_Styles_contents_css, sizeof file_static_Styles_contents_css},
+    {"/static/Styles/counter.css", file_static_Styles_counter_css, sizeof file_static_Styles_counter_css},
+    {"/static/Styles/lists.css", file_static_Styles_lists_css, sizeof file_static_Styles_lists_css},
+    {"/static/Styles/money.css", file_static_Styles_money_css, sizeof file_static_Styles_money_css},
+    {"/static/Styles/network.css", file_static_Styles_network_css, sizeof file_static_Styles_network_css},
+    {"/static/Styles/reports.css", file_static_Styles_reports_css, sizeof file_static_Styles_reports_css},
     {"/static/api.js", file_static_api_js, sizeof file_static_api_js},
     {"/static/contents.js", file_static_contents_js, sizeof file_static_contents_js},
     {"/static/desk.css", file_static_desk_css, sizeof file_static_desk_css},
@@ -224,11 +436,15 @@ static const struct {
     {"/static/icon.svg", file_static_icon_svg, sizeof file_static_icon_svg},
     {"/static/keys.js", file_static_keys_js, sizeof file_static_keys_js},
     {"/static/kinds.js", file_static_kinds_js, sizeof file_static_kinds_js},
+    {"/static/layout.js", file_static_layout_js, sizeof file_static_layout_js},
     {"/static/main.js", file_static_main_js, sizeof file_static_main_js},
+    {"/static/messages.js", file_static_messages_js, sizeof file_static_messages_js},
     {"/static/parts.js", file_static_parts_js, sizeof file_static_parts_js},
+    {"/static/posts.js", file_static_posts_js, sizeof file_static_posts_js},
     {"/static/router.js", file_static_router_js, sizeof file_static_router_js},
     {"/static/steps.js", file_static_steps_js, sizeof file_static_steps_js},
     {"/static/timeline.js", file_static_timeline_js, sizeof file_static_timeline_js},
+    {"/static/typed.js", file_static_typed_js, sizeof file_static_typed_js},
     {"/static/verifier/index.js", file_static_verifier_index_js, sizeof file_static_verifier_index_js},
     {"/static/verifier/src/bytes.js", file_static_verifier_src_bytes_js, sizeof file_static_verifier_src_bytes_js},
     {"/static/verifier/src/epochs.js", file_static_verifier_src_epochs_js, sizeof file_static_verifier_src_epochs_js},

@@ -316,7 +316,9 @@ class Databases(Story):
         def all_say_the_end_of_the_log():
             # The log grows past the invoice's own event, and the projection follows a moment later.
             answer = self.desk.done("/v1/invoice")["projection"]
-            said = {self.desk.ask(path).headers["yilian-projection-position"] for path in self.PATHS}
+            said = {
+                self.desk.ask(path).headers["yilian-projection-position"] for path in self.PATHS
+            }
             return said == {str(answer["position"])} == {str(answer["logSize"])}
 
         eventually(all_say_the_end_of_the_log)

@@ -18,7 +18,14 @@ class Posts(unittest.TestCase):
         cls.world.start()
         cls.admin = cls.desk.admin()
         password = run(
-            "yilian-desk", "operator", "add", "second", "--home", cls.desk.home, "--roles", "manager"
+            "yilian-desk",
+            "operator",
+            "add",
+            "second",
+            "--home",
+            cls.desk.home,
+            "--roles",
+            "manager",
         )
         cls.second = eventually(lambda: cls.log_in("second", password))
 
@@ -40,7 +47,9 @@ class Posts(unittest.TestCase):
         both, _ = self.appoint("A1", "insurance", "insurance-review")
         other, _ = self.appoint("A2", "insurance-review")
         self.assertEqual(other.done("/v1/desk")["member"], "insurance-review")
-        self.assertEqual(other.refusal("/v1/todos", yilian_post="insurance"), (403, "desk.other_post"))
+        self.assertEqual(
+            other.refusal("/v1/todos", yilian_post="insurance"), (403, "desk.other_post")
+        )
         line = json.dumps({"name": "460000:R1", "facts": RULE}).encode()
         both.done("/v1/publication?name=rule.jsonl", line)
         approve = "/v1/publication/460000:R1/approve"
@@ -69,8 +78,14 @@ class Posts(unittest.TestCase):
         self.assertTrue(self.admin.done("/v1/staff/B2", person | {"newPassword": True})["waits"])
         self.assertTrue(self.log_in("B2", password))
         self.assertEqual(clerk.refusal("/v1/staff/B3", person), (403, "desk.not_permitted"))
-        for login, body in [("system", person), ("b2", person), ("B4", person | {"posts": ["bank"]})]:
-            self.assertEqual(self.admin.refusal(f"/v1/staff/{login}", body), (400, "request.invalid"))
+        for login, body in [
+            ("system", person),
+            ("b2", person),
+            ("B4", person | {"posts": ["bank"]}),
+        ]:
+            self.assertEqual(
+                self.admin.refusal(f"/v1/staff/{login}", body), (400, "request.invalid")
+            )
 
     def test_people_change_their_password_and_leave(self):
         clerk, password = self.appoint("C1", "insurance")

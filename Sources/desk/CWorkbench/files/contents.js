@@ -103,7 +103,7 @@ const layoutOf = ({ kind, key }, reading) => call('POST', `${pathOf(kind, key)}/
  */
 function printButton(record, layout) {
   const { kind, value } = record;
-  const isCounted = isPermitted(kind, 'print') && value.head.owner === desk.member;
+  const isCounted = isPermitted(kind, 'print') && value?.head.owner === desk.member;
   let isBusy = false;
   async function act() {
     if (isBusy) return;

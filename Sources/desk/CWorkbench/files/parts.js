@@ -16,7 +16,6 @@ export const columns = (wide, narrow) => h('div.columns', h('div', wide), h('div
 export const recorded = (text) =>
   text && h('bdi', { lang: /\p{sc=Han}/u.test(text) && 'zh-CN' }, text);
 
-/** @param {any} text @param {any} act @param {{ key?: string, look?: string }} options */
 export function button(text, act, { key, look = '' } = {}) {
   const onclick = () => attempt(act);
   return h(`button.${look}`, { type: 'button', onclick, 'aria-keyshortcuts': key },
@@ -25,7 +24,6 @@ export function button(text, act, { key, look = '' } = {}) {
 
 export const printButton = () => button(t('打印', 'Print'), () => print(), { key: 'P' });
 
-/** @param {Record<string, any>} parts */
 export function heading({ above, title, answer, below, tone = '', actions }) {
   return h('div.heading',
     h('div', above && note(above), h(answer ? 'h1.number' : `h1.${tone}`, title)),

@@ -123,7 +123,8 @@ extension Desk {
       let run = Follower.Run(number: number, feed: feed)
       await withTaskGroup { tasks in
         tasks.addTask { await self.followRules(in: run) }
-        for follower in [projecting, tallying] + (configuration.webhooks ?? []).map(follower(for:)) {
+        let webhooks = (configuration.webhooks ?? []).map(follower(for:))
+        for follower in [projecting, tallying] + webhooks {
           tasks.addTask { await follower.run(on: self, in: run) }
         }
         await wait { watch.run != number }

@@ -13,7 +13,8 @@
 //   keys                     the letter of each daily step
 //   offers(step, record)     whether a step makes sense now; undefined leaves it to the declaration
 //   proposes(step, record)   first values of a step's form; null hides a field
-//   preview(step, record)    what a step's form shows above its fields
+//   waitingFor(), taskOf     the statuses that wait for this post, and a record's row in the queue
+//   whenAbsent(record)       buttons on the page of a record that the ledger lacks
 //   waiting                  the statuses in which a record waits for a second member
 //   decisions                for each rule: its question to a person, and the words for yes and no
 //   isDue(step, record)      whether it belongs in the to-do list

@@ -49,12 +49,16 @@ export const claim = {
   verdict: claims.verdict,
   keys: { return: 'R', namePayee: 'S' },
   // The page's main button takes these, each with all that belongs to it.
-  offers: (step, { value }) => ({
+  offers: (step, record) => ({
     review: false, approve: false, decide: false, complete: false,
-    namePayee: ['ASSESSED', 'APPROVED'].includes(value.status) && worksAs('handler'),
+    namePayee: ['ASSESSED', 'APPROVED'].includes(record.value.status) && worksAs('handler')
+      && !claims.dueStep(record),
   })[step],
-  proposes: (step, { value }) =>
-    (step === 'namePayee' ? { replace: worksAs('handler') && Boolean(value.payee) || null } : {}),
+  proposes: (step, record) => {
+    // A reviewer who confirms a payee must not replace it by a slip of the hand.
+    const corrects = record.value.payee && claims.dueStep(record) !== 'namePayee';
+    return step === 'namePayee' ? { replace: corrects ? true : null } : {};
+  },
   listActions: () => worksAs('handler')
     && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
   words: {

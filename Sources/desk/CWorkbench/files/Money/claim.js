@@ -263,7 +263,7 @@ export async function claimPage(kind, visit) {
       above: joined([shown(business, facts.business), insuranceOf(facts.insurance), day(facts.date)]),
       title: recorded(key), ...verdict(record),
       actions: [
-        worksAs('handler') && facts.assessment && !head.origin
+        worksAs('handler') && facts.assessment && !head.origin && !step
           && button(t('受理回执', 'Receipt'), () => receipt(record), { key: 'H' }),
         mayOpen && !opens && facts.invoices.length > 0
           && button(t('查看材料', 'Show the papers'), () => redraw({ opens: true }), { key: 'O' }),

@@ -32,7 +32,12 @@ def start():
     """A patient from Beijing was treated in Hainan. Beijing has a catalogue and a policy."""
     manifest = FIXTURES.parents[1] / "network/nation.json"
     network.yilian(
-        "network", "create", "--manifest", manifest, "--base-port", str(free_base()),
+        "network",
+        "create",
+        "--manifest",
+        manifest,
+        "--base-port",
+        str(free_base()),
         home=HOME,
     )
     network.yilian("network", "start", home=HOME)
@@ -41,7 +46,10 @@ def start():
     )
     network.yilian("invoice", "import", invoice, "--as", "finance", home=HOME / "finance")
     network.yilian("settlement", "import", settlement, home=HOME / "hainan")
-    for name, sort, file in [("YP", "catalogue", "catalogue.csv"), ("DY", "policy", "policy.jsonl")]:
+    for name, sort, file in [
+        ("YP", "catalogue", "catalogue.csv"),
+        ("DY", "policy", "policy.jsonl"),
+    ]:
         options = ("--sort", sort, "--title", "门诊", "--from", "20250101")
         network.yilian("publication", "publish", f"110000:{name}", *options, home=BUREAU)
         network.yilian(
@@ -87,8 +95,9 @@ class Bureau(Story):
         handler = self.appoint()
         claim = self.take_in(handler)
         self.review(handler, claim)
-        treasurer, bank = self.post("treasurer"), self.first(
-            "admin", "desk-bank/first-password", desk="bank"
+        treasurer, bank = (
+            self.post("treasurer"),
+            self.first("admin", "desk-bank/first-password", desk="bank"),
         )
         reviewers = [self.post("review-1"), self.post("review-2", language="en", width=PHONE)]
         self.pay(treasurer, [*reviewers, self.post("review-3")], bank)
@@ -185,7 +194,9 @@ class Bureau(Story):
         first, stale = self.post("review-1"), self.post("review-3", language="en", width=PHONE)
         for one, task in [(first, "初审"), (stale, "Review")]:
             self.opens(one, task)
-            one.sees("46.31 元，等您初审|¥46.31; waits for your first review", "6217 0000 1001 2345 678")
+            one.sees(
+                "46.31 元，等您初审|¥46.31; waits for your first review", "6217 0000 1001 2345 678"
+            )
             one.sees("医疗门诊收费票据")
             one.inspect("claim")
         first.presses("初审通过")
