@@ -64,6 +64,33 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/account/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] accountCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "account/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/account/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] accountCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return accountCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/account/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] accountCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "account/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/account/{key}/checkIdentity. Calls `account.checkIdentity`, and answers with the
    * proven receipt.
    */
@@ -306,6 +333,24 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/account. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject accountTotals()
+      throws NotProven, Refused, Unanswered {
+    return accountTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/account. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject accountTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/account", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
@@ -330,6 +375,15 @@ public final class Routes {
   public JsonObject application(String key)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "applications/{key}", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/staff/{key}. Adds or changes the person with this login. Money posts need a second
+   * manager.
+   */
+  public JsonObject appoint(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "staff/{key}", key, fields, Map.of(), null);
   }
 
   /**
@@ -364,6 +418,33 @@ public final class Routes {
   public JsonObject archiveAnnul(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "archive/{key}/annul", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/archive/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] archiveCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "archive/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/archive/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] archiveCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return archiveCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/archive/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] archiveCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "archive/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -462,6 +543,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its layout,
+   * in micrometres.
+   */
+  public JsonObject archivePreview(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return archivePreview(key, fields, null);
+  }
+
+  /**
+   * POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its layout,
+   * in micrometres.
+   */
+  public JsonObject archivePreview(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "archive/{key}/preview", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/archive/{key}/removeReader. Calls `archive.removeReader`, and answers with the
    * proven receipt.
    */
@@ -522,6 +621,24 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/archive. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject archiveTotals()
+      throws NotProven, Refused, Unanswered {
+    return archiveTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/archive. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject archiveTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/archive", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
@@ -572,6 +689,15 @@ public final class Routes {
   public JsonObject authorisationApprove(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "authorisation/{key}/approve", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/authorisation/{key}/certificate. The record's facts and trail as PDF, with their
+   * proof attached.
+   */
+  public byte[] authorisationCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "authorisation/{key}/certificate", key, null, Map.of(), null);
   }
 
   /**
@@ -700,12 +826,68 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/authorisation. Counts and adds up the hits of a search. Not proven.
+   * `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
+   * counted.
+   */
+  public JsonObject authorisationTotals()
+      throws NotProven, Refused, Unanswered {
+    return authorisationTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/authorisation. Counts and adds up the hits of a search. Not proven.
+   * `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
+   * counted.
+   */
+  public JsonObject authorisationTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/authorisation", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
    */
   public JsonObject authorisationTrail(String key)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "authorisation/{key}/trail", key, null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/blocks/{key}. The header of a height, and its first events of records. Each is
+   * proven.
+   */
+  public JsonObject block(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "blocks/{key}", key, null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/budget/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] budgetCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "budget/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/budget/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] budgetCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return budgetCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/budget/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] budgetCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "budget/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -771,12 +953,39 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/budget. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject budgetTotals()
+      throws NotProven, Refused, Unanswered {
+    return budgetTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/budget. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject budgetTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/budget", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
   public JsonObject budgetTrail(String key)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "budget/{key}/trail", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/password. Draws a new password for the person who gives the present one, and ends
+   * sessions.
+   */
+  public JsonObject changePassword(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "password", "", fields, Map.of(), null);
   }
 
   /**
@@ -925,6 +1134,42 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
+   * claim without making it.
+   */
+  public JsonObject claimCalculate(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/calculate", key, fields, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/claim/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] claimCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "claim/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/certificate. Opens the record, and answers with a certificate that its
+   * originals are compared by.
+   */
+  public byte[] claimCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return claimCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/certificate. Opens the record, and answers with a certificate that its
+   * originals are compared by.
+   */
+  public byte[] claimCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "claim/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
    */
   public JsonObject claimComplete(String key, Map<String, ?> fields)
@@ -993,6 +1238,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
+   * and policy.
+   */
+  public JsonObject claimGrant(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return claimGrant(key, fields, null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
+   * and policy.
+   */
+  public JsonObject claimGrant(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/grant", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
   public JsonObject claimImport(byte[] file)
@@ -1036,6 +1299,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
+   * assesses it.
+   */
+  public JsonObject claimMake(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return claimMake(key, fields, null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
+   * assesses it.
+   */
+  public JsonObject claimMake(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/make", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
    * receipt.
    */
@@ -1069,6 +1350,51 @@ public final class Routes {
   public JsonObject claimOpen(String key, Map<String, ?> fields, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "claim/{key}/open", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
+   * POST /v1/claim/{key}/papers. Opens a claim and its invoices, and gives the payee and
+   * today's calculation.
+   */
+  public JsonObject claimPapers(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/papers", key, fields, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
+   * reviews the claim.
+   */
+  public JsonObject claimPass(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return claimPass(key, fields, null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
+   * reviews the claim.
+   */
+  public JsonObject claimPass(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/pass", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
+   * POST /v1/claim/{key}/post. Posts a decided claim and completes its approval, as the flow
+   * `postings` does.
+   */
+  public JsonObject claimPost(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return claimPost(key, fields, null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/post. Posts a decided claim and completes its approval, as the flow
+   * `postings` does.
+   */
+  public JsonObject claimPost(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/post", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -1172,6 +1498,24 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/claim. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject claimTotals()
+      throws NotProven, Refused, Unanswered {
+    return claimTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/claim. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject claimTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/claim", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
@@ -1197,6 +1541,22 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/staff/{key}/confirm. Confirms another manager's change, or drops it.
+   */
+  public JsonObject confirmAppointment(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "staff/{key}/confirm", key, fields, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/decisions. The newest proposals that are no longer open, and how each ended.
+   */
+  public JsonObject decisions()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "decisions", "", null, Map.of(), null);
+  }
+
+  /**
    * POST /v1/todos/{key}/decline. Drops it from the list. A use is denied.
    */
   public JsonObject declineTodo(String key)
@@ -1210,6 +1570,15 @@ public final class Routes {
   public JsonObject describe()
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "desk", "", null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/staff/{key}/dismiss. Ends a person's login and sessions. The name stays for the
+   * trails.
+   */
+  public JsonObject dismiss(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "staff/{key}/dismiss", key, fields, Map.of(), null);
   }
 
   /**
@@ -1236,6 +1605,24 @@ public final class Routes {
   public Stream<JsonObject> events(Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {
     return caller.stream("GET", "events", "", null, parameters, null);
+  }
+
+  /**
+   * POST /v1/scans. Files prints or scans as a business archive. With `record` and `version` it
+   * updates one.
+   */
+  public JsonObject fileScans(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return fileScans(fields, null);
+  }
+
+  /**
+   * POST /v1/scans. Files prints or scans as a business archive. With `record` and `version` it
+   * updates one.
+   */
+  public JsonObject fileScans(Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "scans", "", fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -1341,6 +1728,33 @@ public final class Routes {
   public JsonObject fundApprove(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "fund/{key}/approve", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/fund/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] fundCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "fund/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/fund/{key}/certificate. Opens the record, and answers with a certificate that its
+   * originals are compared by.
+   */
+  public byte[] fundCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return fundCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/fund/{key}/certificate. Opens the record, and answers with a certificate that its
+   * originals are compared by.
+   */
+  public byte[] fundCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "fund/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -1511,6 +1925,24 @@ public final class Routes {
   public JsonObject fundPick(String key, Map<String, ?> fields, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "fund/{key}/pick", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
+   * POST /v1/fund/{key}/readAnswer. Compares the bank's file with the order, and counts its new
+   * results. Records none.
+   */
+  public JsonObject fundReadAnswer(String key, byte[] file)
+      throws NotProven, Refused, Unanswered {
+    return fundReadAnswer(key, file, Map.of());
+  }
+
+  /**
+   * POST /v1/fund/{key}/readAnswer. Compares the bank's file with the order, and counts its new
+   * results. Records none.
+   */
+  public JsonObject fundReadAnswer(String key, byte[] file, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "fund/{key}/readAnswer", key, file, parameters, null);
   }
 
   /**
@@ -1734,12 +2166,46 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/fund. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject fundTotals()
+      throws NotProven, Refused, Unanswered {
+    return fundTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/fund. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject fundTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/fund", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events that
    * are left out.
    */
   public JsonObject fundTrail(String key)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "fund/{key}/trail", key, null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/imports/{key}. One of the operator's own lists, with its rows. Not proven.
+   */
+  public JsonObject importList(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "imports/{key}", key, null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/imports. The operator's own lists of imports of the last 30 days, the newest first.
+   */
+  public JsonObject imports()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "imports", "", null, Map.of(), null);
   }
 
   /**
@@ -1774,6 +2240,42 @@ public final class Routes {
   public JsonObject invoiceAnnul(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "invoice/{key}/annul", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/invoice/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] invoiceCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "invoice/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/invoice/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] invoiceCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return invoiceCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/invoice/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] invoiceCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "invoice/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/invoice/{key}/claims. The claims of this chain that name the invoice and have not
+   * ended. Not proven.
+   */
+  public JsonObject invoiceClaims(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "invoice/{key}/claims", key, null, Map.of(), null);
   }
 
   /**
@@ -1933,6 +2435,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/invoice/{key}/preview. Opens the record, and answers with the pages of its layout,
+   * in micrometres.
+   */
+  public JsonObject invoicePreview(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return invoicePreview(key, fields, null);
+  }
+
+  /**
+   * POST /v1/invoice/{key}/preview. Opens the record, and answers with the pages of its layout,
+   * in micrometres.
+   */
+  public JsonObject invoicePreview(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "invoice/{key}/preview", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/invoice/{key}/print. Calls `invoice.print`, and answers with the proven receipt.
    */
   public JsonObject invoicePrint(String key, Map<String, ?> fields)
@@ -2011,6 +2531,24 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/invoice. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject invoiceTotals()
+      throws NotProven, Refused, Unanswered {
+    return invoiceTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/invoice. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject invoiceTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/invoice", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
@@ -2058,6 +2596,15 @@ public final class Routes {
   public JsonObject issueCode(Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "codes", "", fields, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/imports/{key}. Keeps or replaces the list of an import. Its key is 32 hexadecimal
+   * digits.
+   */
+  public JsonObject keepImportList(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "imports/{key}", key, fields, Map.of(), null);
   }
 
   /**
@@ -2214,6 +2761,22 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/accounts. Opens the account of a person or unit, unless there is one.
+   */
+  public JsonObject openAccount(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return openAccount(fields, null);
+  }
+
+  /**
+   * POST /v1/accounts. Opens the account of a person or unit, unless there is one.
+   */
+  public JsonObject openAccount(Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "accounts", "", fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
    * CHANNEL:SEQUENCE.
    */
@@ -2223,12 +2786,66 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/packets/{key}/trail. Packet CHANNEL:SEQUENCE of one direction, with all that this
+   * chain did to it, proven.
+   */
+  public JsonObject packetTrail(String key)
+      throws NotProven, Refused, Unanswered {
+    return packetTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/packets/{key}/trail. Packet CHANNEL:SEQUENCE of one direction, with all that this
+   * chain did to it, proven.
+   */
+  public JsonObject packetTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "packets/{key}/trail", key, null, parameters, null);
+  }
+
+  /**
    * GET /v1/packets. The newest packets to and from other chains, and those under way. Each is
    * proven.
    */
   public JsonObject packets()
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "packets", "", null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/patientPage. The address of the page for insured persons; empty if the desk knows
+   * none.
+   */
+  public JsonObject patientPage()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "patientPage", "", null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/payment/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] paymentCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "payment/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/payment/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] paymentCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return paymentCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/payment/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] paymentCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "payment/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -2321,6 +2938,24 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/payment. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject paymentTotals()
+      throws NotProven, Refused, Unanswered {
+    return paymentTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/payment. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject paymentTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/payment", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
@@ -2380,6 +3015,15 @@ public final class Routes {
   public JsonObject publicationAssess(String key, Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "publication/{key}/assess", key, fields, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/publication/{key}/certificate. The record's facts and trail as PDF, with their
+   * proof attached.
+   */
+  public byte[] publicationCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "publication/{key}/certificate", key, null, Map.of(), null);
   }
 
   /**
@@ -2517,6 +3161,24 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/publication. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject publicationTotals()
+      throws NotProven, Refused, Unanswered {
+    return publicationTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/publication. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject publicationTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/publication", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
    */
@@ -2550,6 +3212,42 @@ public final class Routes {
   public JsonObject recognise(byte[] file)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "files", "", file, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/reports. The reimbursements of a month (yyyymm; this one by default) beside the
+   * last, by group and by stage, and the double claims that were stopped. Counted by the desk.
+   */
+  public JsonObject report()
+      throws NotProven, Refused, Unanswered {
+    return report(Map.of());
+  }
+
+  /**
+   * GET /v1/reports. The reimbursements of a month (yyyymm; this one by default) beside the
+   * last, by group and by stage, and the double claims that were stopped. Counted by the desk.
+   */
+  public JsonObject report(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "reports", "", null, parameters, null);
+  }
+
+  /**
+   * GET /v1/reports/rows. The rows that a figure of a report counts, with proofs of their
+   * records. `waiting` and `passed` need a `status`; `waiting` has the oldest first.
+   */
+  public JsonObject reportRows()
+      throws NotProven, Refused, Unanswered {
+    return reportRows(Map.of());
+  }
+
+  /**
+   * GET /v1/reports/rows. The rows that a figure of a report counts, with proofs of their
+   * records. `waiting` and `passed` need a `status`; `waiting` has the oldest first.
+   */
+  public JsonObject reportRows(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "reports/rows", "", null, parameters, null);
   }
 
   /**
@@ -2621,6 +3319,33 @@ public final class Routes {
   public JsonObject settlementAnnul(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "settlement/{key}/annul", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/settlement/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] settlementCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "settlement/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/settlement/{key}/certificate. Opens the record, and answers with a certificate
+   * that its originals are compared by.
+   */
+  public byte[] settlementCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return settlementCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/settlement/{key}/certificate. Opens the record, and answers with a certificate
+   * that its originals are compared by.
+   */
+  public byte[] settlementCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "settlement/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -2811,6 +3536,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
+   * layout, in micrometres.
+   */
+  public JsonObject settlementPreview(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return settlementPreview(key, fields, null);
+  }
+
+  /**
+   * POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
+   * layout, in micrometres.
+   */
+  public JsonObject settlementPreview(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "settlement/{key}/preview", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/settlement/{key}/refund. Calls `settlement.refund`, and answers with the proven
    * receipt.
    */
@@ -2909,6 +3652,24 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/settlement. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject settlementTotals()
+      throws NotProven, Refused, Unanswered {
+    return settlementTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/settlement. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject settlementTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/settlement", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
    */
@@ -2954,7 +3715,8 @@ public final class Routes {
   }
 
   /**
-   * GET /v1/staff. The operators with their staff numbers; an empty one is none.
+   * GET /v1/staff. The operators with their posts, and the changes that wait for a second
+   * manager.
    */
   public JsonObject staff()
       throws NotProven, Refused, Unanswered {
@@ -2995,6 +3757,33 @@ public final class Routes {
   public JsonObject statementAnnul(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "statement/{key}/annul", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/statement/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  public byte[] statementCertificate(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "statement/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/statement/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] statementCertificateOfOriginals(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return statementCertificateOfOriginals(key, fields, null);
+  }
+
+  /**
+   * POST /v1/statement/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  public byte[] statementCertificateOfOriginals(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "statement/{key}/certificate", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -3166,6 +3955,24 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/totals/statement. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject statementTotals()
+      throws NotProven, Refused, Unanswered {
+    return statementTotals(Map.of());
+  }
+
+  /**
+   * GET /v1/totals/statement. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  public JsonObject statementTotals(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "totals/statement", "", null, parameters, null);
+  }
+
+  /**
    * GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
@@ -3216,6 +4023,15 @@ public final class Routes {
   public JsonObject todos()
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "todos", "", null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
+   * records, proven.
+   */
+  public JsonObject transaction(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "transactions/{key}", key, null, Map.of(), null);
   }
 
   /**

@@ -16,6 +16,16 @@ export class Routes {
    */
   accountAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * GET /v1/account/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  accountCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/account/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  accountCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
    * POST /v1/account/{key}/checkIdentity. Calls `account.checkIdentity`, and answers with the
    * proven receipt.
    */
@@ -42,7 +52,7 @@ export class Routes {
    * GET /v1/exports/account. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  accountExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'type'?: AccountsFactsType }): Promise<Uint8Array>;
+  accountExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'type'?: AccountsFactsType }): Promise<Uint8Array>;
   /**
    * POST /v1/account. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -75,7 +85,7 @@ export class Routes {
    * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  accountSearch(parameters?: { 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState }> }>;
+  accountSearch(parameters?: { 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState }> }>;
   /**
    * POST /v1/account/{key}/setStanding. Calls `account.setStanding`, and answers with the
    * proven receipt.
@@ -89,6 +99,11 @@ export class Routes {
    * GET /v1/templates/account. An empty workbook with the columns that the import reads.
    */
   accountTemplate(): Promise<Uint8Array>;
+  /**
+   * GET /v1/totals/account. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  accountTotals(parameters?: { 'insurance'?: string; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -105,6 +120,11 @@ export class Routes {
    */
   application(key: string): Promise<{ 'cause'?: { 'code'?: string; 'remedy'?: string }; 'claim'?: string; 'grantedFen'?: number; 'number'?: string; 'packet'?: string; 'status'?: string }>;
   /**
+   * POST /v1/staff/{key}. Adds or changes the person with this login. Money posts need a second
+   * manager.
+   */
+  appoint(key: string, fields: { 'manager'?: boolean; 'name'?: string; 'newPassword'?: boolean; 'posts'?: Array<string> }): Promise<{ 'password'?: string; 'waits'?: boolean }>;
+  /**
    * POST /v1/archive/{key}/addReader. Calls `archive.addReader`, and answers with the proven
    * receipt.
    */
@@ -114,6 +134,16 @@ export class Routes {
    */
   archiveAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * GET /v1/archive/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  archiveCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/archive/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  archiveCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
    * POST /v1/archive/{key}/check. Calls `archive.check`, and answers with the proven receipt.
    */
   archiveCheck(key: string, fields: { 'check'?: ArchivesCheck }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
@@ -121,16 +151,16 @@ export class Routes {
    * GET /v1/exports/archive. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  archiveExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<Uint8Array>;
+  archiveExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'category'?: ArchivesFactsCategory; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/archive. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
-  archiveImport(file: Uint8Array, parameters?: { 'about'?: string; 'category'?: string; 'channel'?: string; 'checked'?: boolean; 'name'?: string; 'owner'?: string; 'place'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  archiveImport(file: Uint8Array, parameters?: { 'about'?: string; 'category'?: string; 'channel'?: string; 'checked'?: boolean; 'name'?: string; 'noChannel'?: boolean; 'owner'?: string; 'place'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
   /**
    * POST /v1/archive/{key}/layout. Opens the record, and answers with a layout file that has
    * its originals inside.
    */
-  archiveLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  archiveLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * GET /v1/lists/archive.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -141,6 +171,11 @@ export class Routes {
    * an authorisation.
    */
   archiveOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its layout,
+   * in micrometres.
+   */
+  archivePreview(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
   /**
    * POST /v1/archive/{key}/removeReader. Calls `archive.removeReader`, and answers with the
    * proven receipt.
@@ -154,11 +189,16 @@ export class Routes {
    * GET /v1/archive. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  archiveSearch(parameters?: { 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ArchivesState }> }>;
+  archiveSearch(parameters?: { 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ArchivesState }> }>;
   /**
    * GET /v1/archive/{key}. The record, proven. A 404 has the proof of its absence.
    */
   archiveShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ArchivesState }>;
+  /**
+   * GET /v1/totals/archive. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  archiveTotals(parameters?: { 'category'?: ArchivesFactsCategory; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -179,10 +219,15 @@ export class Routes {
    */
   authorisationApprove(key: string, fields: { 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * GET /v1/authorisation/{key}/certificate. The record's facts and trail as PDF, with their
+   * proof attached.
+   */
+  authorisationCertificate(key: string): Promise<Uint8Array>;
+  /**
    * GET /v1/exports/authorisation. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
    */
-  authorisationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'lang'?: 'en' | 'zh'; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<Uint8Array>;
+  authorisationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/authorisation/{key}/grant. Calls `authorisation.grant`, and answers with the
    * proven receipt.
@@ -212,21 +257,42 @@ export class Routes {
    * GET /v1/authorisation. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  authorisationSearch(parameters?: { 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AuthorisationsState }> }>;
+  authorisationSearch(parameters?: { 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AuthorisationsState }> }>;
   /**
    * GET /v1/authorisation/{key}. The record, proven. A 404 has the proof of its absence.
    */
   authorisationShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AuthorisationsState }>;
+  /**
+   * GET /v1/totals/authorisation. Counts and adds up the hits of a search. Not proven.
+   * `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
+   * counted.
+   */
+  authorisationTotals(parameters?: { 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
    */
   authorisationTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AuthorisationsState; 'withheld'?: boolean }>;
   /**
+   * GET /v1/blocks/{key}. The header of a height, and its first events of records. Each is
+   * proven.
+   */
+  block(key: string): Promise<{ 'events'?: Array<{ 'actor'?: string; 'height'?: number; 'key'?: string; 'kind'?: string; 'operation'?: string; 'outcome'?: string; 'proof'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'more'?: boolean; 'newest'?: number; 'proof'?: string; 'timeMs'?: number }>;
+  /**
+   * GET /v1/budget/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  budgetCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/budget/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  budgetCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
    * GET /v1/exports/budget. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  budgetExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'lang'?: 'en' | 'zh'; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  budgetExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
@@ -236,16 +302,26 @@ export class Routes {
    * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  budgetSearch(parameters?: { 'cursor'?: string; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsBudgetState }> }>;
+  budgetSearch(parameters?: { 'cursor'?: string; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsBudgetState }> }>;
   /**
    * GET /v1/budget/{key}. The record, proven. A 404 has the proof of its absence.
    */
   budgetShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsBudgetState }>;
   /**
+   * GET /v1/totals/budget. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  budgetTotals(parameters?: { 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'leastFen'?: number; 'mostFen'?: number; 'totalFen'?: number } }>;
+  /**
    * GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
   budgetTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsBudgetState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/password. Draws a new password for the person who gives the present one, and ends
+   * sessions.
+   */
+  changePassword(fields: { 'password'?: string }): Promise<{ 'password'?: string }>;
   /**
    * POST /v1/rules. Changes the named rules, immediately and permanently, and returns all
    * rules.
@@ -288,6 +364,21 @@ export class Routes {
    */
   claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
+   * claim without making it.
+   */
+  claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number }; 'check'?: Record<string, any>; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem }>;
+  /**
+   * GET /v1/claim/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  claimCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/claim/{key}/certificate. Opens the record, and answers with a certificate that its
+   * originals are compared by.
+   */
+  claimCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
    * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
    */
   claimComplete(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
@@ -304,7 +395,12 @@ export class Routes {
    * GET /v1/exports/claim. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  claimExport(parameters?: { 'agency'?: string; 'amounts'?: 'fen' | 'yuan'; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  claimExport(parameters?: { 'agency'?: string; 'amounts'?: 'fen' | 'yuan'; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  /**
+   * POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
+   * and policy.
+   */
+  claimGrant(key: string, fields: { 'grantedFen'?: number; 'reason'?: string; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -325,6 +421,11 @@ export class Routes {
    */
   claimListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
   /**
+   * POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
+   * assesses it.
+   */
+  claimMake(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'reason'?: string; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  /**
    * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
    * receipt.
    */
@@ -334,6 +435,21 @@ export class Routes {
    * authorisation.
    */
   claimOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  /**
+   * POST /v1/claim/{key}/papers. Opens a claim and its invoices, and gives the payee and
+   * today's calculation.
+   */
+  claimPapers(key: string, fields: Record<string, any>): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number }; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem }>;
+  /**
+   * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
+   * reviews the claim.
+   */
+  claimPass(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  /**
+   * POST /v1/claim/{key}/post. Posts a decided claim and completes its approval, as the flow
+   * `postings` does.
+   */
+  claimPost(key: string, fields: Record<string, any>, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim/{key}/refuse. Calls `claim.refuse`, and answers with the proven receipt.
    */
@@ -355,7 +471,7 @@ export class Routes {
    * GET /v1/claim. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }> }>;
+  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }> }>;
   /**
    * GET /v1/claim/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -364,6 +480,11 @@ export class Routes {
    * GET /v1/templates/claim. An empty workbook with the columns that the import reads.
    */
   claimTemplate(): Promise<Uint8Array>;
+  /**
+   * GET /v1/totals/claim. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  claimTotals(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'askedFen'?: number; 'assessmentClassBFen'?: number; 'assessmentEligibleFen'?: number; 'assessmentGrantedFen'?: number; 'assessmentOverLimitFen'?: number; 'assessmentUncoveredFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -374,13 +495,26 @@ export class Routes {
    */
   claimWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * POST /v1/staff/{key}/confirm. Confirms another manager's change, or drops it.
+   */
+  confirmAppointment(key: string, fields: { 'drop'?: boolean; 'id'?: string }): Promise<{ 'password'?: string; 'waits'?: boolean }>;
+  /**
+   * GET /v1/decisions. The newest proposals that are no longer open, and how each ended.
+   */
+  decisions(): Promise<{ 'decisions'?: Array<{ 'ballots'?: Array<{ 'approve'?: boolean; 'organisation'?: string }>; 'changes'?: Array<string>; 'decidedHeight'?: number; 'id'?: string; 'organisation'?: string; 'proposedMs'?: number; 'reason'?: string; 'status'?: string }> }>;
+  /**
    * POST /v1/todos/{key}/decline. Drops it from the list. A use is denied.
    */
   declineTodo(key: string): Promise<{ 'already'?: boolean }>;
   /**
    * GET /v1/desk. The member, the operator, the rules, and the declarations of all kinds.
    */
-  describe(): Promise<{ 'chain'?: string; 'genesis'?: string; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'members'?: Record<string, any>; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'schemas'?: Record<string, any>; 'votes'?: boolean }>;
+  describe(): Promise<{ 'allPosts'?: Array<string>; 'chain'?: string; 'genesis'?: string; 'hasProvider'?: boolean; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'memberRoles'?: Record<string, any>; 'members'?: Record<string, any>; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'people'?: Record<string, any>; 'person'?: string; 'posts'?: Array<string>; 'region'?: string; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'rulesVersion'?: number; 'schemas'?: Record<string, any>; 'titles'?: Record<string, any>; 'votes'?: boolean }>;
+  /**
+   * POST /v1/staff/{key}/dismiss. Ends a person's login and sessions. The name stays for the
+   * trails.
+   */
+  dismiss(key: string, fields: Record<string, any>): Promise<Record<string, any>>;
   /**
    * POST /v1/qr. The modules of a QR code.
    */
@@ -390,6 +524,11 @@ export class Routes {
    * proven.
    */
   events(parameters?: { 'from'?: number; 'kind'?: string; 'operation'?: string }): AsyncGenerator<Record<string, any>>;
+  /**
+   * POST /v1/scans. Files prints or scans as a business archive. With `record` and `version` it
+   * updates one.
+   */
+  fileScans(fields: { 'about'?: string; 'channel'?: string; 'code'?: string; 'date'?: number; 'files'?: Array<string>; 'institution'?: string; 'person'?: string; 'place'?: string; 'record'?: string; 'reference'?: string; 'remark'?: string; 'title'?: string; 'version'?: number; 'years'?: number }, idempotencyKey?: string): Promise<{ 'key'?: string; 'outcome'?: 'recorded' | 'known'; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/persons. The key of a person's or unit's account, and their lists of the last 30
    * years.
@@ -420,6 +559,16 @@ export class Routes {
    */
   fundApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * GET /v1/fund/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  fundCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/fund/{key}/certificate. Opens the record, and answers with a certificate that its
+   * originals are compared by.
+   */
+  fundCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
    * POST /v1/fund/{key}/correct. Calls `fund.correct`, and answers with the proven receipt.
    */
   fundCorrect(key: string, fields: { 'reason'?: string; 'result'?: FundsResult }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
@@ -427,7 +576,7 @@ export class Routes {
    * GET /v1/exports/fund. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  fundExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  fundExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/fund/{key}/forward. Sends a batch's trail with its proof to a member of another
    * chain.
@@ -474,6 +623,11 @@ export class Routes {
    */
   fundPick(key: string, fields: { 'account'?: string; 'bank'?: string; 'claims'?: Array<string>; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
   /**
+   * POST /v1/fund/{key}/readAnswer. Compares the bank's file with the order, and counts its new
+   * results. Records none.
+   */
+  fundReadAnswer(key: string, file: Uint8Array, parameters?: { 'withoutNumber'?: boolean }): Promise<{ 'failed'?: number; 'failedFen'?: number; 'notes'?: Array<string>; 'paid'?: number; 'paidFen'?: number }>;
+  /**
    * POST /v1/fund/{key}/receive. Calls `fund.receive`, and answers with the proven receipt.
    */
   fundReceive(key: string, fields: { 'file'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
@@ -514,7 +668,7 @@ export class Routes {
    * GET /v1/fund. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  fundSearch(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }> }>;
+  fundSearch(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }> }>;
   /**
    * POST /v1/fund/{key}/setTerms. Calls `fund.setTerms`, and answers with the proven receipt.
    */
@@ -532,10 +686,23 @@ export class Routes {
    */
   fundTable(key: string, file: Uint8Array, parameters?: { 'account'?: string; 'bank'?: string; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
   /**
+   * GET /v1/totals/fund. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  fundTotals(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'totalFen'?: number } }>;
+  /**
    * GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events that
    * are left out.
    */
   fundTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsState; 'withheld'?: boolean }>;
+  /**
+   * GET /v1/imports/{key}. One of the operator's own lists, with its rows. Not proven.
+   */
+  importList(key: string): Promise<{ 'key'?: string; 'rows'?: Array<Record<string, any>>; 'summary'?: Record<string, any>; 'timeMs'?: number }>;
+  /**
+   * GET /v1/imports. The operator's own lists of imports of the last 30 days, the newest first.
+   */
+  imports(): Promise<{ 'imports'?: Array<{ 'key'?: string; 'summary'?: Record<string, any>; 'timeMs'?: number }> }>;
   /**
    * POST /v1/invoice/{key}/addReader. Calls `invoice.addReader`, and answers with the proven
    * receipt.
@@ -545,6 +712,21 @@ export class Routes {
    * POST /v1/invoice/{key}/annul. Calls `invoice.annul`, and answers with the proven receipt.
    */
   invoiceAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/invoice/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  invoiceCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/invoice/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  invoiceCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
+   * GET /v1/invoice/{key}/claims. The claims of this chain that name the invoice and have not
+   * ended. Not proven.
+   */
+  invoiceClaims(key: string): Promise<{ 'claims'?: Array<string> }>;
   /**
    * POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
    * proven receipt.
@@ -559,7 +741,7 @@ export class Routes {
    * GET /v1/exports/invoice. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  invoiceExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string }): Promise<Uint8Array>;
+  invoiceExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'code'?: string; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName' }): Promise<Uint8Array>;
   /**
    * POST /v1/invoice. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -568,7 +750,7 @@ export class Routes {
    * POST /v1/invoice/{key}/layout. Opens the record, and answers with a layout file that has
    * its originals inside.
    */
-  invoiceLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  invoiceLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * GET /v1/lists/invoice.matched/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -593,6 +775,11 @@ export class Routes {
    */
   invoicePost(key: string, fields: { 'amountFen'?: number; 'channel'?: string; 'postingId'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * POST /v1/invoice/{key}/preview. Opens the record, and answers with the pages of its layout,
+   * in micrometres.
+   */
+  invoicePreview(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
+  /**
    * POST /v1/invoice/{key}/print. Calls `invoice.print`, and answers with the proven receipt.
    */
   invoicePrint(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
@@ -610,11 +797,16 @@ export class Routes {
    * GET /v1/invoice. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  invoiceSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }> }>;
+  invoiceSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }> }>;
   /**
    * GET /v1/invoice/{key}. The record, proven. A 404 has the proof of its absence.
    */
   invoiceShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: InvoicesState }>;
+  /**
+   * GET /v1/totals/invoice. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  invoiceTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number; 'settledPooledFen'?: number; 'settledSelfPaidFen'?: number } }>;
   /**
    * GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -633,6 +825,11 @@ export class Routes {
    * consent.
    */
   issueCode(fields: { 'person'?: string; 'unit'?: string }): Promise<{ 'code'?: string; 'expiresMs'?: number }>;
+  /**
+   * POST /v1/imports/{key}. Keeps or replaces the list of an import. Its key is 32 hexadecimal
+   * digits.
+   */
+  keepImportList(key: string, fields: { 'rows'?: Array<Record<string, any>>; 'summary'?: Record<string, any> }): Promise<{ 'key'?: string; 'summary'?: Record<string, any>; 'timeMs'?: number }>;
   /**
    * POST /v1/sessions. Begins a person's session.
    */
@@ -681,22 +878,46 @@ export class Routes {
    * GET /v1/network. The status that the nodes report, now and each minute of the last day. Not
    * proven.
    */
-  network(): Promise<{ 'history'?: Array<Record<string, any>>; 'nodes'?: Array<Record<string, any>>; 'nowMs'?: number; 'projection'?: { 'position'?: number; 'stopped'?: boolean } }>;
+  network(): Promise<{ 'history'?: Array<Record<string, any>>; 'nodes'?: Array<Record<string, any>>; 'nowMs'?: number; 'projection'?: { 'position'?: number; 'stopped'?: boolean }; 'validators'?: Array<Record<string, any>> }>;
+  /**
+   * POST /v1/accounts. Opens the account of a person or unit, unless there is one.
+   */
+  openAccount(fields: { 'insurance'?: string; 'name'?: string; 'person'?: string; 'place'?: string; 'unit'?: string }, idempotencyKey?: string): Promise<{ 'account'?: string; 'already'?: boolean }>;
   /**
    * POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
    * CHANNEL:SEQUENCE.
    */
   packetOpen(key: string, fields: { 'purpose'?: string }): Promise<{ 'businessKey'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'messageType'?: string; 'proof'?: string; 'sender'?: string; 'sourceChain'?: string }>;
   /**
+   * GET /v1/packets/{key}/trail. Packet CHANNEL:SEQUENCE of one direction, with all that this
+   * chain did to it, proven.
+   */
+  packetTrail(key: string, parameters?: { 'direction'?: 'sent' | 'received' }): Promise<{ 'chains'?: Record<string, any>; 'events'?: Array<{ 'actor'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'proof'?: string; 'value'?: Record<string, any> }>;
+  /**
    * GET /v1/packets. The newest packets to and from other chains, and those under way. Each is
    * proven.
    */
   packets(): Promise<{ 'chains'?: Record<string, any>; 'proofs'?: Array<string>; 'received'?: Array<{ 'key'?: string; 'value'?: RelayReceivedPacket }>; 'sent'?: Array<{ 'key'?: string; 'value'?: RelaySentPacket }> }>;
   /**
+   * GET /v1/patientPage. The address of the page for insured persons; empty if the desk knows
+   * none.
+   */
+  patientPage(): Promise<{ 'url'?: string }>;
+  /**
+   * GET /v1/payment/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  paymentCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/payment/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  paymentCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
    * GET /v1/exports/payment. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  paymentExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string }): Promise<Uint8Array>;
+  paymentExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'batch'?: string; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' }): Promise<Uint8Array>;
   /**
    * GET /v1/lists/payment.batch/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -721,11 +942,16 @@ export class Routes {
    * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  paymentSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }> }>;
+  paymentSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }> }>;
   /**
    * GET /v1/payment/{key}. The record, proven. A 404 has the proof of its absence.
    */
   paymentShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsPaymentState }>;
+  /**
+   * GET /v1/totals/payment. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  paymentTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number } }>;
   /**
    * GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -751,10 +977,15 @@ export class Routes {
    */
   publicationAssess(key: string, fields: { 'charges'?: Array<{ 'amountFen'?: number; 'code'?: string; 'quantity'?: number | string }>; 'codes'?: string; 'date'?: number; 'policy'?: string }): Promise<{ 'charges'?: Array<{ 'code'?: string; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'grade'?: string; 'listed'?: boolean; 'name'?: string; 'overLimitFen'?: number; 'uncoveredFen'?: number }>; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'height'?: number; 'overLimitFen'?: number; 'paidFen'?: number; 'uncoveredFen'?: number }>;
   /**
+   * GET /v1/publication/{key}/certificate. The record's facts and trail as PDF, with their
+   * proof attached.
+   */
+  publicationCertificate(key: string): Promise<Uint8Array>;
+  /**
    * GET /v1/exports/publication. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
    */
-  publicationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'document'?: string; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'title'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<Uint8Array>;
+  publicationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'document'?: string; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/publication. Records a file as it is, or those in a ZIP archive. Repeating is
    * safe.
@@ -779,7 +1010,7 @@ export class Routes {
    * GET /v1/publication. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  publicationSearch(parameters?: { 'cursor'?: string; 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'title'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: PublicationsState }> }>;
+  publicationSearch(parameters?: { 'cursor'?: string; 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: PublicationsState }> }>;
   /**
    * POST /v1/publication/{key}/setItems. Calls `publication.setItems`, and answers with the
    * proven receipt.
@@ -789,6 +1020,11 @@ export class Routes {
    * GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence.
    */
   publicationShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: PublicationsState }>;
+  /**
+   * GET /v1/totals/publication. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  publicationTotals(parameters?: { 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
@@ -804,6 +1040,16 @@ export class Routes {
    * about.
    */
   recognise(file: Uint8Array): Promise<{ 'blinding'?: string; 'facts'?: Record<string, any>; 'key'?: string; 'kind'?: string }>;
+  /**
+   * GET /v1/reports. The reimbursements of a month (yyyymm; this one by default) beside the
+   * last, by group and by stage, and the double claims that were stopped. Counted by the desk.
+   */
+  report(parameters?: { 'month'?: number }): Promise<{ 'countsClaims'?: boolean; 'days'?: Array<{ 'count'?: number; 'day'?: number; 'fen'?: number }>; 'groups'?: { 'clerk'?: Array<{ 'count'?: number; 'fen'?: number; 'value'?: string }>; 'institution'?: Array<{ 'count'?: number; 'fen'?: number; 'value'?: string }>; 'insurance'?: Array<{ 'count'?: number; 'fen'?: number; 'value'?: string }>; 'region'?: Array<{ 'count'?: number; 'fen'?: number; 'value'?: string }> }; 'month'?: number; 'nowMs'?: number; 'postings'?: { 'count'?: number; 'fen'?: number; 'meanSeconds'?: number }; 'previous'?: { 'days'?: Array<{ 'count'?: number; 'day'?: number; 'fen'?: number }>; 'month'?: number; 'reimbursed'?: { 'count'?: number; 'fen'?: number }; 'stopped'?: { 'count'?: number; 'fen'?: number } }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'reimbursed'?: { 'count'?: number; 'fen'?: number }; 'stages'?: Array<{ 'passed'?: { 'count'?: number; 'meanSeconds'?: number }; 'status'?: string; 'waiting'?: { 'count'?: number; 'fen'?: number; 'longestSeconds'?: number } }>; 'stopped'?: { 'count'?: number; 'fen'?: number }; 'unit'?: string }>;
+  /**
+   * GET /v1/reports/rows. The rows that a figure of a report counts, with proofs of their
+   * records. `waiting` and `passed` need a `status`; `waiting` has the oldest first.
+   */
+  reportRows(parameters?: { 'clerk'?: string; 'cursor'?: string; 'day'?: number; 'figure'?: 'reimbursed' | 'postings' | 'stopped' | 'waiting' | 'passed'; 'institution'?: string; 'insurance'?: string; 'limit'?: number; 'month'?: number; 'region'?: string; 'status'?: 'SUBMITTED' | 'ACCEPTED' | 'ASSESSED' | 'REVIEWED' | 'APPROVED' | 'PAYING' }): Promise<{ 'cursor'?: string | null; 'proofs'?: Array<string>; 'rows'?: Array<{ 'clerk'?: string; 'code'?: string; 'fen'?: number; 'institution'?: string; 'insurance'?: string; 'key'?: string; 'kind'?: string; 'region'?: string; 'seconds'?: number; 'timeMs'?: number }> }>;
   /**
    * GET /v1/rules. The rules by which the desk acts for its member.
    */
@@ -829,6 +1075,16 @@ export class Routes {
    */
   settlementAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * GET /v1/settlement/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  settlementCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/settlement/{key}/certificate. Opens the record, and answers with a certificate
+   * that its originals are compared by.
+   */
+  settlementCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
    * POST /v1/settlement/{key}/compareCopy. Calls `settlement.compareCopy`, and answers with the
    * proven receipt.
    */
@@ -852,7 +1108,7 @@ export class Routes {
    * GET /v1/exports/settlement. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
    */
-  settlementExport(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'invoice'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<Uint8Array>;
+  settlementExport(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<Uint8Array>;
   /**
    * POST /v1/settlement. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -861,7 +1117,7 @@ export class Routes {
    * POST /v1/settlement/{key}/layout. Opens the record, and answers with a layout file that has
    * its originals inside.
    */
-  settlementLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  settlementLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/settlement/{key}/link. Calls `settlement.link`, and answers with the proven
    * receipt.
@@ -888,6 +1144,11 @@ export class Routes {
    */
   settlementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
   /**
+   * POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
+   * layout, in micrometres.
+   */
+  settlementPreview(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
+  /**
    * POST /v1/settlement/{key}/refund. Calls `settlement.refund`, and answers with the proven
    * receipt.
    */
@@ -911,11 +1172,16 @@ export class Routes {
    * GET /v1/settlement. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  settlementSearch(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'invoice'?: string; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }> }>;
+  settlementSearch(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }> }>;
   /**
    * GET /v1/settlement/{key}. The record, proven. A 404 has the proof of its absence.
    */
   settlementShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: SettlementsState }>;
+  /**
+   * GET /v1/totals/settlement. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  settlementTotals(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
@@ -932,9 +1198,10 @@ export class Routes {
    */
   settlementVoid(key: string, fields: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
-   * GET /v1/staff. The operators with their staff numbers; an empty one is none.
+   * GET /v1/staff. The operators with their posts, and the changes that wait for a second
+   * manager.
    */
-  staff(): Promise<{ 'operators'?: Array<{ 'operator'?: string; 'staff'?: string }> }>;
+  staff(): Promise<{ 'changes'?: Array<{ 'by'?: string; 'id'?: string; 'manager'?: boolean; 'name'?: string; 'newPassword'?: boolean; 'operator'?: string; 'posts'?: Array<string>; 'staff'?: string; 'timeMs'?: number }>; 'operators'?: Array<{ 'left'?: boolean; 'loginMs'?: number; 'manager'?: boolean; 'name'?: string; 'operator'?: string; 'posts'?: Array<string>; 'program'?: boolean; 'staff'?: string }> }>;
   /**
    * POST /v1/statement/{key}/addReader. Calls `statement.addReader`, and answers with the
    * proven receipt.
@@ -945,6 +1212,16 @@ export class Routes {
    * receipt.
    */
   statementAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
+   * GET /v1/statement/{key}/certificate. The record's facts and trail as PDF, with their proof
+   * attached.
+   */
+  statementCertificate(key: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/statement/{key}/certificate. Opens the record, and answers with a certificate that
+   * its originals are compared by.
+   */
+  statementCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
    * receipt.
@@ -959,7 +1236,7 @@ export class Routes {
    * GET /v1/exports/statement. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  statementExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string }): Promise<Uint8Array>;
+  statementExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' }): Promise<Uint8Array>;
   /**
    * POST /v1/statement/{key}/gap. Computes a year's gap and its shares, and issues them as
    * statements.
@@ -993,11 +1270,16 @@ export class Routes {
    * GET /v1/statement. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  statementSearch(parameters?: { 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }> }>;
+  statementSearch(parameters?: { 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }> }>;
   /**
    * GET /v1/statement/{key}. The record, proven. A 404 has the proof of its absence.
    */
   statementShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: StatementsState }>;
+  /**
+   * GET /v1/totals/statement. Counts and adds up the hits of a search. Not proven. `statuses`
+   * ignores the filter `status`. Without `complete`, only the newest hits were counted.
+   */
+  statementTotals(parameters?: { 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -1017,6 +1299,11 @@ export class Routes {
    * GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven.
    */
   todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'index' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'attribute' | 'compare' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'batches' | 'results'; 'sinceMs'?: number }> }>;
+  /**
+   * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
+   * records, proven.
+   */
+  transaction(key: string): Promise<{ 'calls'?: number; 'events'?: Array<{ 'actor'?: string; 'height'?: number; 'key'?: string; 'kind'?: string; 'operation'?: string; 'outcome'?: string; 'proof'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'more'?: boolean; 'proof'?: string; 'receipts'?: Array<{ 'contract'?: string; 'member'?: string; 'method'?: string; 'refusal'?: string }> }>;
   /**
    * POST /v1/votes/{key}. Casts the vote of the member's organisation. It is final; repeating
    * is safe.

@@ -20,6 +20,14 @@ export class Routes {
     return this.#caller.json('POST', 'account/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
   }
 
+  accountCertificate(key) {
+    return this.#caller.file('GET', 'account/{key}/certificate', { key });
+  }
+
+  accountCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'account/{key}/certificate', { key, fields, idempotencyKey, once: true });
+  }
+
   accountCheckIdentity(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'account/{key}/checkIdentity', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -84,6 +92,10 @@ export class Routes {
     return this.#caller.file('GET', 'templates/account', {  });
   }
 
+  accountTotals(parameters) {
+    return this.#caller.json('GET', 'totals/account', { parameters });
+  }
+
   accountTrail(key) {
     return this.#caller.json('GET', 'account/{key}/trail', { key });
   }
@@ -96,12 +108,24 @@ export class Routes {
     return this.#caller.json('GET', 'applications/{key}', { key });
   }
 
+  appoint(key, fields) {
+    return this.#caller.json('POST', 'staff/{key}', { key, fields });
+  }
+
   archiveAddReader(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'archive/{key}/addReader', { key, fields, parameters, idempotencyKey, once: true });
   }
 
   archiveAnnul(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'archive/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  archiveCertificate(key) {
+    return this.#caller.file('GET', 'archive/{key}/certificate', { key });
+  }
+
+  archiveCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'archive/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
   archiveCheck(key, fields, parameters, idempotencyKey) {
@@ -128,6 +152,10 @@ export class Routes {
     return this.#caller.json('POST', 'archive/{key}/open', { key, fields, idempotencyKey, once: true });
   }
 
+  archivePreview(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/preview', { key, fields, idempotencyKey, once: true });
+  }
+
   archiveRemoveReader(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'archive/{key}/removeReader', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -144,6 +172,10 @@ export class Routes {
     return this.#caller.json('GET', 'archive/{key}', { key });
   }
 
+  archiveTotals(parameters) {
+    return this.#caller.json('GET', 'totals/archive', { parameters });
+  }
+
   archiveTrail(key) {
     return this.#caller.json('GET', 'archive/{key}/trail', { key });
   }
@@ -158,6 +190,10 @@ export class Routes {
 
   authorisationApprove(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'authorisation/{key}/approve', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  authorisationCertificate(key) {
+    return this.#caller.file('GET', 'authorisation/{key}/certificate', { key });
   }
 
   authorisationExport(parameters) {
@@ -192,8 +228,24 @@ export class Routes {
     return this.#caller.json('GET', 'authorisation/{key}', { key });
   }
 
+  authorisationTotals(parameters) {
+    return this.#caller.json('GET', 'totals/authorisation', { parameters });
+  }
+
   authorisationTrail(key) {
     return this.#caller.json('GET', 'authorisation/{key}/trail', { key });
+  }
+
+  block(key) {
+    return this.#caller.json('GET', 'blocks/{key}', { key });
+  }
+
+  budgetCertificate(key) {
+    return this.#caller.file('GET', 'budget/{key}/certificate', { key });
+  }
+
+  budgetCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'budget/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
   budgetExport(parameters) {
@@ -212,8 +264,16 @@ export class Routes {
     return this.#caller.json('GET', 'budget/{key}', { key });
   }
 
+  budgetTotals(parameters) {
+    return this.#caller.json('GET', 'totals/budget', { parameters });
+  }
+
   budgetTrail(key) {
     return this.#caller.json('GET', 'budget/{key}/trail', { key });
+  }
+
+  changePassword(fields) {
+    return this.#caller.json('POST', 'password', { fields });
   }
 
   changeRules(fields) {
@@ -252,6 +312,18 @@ export class Routes {
     return this.#caller.json('POST', 'claim/{key}/assess', { key, fields, parameters, idempotencyKey, once: true });
   }
 
+  claimCalculate(key, fields) {
+    return this.#caller.json('POST', 'claim/{key}/calculate', { key, fields });
+  }
+
+  claimCertificate(key) {
+    return this.#caller.file('GET', 'claim/{key}/certificate', { key });
+  }
+
+  claimCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'claim/{key}/certificate', { key, fields, idempotencyKey, once: true });
+  }
+
   claimComplete(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'claim/{key}/complete', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -266,6 +338,10 @@ export class Routes {
 
   claimExport(parameters) {
     return this.#caller.file('GET', 'exports/claim', { parameters });
+  }
+
+  claimGrant(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/grant', { key, fields, idempotencyKey, once: true });
   }
 
   claimImport(file, parameters, idempotencyKey) {
@@ -284,12 +360,28 @@ export class Routes {
     return this.#caller.json('GET', 'lists/claim.person/{key}', { key });
   }
 
+  claimMake(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/make', { key, fields, idempotencyKey, once: true });
+  }
+
   claimNamePayee(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'claim/{key}/namePayee', { key, fields, parameters, idempotencyKey, once: true });
   }
 
   claimOpen(key, fields, idempotencyKey) {
     return this.#caller.json('POST', 'claim/{key}/open', { key, fields, idempotencyKey, once: true });
+  }
+
+  claimPapers(key, fields) {
+    return this.#caller.json('POST', 'claim/{key}/papers', { key, fields });
+  }
+
+  claimPass(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/pass', { key, fields, idempotencyKey, once: true });
+  }
+
+  claimPost(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/post', { key, fields, idempotencyKey, once: true });
   }
 
   claimRefuse(key, fields, parameters, idempotencyKey) {
@@ -320,12 +412,24 @@ export class Routes {
     return this.#caller.file('GET', 'templates/claim', {  });
   }
 
+  claimTotals(parameters) {
+    return this.#caller.json('GET', 'totals/claim', { parameters });
+  }
+
   claimTrail(key) {
     return this.#caller.json('GET', 'claim/{key}/trail', { key });
   }
 
   claimWithdraw(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'claim/{key}/withdraw', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  confirmAppointment(key, fields) {
+    return this.#caller.json('POST', 'staff/{key}/confirm', { key, fields });
+  }
+
+  decisions() {
+    return this.#caller.json('GET', 'decisions', {  });
   }
 
   declineTodo(key) {
@@ -336,12 +440,20 @@ export class Routes {
     return this.#caller.json('GET', 'desk', {  });
   }
 
+  dismiss(key, fields) {
+    return this.#caller.json('POST', 'staff/{key}/dismiss', { key, fields });
+  }
+
   drawCode(fields) {
     return this.#caller.json('POST', 'qr', { fields });
   }
 
   events(parameters) {
     return this.#caller.stream('GET', 'events', { parameters });
+  }
+
+  fileScans(fields, idempotencyKey) {
+    return this.#caller.json('POST', 'scans', { fields, idempotencyKey, once: true });
   }
 
   findPerson(fields) {
@@ -370,6 +482,14 @@ export class Routes {
 
   fundApprove(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'fund/{key}/approve', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  fundCertificate(key) {
+    return this.#caller.file('GET', 'fund/{key}/certificate', { key });
+  }
+
+  fundCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'fund/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
   fundCorrect(key, fields, parameters, idempotencyKey) {
@@ -418,6 +538,10 @@ export class Routes {
 
   fundPick(key, fields, idempotencyKey) {
     return this.#caller.json('POST', 'fund/{key}/pick', { key, fields, idempotencyKey, once: true });
+  }
+
+  fundReadAnswer(key, file, parameters) {
+    return this.#caller.json('POST', 'fund/{key}/readAnswer', { key, file, parameters });
   }
 
   fundReceive(key, fields, parameters, idempotencyKey) {
@@ -476,8 +600,20 @@ export class Routes {
     return this.#caller.json('POST', 'fund/{key}/table', { key, file, parameters, idempotencyKey, once: true });
   }
 
+  fundTotals(parameters) {
+    return this.#caller.json('GET', 'totals/fund', { parameters });
+  }
+
   fundTrail(key) {
     return this.#caller.json('GET', 'fund/{key}/trail', { key });
+  }
+
+  importList(key) {
+    return this.#caller.json('GET', 'imports/{key}', { key });
+  }
+
+  imports() {
+    return this.#caller.json('GET', 'imports', {  });
   }
 
   invoiceAddReader(key, fields, parameters, idempotencyKey) {
@@ -486,6 +622,18 @@ export class Routes {
 
   invoiceAnnul(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'invoice/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  invoiceCertificate(key) {
+    return this.#caller.file('GET', 'invoice/{key}/certificate', { key });
+  }
+
+  invoiceCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'invoice/{key}/certificate', { key, fields, idempotencyKey, once: true });
+  }
+
+  invoiceClaims(key) {
+    return this.#caller.json('GET', 'invoice/{key}/claims', { key });
   }
 
   invoiceConfirmPayer(key, fields, parameters, idempotencyKey) {
@@ -528,6 +676,10 @@ export class Routes {
     return this.#caller.json('POST', 'invoice/{key}/post', { key, fields, parameters, idempotencyKey, once: true });
   }
 
+  invoicePreview(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'invoice/{key}/preview', { key, fields, idempotencyKey, once: true });
+  }
+
   invoicePrint(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'invoice/{key}/print', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -548,6 +700,10 @@ export class Routes {
     return this.#caller.json('GET', 'invoice/{key}', { key });
   }
 
+  invoiceTotals(parameters) {
+    return this.#caller.json('GET', 'totals/invoice', { parameters });
+  }
+
   invoiceTrail(key) {
     return this.#caller.json('GET', 'invoice/{key}/trail', { key });
   }
@@ -562,6 +718,10 @@ export class Routes {
 
   issueCode(fields) {
     return this.#caller.json('POST', 'codes', { fields });
+  }
+
+  keepImportList(key, fields) {
+    return this.#caller.json('POST', 'imports/{key}', { key, fields });
   }
 
   logIn(fields) {
@@ -608,12 +768,32 @@ export class Routes {
     return this.#caller.json('GET', 'network', {  });
   }
 
+  openAccount(fields, idempotencyKey) {
+    return this.#caller.json('POST', 'accounts', { fields, idempotencyKey, once: true });
+  }
+
   packetOpen(key, fields) {
     return this.#caller.json('POST', 'packets/{key}/open', { key, fields });
   }
 
+  packetTrail(key, parameters) {
+    return this.#caller.json('GET', 'packets/{key}/trail', { key, parameters });
+  }
+
   packets() {
     return this.#caller.json('GET', 'packets', {  });
+  }
+
+  patientPage() {
+    return this.#caller.json('GET', 'patientPage', {  });
+  }
+
+  paymentCertificate(key) {
+    return this.#caller.file('GET', 'payment/{key}/certificate', { key });
+  }
+
+  paymentCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'payment/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
   paymentExport(parameters) {
@@ -644,6 +824,10 @@ export class Routes {
     return this.#caller.json('GET', 'payment/{key}', { key });
   }
 
+  paymentTotals(parameters) {
+    return this.#caller.json('GET', 'totals/payment', { parameters });
+  }
+
   paymentTrail(key) {
     return this.#caller.json('GET', 'payment/{key}/trail', { key });
   }
@@ -662,6 +846,10 @@ export class Routes {
 
   publicationAssess(key, fields) {
     return this.#caller.json('POST', 'publication/{key}/assess', { key, fields });
+  }
+
+  publicationCertificate(key) {
+    return this.#caller.file('GET', 'publication/{key}/certificate', { key });
   }
 
   publicationExport(parameters) {
@@ -696,6 +884,10 @@ export class Routes {
     return this.#caller.json('GET', 'publication/{key}', { key });
   }
 
+  publicationTotals(parameters) {
+    return this.#caller.json('GET', 'totals/publication', { parameters });
+  }
+
   publicationTrail(key) {
     return this.#caller.json('GET', 'publication/{key}/trail', { key });
   }
@@ -706,6 +898,14 @@ export class Routes {
 
   recognise(file) {
     return this.#caller.json('POST', 'files', { file });
+  }
+
+  report(parameters) {
+    return this.#caller.json('GET', 'reports', { parameters });
+  }
+
+  reportRows(parameters) {
+    return this.#caller.json('GET', 'reports/rows', { parameters });
   }
 
   rules() {
@@ -726,6 +926,14 @@ export class Routes {
 
   settlementAnnul(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'settlement/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementCertificate(key) {
+    return this.#caller.file('GET', 'settlement/{key}/certificate', { key });
+  }
+
+  settlementCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'settlement/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
   settlementCompareCopy(key, fields, parameters, idempotencyKey) {
@@ -776,6 +984,10 @@ export class Routes {
     return this.#caller.json('POST', 'settlement/{key}/open', { key, fields, idempotencyKey, once: true });
   }
 
+  settlementPreview(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'settlement/{key}/preview', { key, fields, idempotencyKey, once: true });
+  }
+
   settlementRefund(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'settlement/{key}/refund', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -800,6 +1012,10 @@ export class Routes {
     return this.#caller.json('GET', 'settlement/{key}', { key });
   }
 
+  settlementTotals(parameters) {
+    return this.#caller.json('GET', 'totals/settlement', { parameters });
+  }
+
   settlementTrail(key) {
     return this.#caller.json('GET', 'settlement/{key}/trail', { key });
   }
@@ -822,6 +1038,14 @@ export class Routes {
 
   statementAnnul(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'statement/{key}/annul', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  statementCertificate(key) {
+    return this.#caller.file('GET', 'statement/{key}/certificate', { key });
+  }
+
+  statementCertificateOfOriginals(key, fields, idempotencyKey) {
+    return this.#caller.file('POST', 'statement/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
   statementConfirm(key, fields, parameters, idempotencyKey) {
@@ -868,6 +1092,10 @@ export class Routes {
     return this.#caller.json('GET', 'statement/{key}', { key });
   }
 
+  statementTotals(parameters) {
+    return this.#caller.json('GET', 'totals/statement', { parameters });
+  }
+
   statementTrail(key) {
     return this.#caller.json('GET', 'statement/{key}/trail', { key });
   }
@@ -882,6 +1110,10 @@ export class Routes {
 
   todos() {
     return this.#caller.json('GET', 'todos', {  });
+  }
+
+  transaction(key) {
+    return this.#caller.json('GET', 'transactions/{key}', { key });
   }
 
   vote(key, fields) {

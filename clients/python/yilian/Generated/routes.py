@@ -23,6 +23,16 @@ class Routes:
         receipt."""
         return self._caller.json("POST", "account/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
+    def account_certificate(self, key: str) -> bytes:
+        """GET /v1/account/{key}/certificate. The record's facts and trail as PDF, with their proof
+        attached."""
+        return self._caller.file("GET", "account/{key}/certificate", key=key)
+
+    def account_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/account/{key}/certificate. Opens the record, and answers with a certificate
+        that its originals are compared by."""
+        return self._caller.file("POST", "account/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
     def account_check_identity(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/checkIdentity. Calls `account.checkIdentity`, and answers with
         the proven receipt."""
@@ -100,6 +110,11 @@ class Routes:
         """GET /v1/templates/account. An empty workbook with the columns that the import reads."""
         return self._caller.file("GET", "templates/account")
 
+    def account_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/account. Counts and adds up the hits of a search. Not proven. `statuses`
+        ignores the filter `status`. Without `complete`, only the newest hits were counted."""
+        return self._caller.json("GET", "totals/account", parameters=parameters)
+
     def account_trail(self, key: str) -> dict:
         """GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
@@ -115,6 +130,11 @@ class Routes:
         number."""
         return self._caller.json("GET", "applications/{key}", key=key)
 
+    def appoint(self, key: str, fields: dict) -> dict:
+        """POST /v1/staff/{key}. Adds or changes the person with this login. Money posts need a
+        second manager."""
+        return self._caller.json("POST", "staff/{key}", key=key, fields=fields)
+
     def archive_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/addReader. Calls `archive.addReader`, and answers with the proven
         receipt."""
@@ -124,6 +144,16 @@ class Routes:
         """POST /v1/archive/{key}/annul. Calls `archive.annul`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "archive/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def archive_certificate(self, key: str) -> bytes:
+        """GET /v1/archive/{key}/certificate. The record's facts and trail as PDF, with their proof
+        attached."""
+        return self._caller.file("GET", "archive/{key}/certificate", key=key)
+
+    def archive_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/archive/{key}/certificate. Opens the record, and answers with a certificate
+        that its originals are compared by."""
+        return self._caller.file("POST", "archive/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def archive_check(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/check. Calls `archive.check`, and answers with the proven
@@ -154,6 +184,11 @@ class Routes:
         under an authorisation."""
         return self._caller.json("POST", "archive/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
+    def archive_preview(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its
+        layout, in micrometres."""
+        return self._caller.json("POST", "archive/{key}/preview", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
     def archive_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/removeReader. Calls `archive.removeReader`, and answers with the
         proven receipt."""
@@ -173,6 +208,11 @@ class Routes:
         """GET /v1/archive/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "archive/{key}", key=key)
 
+    def archive_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/archive. Counts and adds up the hits of a search. Not proven. `statuses`
+        ignores the filter `status`. Without `complete`, only the newest hits were counted."""
+        return self._caller.json("GET", "totals/archive", parameters=parameters)
+
     def archive_trail(self, key: str) -> dict:
         """GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
@@ -191,6 +231,11 @@ class Routes:
         """POST /v1/authorisation/{key}/approve. Calls `authorisation.approve`, and answers with
         the proven receipt."""
         return self._caller.json("POST", "authorisation/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def authorisation_certificate(self, key: str) -> bytes:
+        """GET /v1/authorisation/{key}/certificate. The record's facts and trail as PDF, with their
+        proof attached."""
+        return self._caller.file("GET", "authorisation/{key}/certificate", key=key)
 
     def authorisation_export(self, parameters: dict | None = None) -> bytes:
         """GET /v1/exports/authorisation. The same search as CSV or a workbook. The header `Yilian-
@@ -231,10 +276,31 @@ class Routes:
         """GET /v1/authorisation/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "authorisation/{key}", key=key)
 
+    def authorisation_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/authorisation. Counts and adds up the hits of a search. Not proven.
+        `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
+        counted."""
+        return self._caller.json("GET", "totals/authorisation", parameters=parameters)
+
     def authorisation_trail(self, key: str) -> dict:
         """GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
         return self._caller.json("GET", "authorisation/{key}/trail", key=key)
+
+    def block(self, key: str) -> dict:
+        """GET /v1/blocks/{key}. The header of a height, and its first events of records. Each is
+        proven."""
+        return self._caller.json("GET", "blocks/{key}", key=key)
+
+    def budget_certificate(self, key: str) -> bytes:
+        """GET /v1/budget/{key}/certificate. The record's facts and trail as PDF, with their proof
+        attached."""
+        return self._caller.file("GET", "budget/{key}/certificate", key=key)
+
+    def budget_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/budget/{key}/certificate. Opens the record, and answers with a certificate that
+        its originals are compared by."""
+        return self._caller.file("POST", "budget/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def budget_export(self, parameters: dict | None = None) -> bytes:
         """GET /v1/exports/budget. The same search as CSV or a workbook. The header `Yilian-Cursor`
@@ -255,10 +321,20 @@ class Routes:
         """GET /v1/budget/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "budget/{key}", key=key)
 
+    def budget_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/budget. Counts and adds up the hits of a search. Not proven. `statuses`
+        ignores the filter `status`. Without `complete`, only the newest hits were counted."""
+        return self._caller.json("GET", "totals/budget", parameters=parameters)
+
     def budget_trail(self, key: str) -> dict:
         """GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
         that are left out."""
         return self._caller.json("GET", "budget/{key}/trail", key=key)
+
+    def change_password(self, fields: dict) -> dict:
+        """POST /v1/password. Draws a new password for the person who gives the present one, and
+        ends sessions."""
+        return self._caller.json("POST", "password", fields=fields)
 
     def change_rules(self, fields: dict) -> dict:
         """POST /v1/rules. Changes the named rules, immediately and permanently, and returns all
@@ -302,6 +378,21 @@ class Routes:
         """POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/assess", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
+    def claim_calculate(self, key: str, fields: dict) -> dict:
+        """POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and
+        calculates a claim without making it."""
+        return self._caller.json("POST", "claim/{key}/calculate", key=key, fields=fields)
+
+    def claim_certificate(self, key: str) -> bytes:
+        """GET /v1/claim/{key}/certificate. The record's facts and trail as PDF, with their proof
+        attached."""
+        return self._caller.file("GET", "claim/{key}/certificate", key=key)
+
+    def claim_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/claim/{key}/certificate. Opens the record, and answers with a certificate that
+        its originals are compared by."""
+        return self._caller.file("POST", "claim/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
     def claim_complete(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven
         receipt."""
@@ -320,6 +411,11 @@ class Routes:
         """GET /v1/exports/claim. The same search as CSV or a workbook. The header `Yilian-Cursor`
         names the next page."""
         return self._caller.file("GET", "exports/claim", parameters=parameters)
+
+    def claim_grant(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
+        and policy."""
+        return self._caller.json("POST", "claim/{key}/grant", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def claim_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
@@ -340,6 +436,11 @@ class Routes:
         complete."""
         return self._caller.json("GET", "lists/claim.person/{key}", key=key)
 
+    def claim_make(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
+        assesses it."""
+        return self._caller.json("POST", "claim/{key}/make", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
     def claim_name_payee(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
         receipt."""
@@ -349,6 +450,21 @@ class Routes:
         """POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under
         an authorisation."""
         return self._caller.json("POST", "claim/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def claim_papers(self, key: str, fields: dict) -> dict:
+        """POST /v1/claim/{key}/papers. Opens a claim and its invoices, and gives the payee and
+        today's calculation."""
+        return self._caller.json("POST", "claim/{key}/papers", key=key, fields=fields)
+
+    def claim_pass(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
+        reviews the claim."""
+        return self._caller.json("POST", "claim/{key}/pass", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def claim_post(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/post. Posts a decided claim and completes its approval, as the flow
+        `postings` does."""
+        return self._caller.json("POST", "claim/{key}/post", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def claim_refuse(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/refuse. Calls `claim.refuse`, and answers with the proven receipt."""
@@ -380,6 +496,11 @@ class Routes:
         """GET /v1/templates/claim. An empty workbook with the columns that the import reads."""
         return self._caller.file("GET", "templates/claim")
 
+    def claim_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/claim. Counts and adds up the hits of a search. Not proven. `statuses`
+        ignores the filter `status`. Without `complete`, only the newest hits were counted."""
+        return self._caller.json("GET", "totals/claim", parameters=parameters)
+
     def claim_trail(self, key: str) -> dict:
         """GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
         that are left out."""
@@ -390,6 +511,14 @@ class Routes:
         receipt."""
         return self._caller.json("POST", "claim/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
+    def confirm_appointment(self, key: str, fields: dict) -> dict:
+        """POST /v1/staff/{key}/confirm. Confirms another manager's change, or drops it."""
+        return self._caller.json("POST", "staff/{key}/confirm", key=key, fields=fields)
+
+    def decisions(self) -> dict:
+        """GET /v1/decisions. The newest proposals that are no longer open, and how each ended."""
+        return self._caller.json("GET", "decisions")
+
     def decline_todo(self, key: str) -> dict:
         """POST /v1/todos/{key}/decline. Drops it from the list. A use is denied."""
         return self._caller.json("POST", "todos/{key}/decline", key=key)
@@ -397,6 +526,11 @@ class Routes:
     def describe(self) -> dict:
         """GET /v1/desk. The member, the operator, the rules, and the declarations of all kinds."""
         return self._caller.json("GET", "desk")
+
+    def dismiss(self, key: str, fields: dict) -> dict:
+        """POST /v1/staff/{key}/dismiss. Ends a person's login and sessions. The name stays for the
+        trails."""
+        return self._caller.json("POST", "staff/{key}/dismiss", key=key, fields=fields)
 
     def draw_code(self, fields: dict) -> dict:
         """POST /v1/qr. The modules of a QR code."""
@@ -406,6 +540,11 @@ class Routes:
         """GET /v1/events. Server-sent events about records, from now on or from a position. Not
         proven."""
         return self._caller.stream("GET", "events", parameters=parameters)
+
+    def file_scans(self, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/scans. Files prints or scans as a business archive. With `record` and `version`
+        it updates one."""
+        return self._caller.json("POST", "scans", fields=fields, idempotency_key=idempotency_key, once=True)
 
     def find_person(self, fields: dict) -> dict:
         """POST /v1/persons. The key of a person's or unit's account, and their lists of the last
@@ -436,6 +575,16 @@ class Routes:
     def fund_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/approve. Calls `fund.approve`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def fund_certificate(self, key: str) -> bytes:
+        """GET /v1/fund/{key}/certificate. The record's facts and trail as PDF, with their proof
+        attached."""
+        return self._caller.file("GET", "fund/{key}/certificate", key=key)
+
+    def fund_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/fund/{key}/certificate. Opens the record, and answers with a certificate that
+        its originals are compared by."""
+        return self._caller.file("POST", "fund/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def fund_correct(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/correct. Calls `fund.correct`, and answers with the proven receipt."""
@@ -493,6 +642,11 @@ class Routes:
         """POST /v1/fund/{key}/pick. Makes a batch of approved claims: one payment for each, to its
         payee."""
         return self._caller.json("POST", "fund/{key}/pick", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def fund_read_answer(self, key: str, file: bytes, parameters: dict | None = None) -> dict:
+        """POST /v1/fund/{key}/readAnswer. Compares the bank's file with the order, and counts its
+        new results. Records none."""
+        return self._caller.json("POST", "fund/{key}/readAnswer", key=key, file=file, parameters=parameters)
 
     def fund_receive(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/receive. Calls `fund.receive`, and answers with the proven receipt."""
@@ -554,10 +708,24 @@ class Routes:
         """POST /v1/fund/{key}/table. Makes a batch from a payee table: a workbook or CSV."""
         return self._caller.json("POST", "fund/{key}/table", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
+    def fund_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/fund. Counts and adds up the hits of a search. Not proven. `statuses`
+        ignores the filter `status`. Without `complete`, only the newest hits were counted."""
+        return self._caller.json("GET", "totals/fund", parameters=parameters)
+
     def fund_trail(self, key: str) -> dict:
         """GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events
         that are left out."""
         return self._caller.json("GET", "fund/{key}/trail", key=key)
+
+    def import_list(self, key: str) -> dict:
+        """GET /v1/imports/{key}. One of the operator's own lists, with its rows. Not proven."""
+        return self._caller.json("GET", "imports/{key}", key=key)
+
+    def imports(self) -> dict:
+        """GET /v1/imports. The operator's own lists of imports of the last 30 days, the newest
+        first."""
+        return self._caller.json("GET", "imports")
 
     def invoice_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/addReader. Calls `invoice.addReader`, and answers with the proven
@@ -568,6 +736,21 @@ class Routes:
         """POST /v1/invoice/{key}/annul. Calls `invoice.annul`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "invoice/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def invoice_certificate(self, key: str) -> bytes:
+        """GET /v1/invoice/{key}/certificate. The record's facts and trail as PDF, with their proof
+        attached."""
+        return self._caller.file("GET", "invoice/{key}/certificate", key=key)
+
+    def invoice_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/invoice/{key}/certificate. Opens the record, and answers with a certificate
+        that its originals are compared by."""
+        return self._caller.file("POST", "invoice/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def invoice_claims(self, key: str) -> dict:
+        """GET /v1/invoice/{key}/claims. The claims of this chain that name the invoice and have
+        not ended. Not proven."""
+        return self._caller.json("GET", "invoice/{key}/claims", key=key)
 
     def invoice_confirm_payer(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
@@ -616,6 +799,11 @@ class Routes:
         """POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt."""
         return self._caller.json("POST", "invoice/{key}/post", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
+    def invoice_preview(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/invoice/{key}/preview. Opens the record, and answers with the pages of its
+        layout, in micrometres."""
+        return self._caller.json("POST", "invoice/{key}/preview", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
     def invoice_print(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/print. Calls `invoice.print`, and answers with the proven
         receipt."""
@@ -640,6 +828,11 @@ class Routes:
         """GET /v1/invoice/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "invoice/{key}", key=key)
 
+    def invoice_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/invoice. Counts and adds up the hits of a search. Not proven. `statuses`
+        ignores the filter `status`. Without `complete`, only the newest hits were counted."""
+        return self._caller.json("GET", "totals/invoice", parameters=parameters)
+
     def invoice_trail(self, key: str) -> dict:
         """GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
@@ -659,6 +852,11 @@ class Routes:
         """POST /v1/codes. A one-time code that a person shows to a unit that wants to request
         consent."""
         return self._caller.json("POST", "codes", fields=fields)
+
+    def keep_import_list(self, key: str, fields: dict) -> dict:
+        """POST /v1/imports/{key}. Keeps or replaces the list of an import. Its key is 32
+        hexadecimal digits."""
+        return self._caller.json("POST", "imports/{key}", key=key, fields=fields)
 
     def log_in(self, fields: dict) -> dict:
         """POST /v1/sessions. Begins a person's session."""
@@ -709,15 +907,39 @@ class Routes:
         Not proven."""
         return self._caller.json("GET", "network")
 
+    def open_account(self, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/accounts. Opens the account of a person or unit, unless there is one."""
+        return self._caller.json("POST", "accounts", fields=fields, idempotency_key=idempotency_key, once=True)
+
     def packet_open(self, key: str, fields: dict) -> dict:
         """POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
         CHANNEL:SEQUENCE."""
         return self._caller.json("POST", "packets/{key}/open", key=key, fields=fields)
 
+    def packet_trail(self, key: str, parameters: dict | None = None) -> dict:
+        """GET /v1/packets/{key}/trail. Packet CHANNEL:SEQUENCE of one direction, with all that
+        this chain did to it, proven."""
+        return self._caller.json("GET", "packets/{key}/trail", key=key, parameters=parameters)
+
     def packets(self) -> dict:
         """GET /v1/packets. The newest packets to and from other chains, and those under way. Each
         is proven."""
         return self._caller.json("GET", "packets")
+
+    def patient_page(self) -> dict:
+        """GET /v1/patientPage. The address of the page for insured persons; empty if the desk
+        knows none."""
+        return self._caller.json("GET", "patientPage")
+
+    def payment_certificate(self, key: str) -> bytes:
+        """GET /v1/payment/{key}/certificate. The record's facts and trail as PDF, with their proof
+        attached."""
+        return self._caller.file("GET", "payment/{key}/certificate", key=key)
+
+    def payment_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/payment/{key}/certificate. Opens the record, and answers with a certificate
+        that its originals are compared by."""
+        return self._caller.file("POST", "payment/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def payment_export(self, parameters: dict | None = None) -> bytes:
         """GET /v1/exports/payment. The same search as CSV or a workbook. The header `Yilian-
@@ -753,6 +975,11 @@ class Routes:
         """GET /v1/payment/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "payment/{key}", key=key)
 
+    def payment_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/payment. Counts and adds up the hits of a search. Not proven. `statuses`
+        ignores the filter `status`. Without `complete`, only the newest hits were counted."""
+        return self._caller.json("GET", "totals/payment", parameters=parameters)
+
     def payment_trail(self, key: str) -> dict:
         """GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
@@ -776,6 +1003,11 @@ class Routes:
         """POST /v1/publication/{key}/assess. Classifies charges by this catalogue, and computes
         what a policy pays. Records nothing."""
         return self._caller.json("POST", "publication/{key}/assess", key=key, fields=fields)
+
+    def publication_certificate(self, key: str) -> bytes:
+        """GET /v1/publication/{key}/certificate. The record's facts and trail as PDF, with their
+        proof attached."""
+        return self._caller.file("GET", "publication/{key}/certificate", key=key)
 
     def publication_export(self, parameters: dict | None = None) -> bytes:
         """GET /v1/exports/publication. The same search as CSV or a workbook. The header `Yilian-
@@ -816,6 +1048,12 @@ class Routes:
         """GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "publication/{key}", key=key)
 
+    def publication_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/publication. Counts and adds up the hits of a search. Not proven.
+        `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
+        counted."""
+        return self._caller.json("GET", "totals/publication", parameters=parameters)
+
     def publication_trail(self, key: str) -> dict:
         """GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
@@ -830,6 +1068,17 @@ class Routes:
         """POST /v1/files. Identifies which invoice or settlement a file or a picture of a QR code
         is about."""
         return self._caller.json("POST", "files", file=file)
+
+    def report(self, parameters: dict | None = None) -> dict:
+        """GET /v1/reports. The reimbursements of a month (yyyymm; this one by default) beside the
+        last, by group and by stage, and the double claims that were stopped. Counted by the
+        desk."""
+        return self._caller.json("GET", "reports", parameters=parameters)
+
+    def report_rows(self, parameters: dict | None = None) -> dict:
+        """GET /v1/reports/rows. The rows that a figure of a report counts, with proofs of their
+        records. `waiting` and `passed` need a `status`; `waiting` has the oldest first."""
+        return self._caller.json("GET", "reports/rows", parameters=parameters)
 
     def rules(self) -> dict:
         """GET /v1/rules. The rules by which the desk acts for its member."""
@@ -854,6 +1103,16 @@ class Routes:
         """POST /v1/settlement/{key}/annul. Calls `settlement.annul`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "settlement/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_certificate(self, key: str) -> bytes:
+        """GET /v1/settlement/{key}/certificate. The record's facts and trail as PDF, with their
+        proof attached."""
+        return self._caller.file("GET", "settlement/{key}/certificate", key=key)
+
+    def settlement_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/settlement/{key}/certificate. Opens the record, and answers with a certificate
+        that its originals are compared by."""
+        return self._caller.file("POST", "settlement/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def settlement_compare_copy(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/compareCopy. Calls `settlement.compareCopy`, and answers with
@@ -915,6 +1174,11 @@ class Routes:
         under an authorisation."""
         return self._caller.json("POST", "settlement/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
+    def settlement_preview(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
+        layout, in micrometres."""
+        return self._caller.json("POST", "settlement/{key}/preview", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
     def settlement_refund(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/refund. Calls `settlement.refund`, and answers with the proven
         receipt."""
@@ -944,6 +1208,12 @@ class Routes:
         """GET /v1/settlement/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "settlement/{key}", key=key)
 
+    def settlement_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/settlement. Counts and adds up the hits of a search. Not proven.
+        `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
+        counted."""
+        return self._caller.json("GET", "totals/settlement", parameters=parameters)
+
     def settlement_trail(self, key: str) -> dict:
         """GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
@@ -960,7 +1230,8 @@ class Routes:
         return self._caller.json("POST", "settlement/{key}/void", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
     def staff(self) -> dict:
-        """GET /v1/staff. The operators with their staff numbers; an empty one is none."""
+        """GET /v1/staff. The operators with their posts, and the changes that wait for a second
+        manager."""
         return self._caller.json("GET", "staff")
 
     def statement_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
@@ -972,6 +1243,16 @@ class Routes:
         """POST /v1/statement/{key}/annul. Calls `statement.annul`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "statement/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_certificate(self, key: str) -> bytes:
+        """GET /v1/statement/{key}/certificate. The record's facts and trail as PDF, with their
+        proof attached."""
+        return self._caller.file("GET", "statement/{key}/certificate", key=key)
+
+    def statement_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+        """POST /v1/statement/{key}/certificate. Opens the record, and answers with a certificate
+        that its originals are compared by."""
+        return self._caller.file("POST", "statement/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def statement_confirm(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
@@ -1027,6 +1308,12 @@ class Routes:
         """GET /v1/statement/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "statement/{key}", key=key)
 
+    def statement_totals(self, parameters: dict | None = None) -> dict:
+        """GET /v1/totals/statement. Counts and adds up the hits of a search. Not proven.
+        `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
+        counted."""
+        return self._caller.json("GET", "totals/statement", parameters=parameters)
+
     def statement_trail(self, key: str) -> dict:
         """GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
@@ -1045,6 +1332,11 @@ class Routes:
     def todos(self) -> dict:
         """GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven."""
         return self._caller.json("GET", "todos")
+
+    def transaction(self, key: str) -> dict:
+        """GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
+        records, proven."""
+        return self._caller.json("GET", "transactions/{key}", key=key)
 
     def vote(self, key: str, fields: dict) -> dict:
         """POST /v1/votes/{key}. Casts the vote of the member's organisation. It is final;
