@@ -44,8 +44,6 @@ public final class Desk: Service {
   let logins: Logins
   /// The further members that it acts for. They share its listener and its logins.
   let posts: [Desk]
-  /// The invoices of the claims that are being made at the counter right now.
-  let atCounter: Mutex<Set<String>> = Mutex([])
   let refusals = Mutex(RefusalCounts())
   let health = Mutex(Health())
   /// Each takes one of the few streams that a node gives an address.

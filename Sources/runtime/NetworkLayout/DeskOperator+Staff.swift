@@ -26,6 +26,13 @@ extension DeskOperator {
     return user
   }
 
+  /// The operator with a secret that was drawn before.
+  public func with(digest: String) -> DeskOperator {
+    var user = self
+    user.digest = digest
+    return user
+  }
+
   /// Replaces the secret.
   /// - Returns: The new one, which is kept nowhere.
   public mutating func drawSecret() -> String {

@@ -39,8 +39,13 @@ class Posts(unittest.TestCase):
         return next({"id": one["id"]} for one in changes if one["operator"] == login)
 
     def appoint(self, login, *posts):
-        self.admin.done(f"/v1/staff/{login}", {"name": "示例员工", "posts": posts})
-        password = self.second.done(f"/v1/staff/{login}/confirm", self.waiting(login))["password"]
+        path = f"/v1/staff/{login}"
+        halves = [
+            self.admin.done(path, {"name": "示例员工", "posts": posts})["password"],
+            self.second.done(path + "/confirm", self.waiting(login))["password"],
+        ]
+        self.assertFalse(any(self.log_in(login, half) for half in halves))
+        password = "".join(halves)
         return self.log_in(login, password), password
 
     def test_a_person_with_two_posts_is_one_person(self):
@@ -65,7 +70,7 @@ class Posts(unittest.TestCase):
 
     def test_one_manager_neither_makes_nor_takes_over_a_login_for_money(self):
         person = {"name": "示例员工", "posts": ["insurance"]}
-        self.assertEqual(self.admin.done("/v1/staff/B1", person), {"waits": True, "password": ""})
+        self.assertTrue(self.admin.done("/v1/staff/B1", person)["waits"])
         first = self.waiting("B1")
         confirm = "/v1/staff/B1/confirm"
         self.assertEqual(self.admin.refusal(confirm, first), (409, "desk.same_manager"))

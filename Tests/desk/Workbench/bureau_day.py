@@ -100,7 +100,8 @@ class Bureau(Story):
             self.first("admin", "desk-bank/first-password", desk="bank"),
         )
         reviewers = [self.post("review-1"), self.post("review-2", language="en", width=PHONE)]
-        self.pay(treasurer, [*reviewers, self.post("review-3")], bank)
+        reviewers.append(self.post("review-3"))
+        self.pay(treasurer, reviewers, bank)
         handler.page.goto(claim)
         handler.sees("46.31 元，银行已支付")
         handler.inspect("claim-paid")
@@ -111,10 +112,12 @@ class Bureau(Story):
         admin.goes_to("人员与岗位")
         admin.presses("添加人员")
         admin.fills(login="A017", name="示例<b>员工")
-        for post in ("经办岗", "初审岗"):
+        for post in ("受理岗", "审核一岗"):
             admin.front.get_by_label(post).check()
         admin.inspect("staff-new")
         admin.presses("保存")
+        first_half = admin.page.locator(".password").inner_text()
+        admin.closes()
         admin.sees("1 项变更等复核")
         admin.presses("复核通过")
         admin.sees("desk.same_manager")
@@ -123,7 +126,7 @@ class Bureau(Story):
         second.goes_to("人员与岗位")
         second.inspect("staff")
         second.presses("复核通过")
-        handler = self.person("A017", second.page.locator(".password").inner_text())
+        handler = self.person("A017", first_half + second.page.locator(".password").inner_text())
         handler.sees("没有等您的事")
         handler.inspect("queue-empty")
         return handler

@@ -10,7 +10,7 @@ internal import Wire
 internal import Wording
 
 /// A handler's and a reviewer's work on one claim with invoices, with the applicant's papers at
-/// hand (窗口受理). Each operation can be repeated, and resumes where it was stopped.
+/// hand (窗口受理). Repeating an operation that was stopped resumes it.
 package struct Counter: Sendable {
   /// The papers of a claim, and its calculation by today's catalogue and policy.
   package struct Papers: Sendable {
@@ -79,7 +79,8 @@ package struct Counter: Sendable {
   /// - Parameter grant: The amount that the handler saw.
   package func submit(_ application: Application, granting grant: Grant) async throws {
     var (state, digest) = try await intake.claim(name)
-    if state == nil {
+    let isResumed = state != nil
+    if !isResumed {
       let papers = try await calculate(application)
       _ = try papers.own(grant)
       try await intake.submit(application, application.sortedJSON(), as: name, papers.facts)
@@ -87,6 +88,15 @@ package struct Counter: Sendable {
     }
     guard let state, digest == application.digest.bytes else {
       throw LedgerClientFault(ApplicationCause.numberTaken, "number", application.number)
+    }
+    if isResumed {
+      guard !state.facts.hasAssessment || state.grantedFen == grant.fen else {
+        throw LedgerClientFault(ApplicationCause.otherAmount, "grantedFen", "\(state.grantedFen)")
+      }
+      guard ![.refused, .withdrawn].contains(state.status) else {
+        throw LedgerClientFault.foreseen("record.wrong_status", "status", state.statusName)
+      }
+      if !state.facts.hasAssessment { _ = try await inspect(state).papers.own(grant) }
     }
     let own = grant.reason.map { (fen: grant.fen, reason: $0) }
     try await intake.finish(state, named: name, application, own: own)
@@ -119,9 +129,14 @@ package struct Counter: Sendable {
     async throws
   {
     var claim = try await current(version)
-    if let payee, claim.payee.confirmedBy.isEmpty {
+    guard claim.status == .assessed else {
+      throw LedgerClientFault.foreseen("record.wrong_status", "status", claim.statusName)
+    }
+    if let payee {
       let decision = Decision(by: intake.person, basedOn: claim.head.version)
-      try await session.submit(session.namePayee(payee, decision, replaces: false).plan)
+      // It refuses another payee than the claim's, also if that is confirmed already.
+      let plan = try await session.namePayee(payee, decision, replaces: false).plan
+      if claim.payee.confirmedBy.isEmpty { try await session.submit(plan) }
       claim = try await current(nil)
     }
     try await session.checkMonth(of: claim, before: "review")

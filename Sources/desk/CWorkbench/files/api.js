@@ -105,7 +105,7 @@ function forClerks({ code, value, remedy }) {
     case 'claim.listed':
       return [t('此人或此机构在黑名单上，不能办理。', 'The person or institution is on the blacklist.'),
         t('依据在其账户页。', 'Their account has the ground.')];
-    case 'record.no_subject':
+    case 'record.no_subject': case 'attribute.no_person':
       return [t('这条记录还没有归属人。', 'The record belongs to nobody yet.'),
         t('请先补归属。', 'Attribute it first.')];
     case 'authorisation.expired':

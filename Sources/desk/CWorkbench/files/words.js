@@ -34,6 +34,7 @@ export const glossary = {
 const PURPOSES = new Map([
   ['index', '建立全文检索'], ['search', '全文检索'], ['attribute', '补归属'], ['adopt', '收录他链记录'],
   ['reimbursement', '报销'], ['information', '通知'], ['identity', '身份互认'], ['bench', '性能测试'],
+  ['status', '同步状态'],
   ['read', '查阅'], ['carry', '跨链转交'], ['incident', '排查故障'], ['account show', '查看账户'],
   ['to have it shared again', '请求重新共享'],
 ]);

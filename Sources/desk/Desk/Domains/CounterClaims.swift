@@ -51,7 +51,7 @@ extension Desk {
       body: .fields(["holder": .string, "account": .string, "version": .whole, "reason": .string]),
       answer: changeFields, once: .answer
     ) { desk, call in
-      let payee = try call.fields["account"].map { _ in
+      let payee = try (call.fields["account"] ?? call.fields["holder"]).map { _ in
         try PayeeEntry(claim: call.key, name: call.text("holder"), account: call.text("account"))
       }
       return try await desk.changeClaim(call) {
@@ -87,6 +87,8 @@ extension Desk {
     }
   }
 
+  /// The invoices of the claims that are being made right now, at any post of this desk.
+  private static let atCounter: Mutex<Set<String>> = Mutex([])
   private static let handlers: [[String]] = [["handler"]] + .only(.opener)
   private static let grantFields: JSON = ["grantedFen": .whole, "reason": .string]
   private static let changeFields: JSON = .shape(["receipts": .array(.shape(receiptFields))])
@@ -139,11 +141,11 @@ extension Desk {
       (Self.applicationFields + Self.grantFields).fields.keys.filter { $0 != "verify" }.sorted())
     let application = try await Self.asRequest { try call.order().application }
     // The second of two handlers with the same invoice comes again, and then finds the claim.
-    try atCounter.withLock { taken in
+    try Self.atCounter.withLock { taken in
       guard taken.isDisjoint(with: application.invoices) else { throw Problem.busy }
       taken.formUnion(application.invoices)
     }
-    defer { atCounter.withLock { $0.subtract(application.invoices) } }
+    defer { Self.atCounter.withLock { $0.subtract(application.invoices) } }
     return try await changeClaim(call) { try await $0.submit(application, granting: call.grant()) }
   }
 
@@ -169,7 +171,15 @@ extension Call {
     guard let fen = try fields.wholeNumber("grantedFen") else {
       throw Problem.invalid("grantedFen", "", remedy: "give a whole number")
     }
-    return (fen, try fields["reason"].map { _ in try text("reason") })
+    let reason = try fields.word("reason")
+    // The contract would refuse it only at the last step, when the claim is there.
+    if let reason,
+      reason.utf8.count > Records.Limit.reasonBytes || reason.allSatisfy(\.isWhitespace)
+        || reason.unicodeScalars.contains(where: { $0.properties.generalCategory == .control })
+    {
+      throw Problem.invalid("reason", "", remedy: "give the reason in one short line")
+    }
+    return (fen, reason)
   }
 
   fileprivate func version() throws -> UInt32? {

@@ -45,7 +45,9 @@ extension Desk {
     ) { try await $0.appoint($1) },
     Route(
       method: "POST", path: "/v1/staff/{key}/confirm", name: "confirmAppointment",
-      summary: "Confirms another manager's change, or drops it.", roles: .only(.manager),
+      summary:
+        "Confirms another manager's change and gives the password's second half, or drops it.",
+      roles: .only(.manager),
       body: .fields(["id": .string, "drop": .boolean]), answer: .shape(outcomeFields)
     ) { try await $0.confirmAppointment($1) },
     Route(
@@ -79,7 +81,7 @@ extension Desk {
         "operator": .text(change.login), "staff": .text(change.staff), "id": .text(change.id),
         "name": .text(change.fullName ?? ""), "posts": .texts(change.posts ?? []),
         "manager": .flag(change.roles.contains(manager)), "by": .text(change.by),
-        "newPassword": .flag(change.resetsPassword), "timeMs": .number(change.timeMs),
+        "newPassword": .flag(change.password != nil), "timeMs": .number(change.timeMs),
       ]
     }
     return WebResponse(["operators": .list(operators), "changes": .list(waiting)])
@@ -123,25 +125,27 @@ extension Desk {
     let held = try call.fields.words("posts")
     let roles = try await roles(at: held, isManager: call.fields.truth("manager"))
     let (resets, time) = (try call.fields.truth("newPassword"), nowMs())
-    let password = try await changeLogins { home, all -> String?? in
+    let (waits, password) = try await changeLogins { home, all -> (Bool, String) in
       let former = all.first { $0.name.lowercased() == call.key.lowercased() }
       guard former.map({ !$0.isProgram && $0.name == call.key }) ?? true,
         all.count + StaffChange.waiting(in: home).count < Self.operatorsMax
       else { throw Problem.invalid("key", .text(call.key), remedy: "choose another login") }
       // The page has no word for these, so a change of posts keeps them.
       let kept = (former?.roles ?? []).filter { ["governor", "auditor"].contains($0) }
+      let drawn = resets || former?.hasLeft != false ? StaffChange.Password.draw() : nil
       let change = StaffChange(
         login: call.key, fullName: name, staff: former.map { $0.staff ?? "" } ?? call.key,
         posts: held.isEmpty ? nil : held, roles: Set(roles + kept).sorted(),
-        resetsPassword: resets, by: call.user.numbered.person, timeMs: time)
+        password: drawn?.kept, by: call.user.numbered.person, timeMs: time)
       guard change.needsSecondManager(replacing: former) else {
-        return .some(try change.apply(in: home))
+        try change.apply(in: home)
+        return (false, drawn.map { $0.firstHalf + $0.kept.secondHalf } ?? "")
       }
       try change.wait(in: home)
-      return .none
+      return (true, drawn?.firstHalf ?? "")
     }
-    log(password == nil ? "change of staff proposed" : "staff changed", call)
-    return WebResponse(["waits": .flag(password == nil), "password": .text((password ?? "") ?? "")])
+    log(waits ? "change of staff proposed" : "staff changed", call)
+    return WebResponse(["waits": .flag(waits), "password": .text(password)])
   }
 
   private func confirmAppointment(_ call: Call) async throws -> WebResponse {
@@ -165,7 +169,8 @@ extension Desk {
           "desk.same_manager", status: 409, field: "operator", value: call.user.name,
           remedy: "you proposed this change: another manager must confirm it")
       }
-      return try change.apply(in: home)
+      try change.apply(in: home)
+      return change.password?.secondHalf
     }
     log(drops ? "change of staff dropped" : "staff changed", call)
     return WebResponse(["waits": false, "password": .text(password ?? "")])

@@ -11,12 +11,29 @@ struct StaffChange: Codable, Hashable, Sendable {
     "publisher", "governor", DeskOperator.Role.manager.rawValue,
   ]
 
+  /// Each manager learns one half, so that neither can log in as the person.
+  struct Password: Codable, Hashable, Sendable {
+    let digest: String
+    let secondHalf: String
+
+    static func draw() -> (firstHalf: String, kept: Password) {
+      var user = DeskOperator(staff: "")
+      let whole = user.drawSecret()
+      let first = whole.prefix(whole.count / 2 + 1)
+      return (
+        String(first),
+        Password(digest: user.digest, secondHalf: String(whole.dropFirst(first.count)))
+      )
+    }
+  }
+
   let login: String
   let fullName: String?
   let staff: String
   let posts: [String]?
   let roles: [String]
-  let resetsPassword: Bool
+  /// A new password, unless the person keeps theirs.
+  let password: Password?
   /// The manager who made it, as `DeskOperator.person` of a numbered operator.
   let by: String
   let timeMs: UInt64
@@ -24,7 +41,7 @@ struct StaffChange: Codable, Hashable, Sendable {
   /// Names it in a confirmation, so that no manager confirms a change that replaced the one shown.
   var id: String {
     let parts = [login, fullName ?? "", staff, "\(posts ?? [])", "\(roles)", by, "\(timeMs)"]
-    return String(DeskOperator.digest(of: "\(parts) \(resetsPassword)").prefix(16))
+    return String(DeskOperator.digest(of: "\(parts) \(password?.digest ?? "")").prefix(16))
   }
 
   func needsSecondManager(replacing former: DeskOperator?) -> Bool {
@@ -40,7 +57,9 @@ struct StaffChange: Codable, Hashable, Sendable {
   }
 
   /// Blocks.
-  func wait(in home: URL) throws { try Files.encode(self, to: Self.file(of: login, in: home)) }
+  func wait(in home: URL) throws {
+    try Files.replace(key: Array(JSONEncoder().encode(self)), at: Self.file(of: login, in: home))
+  }
 
   /// Blocks.
   static func drop(of login: String, in home: URL) {
@@ -48,16 +67,13 @@ struct StaffChange: Codable, Hashable, Sendable {
   }
 
   /// Blocks.
-  /// - Returns: The new password, if there is one.
-  func apply(in home: URL) throws -> String? {
+  func apply(in home: URL) throws {
     let former = DeskOperator.all(home: home).first { $0.name == login }
     var user = (former ?? DeskOperator(staff: login)).with(roles: roles)
     user.fullName = fullName
     user.posts = posts
-    let password = resetsPassword || former?.hasLeft != false ? user.drawSecret() : nil
-    try user.write(staff: staff, home: home)
+    try user.with(digest: password?.digest ?? user.digest).write(staff: staff, home: home)
     Self.drop(of: login, in: home)
-    return password
   }
 
   private static func folder(in home: URL) -> URL { home.appending(path: "staff-changes") }

@@ -1,5 +1,6 @@
 // Claims, batches, payments, budgets and statements: their words, and the columns of their lists.
 
+import { desk } from '../api.js';
 import * as batch from '../Money/batch.js';
 import * as claims from '../Money/claim.js';
 import { payablePage } from '../Money/payable.js';
@@ -19,9 +20,9 @@ const waitingFor = (statuses) => () =>
   Object.entries(statuses).flatMap(([role, names]) => (worksAs(role) ? names : []));
 
 function claimTask(record) {
-  const { status, payment, payee, facts } = record.value;
+  const { status, payment, payee, facts, head } = record.value;
   const fen = claims.grantedOf(record) ?? facts.askedFen;
-  if (status === 'APPROVED' && payment && !payee?.late && worksAs('handler')) {
+  if (status === 'APPROVED' && payment && !payee?.late && head.owner === desk.member) {
     return { stage: 'trouble', act: t('核对收款账户', 'Check the payee'), fen };
   }
   const step = claims.dueStep(record);

@@ -14,7 +14,7 @@ import {
 import { read } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { stepButtons, stepDialog, take } from '../steps.js';
-import { timeline } from '../timeline.js';
+import { detailsOf, timeline } from '../timeline.js';
 import { button, heading, us } from '../typed.js';
 import { day, t, word, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
@@ -44,12 +44,14 @@ export function dueStep(record) {
   const { status, head, facts, payee } = record.value;
   if (head.origin) return null;
   const reviews = worksAs('reviewer') && !hasHandled(record);
-  if (['SUBMITTED', 'ACCEPTED'].includes(status) && worksAs('handler')) {
+  // A reviewer's post may have the handler's role too, and is not asked to do its work.
+  const handles = worksAs('handler') && (head.owner === us.member || !worksAs('reviewer'));
+  if (['SUBMITTED', 'ACCEPTED'].includes(status) && handles) {
     return facts.invoices.length > 0 ? 'grant' : (status === 'SUBMITTED' ? 'accept' : 'assess');
   }
   if (status === 'ASSESSED') return reviews ? 'review' : null;
   if (isDecided(record)) {
-    return worksAs('handler') && !us.rules.flows.includes('postings') ? 'post' : null;
+    return handles && !us.rules.flows.includes('postings') ? 'post' : null;
   }
   if (status === 'REVIEWED') return reviews ? (us.rulesVersion > 1 ? 'decide' : 'approve') : null;
   if (status !== 'APPROVED') return null;
@@ -92,6 +94,13 @@ export function verdict(record) {
 }
 
 /** @param {Proven} record */
+function returnNote({ kind, value, events }) {
+  const returned = events.filter(({ operation }) => operation === 'return').pop();
+  return value.status === 'SUBMITTED' && returned
+    && message('wait', t('这一件被退回。', 'It was returned. '), detailsOf(kind, returned));
+}
+
+/** @param {Proven} record */
 function strip(record) {
   const [handler, reviewer] = [word('handler'), word('reviewer')];
   const order = ['ACCEPTED', 'ASSESSED', 'REVIEWED', 'APPROVED'];
@@ -111,6 +120,13 @@ function dueButton(record, papers) {
   const { version } = record.value.head;
   const step = dueStep(record);
   const sum = yuan(grantedOf(record) ?? 0);
+  const named = (/** @type {string | null} */ wanted) =>
+    record.kind.steps.find((/** @type {any} */ one) => one.name === wanted);
+  // No approval takes a claim that leaves an invoice without a fen.
+  const grantsNothing = record.value.facts.invoices.length > 0 && grantedOf(record) === 0;
+  if (grantsNothing && ['review', 'decide', 'approve'].includes(step ?? '')) {
+    return mainButton(word('claim.refuse'), () => stepDialog(record, named('refuse')));
+  }
   if (step === 'review') {
     // The reviewer confirms the payee that the page shows, and no other.
     const shownPayee = lacksSecondPayee(record) && papers.payee
@@ -134,7 +150,7 @@ function dueButton(record, papers) {
   }
   if (step === 'grant' && papers.calculation) return grantButton(record, papers.calculation);
   const name = step === 'grant' ? (record.value.status === 'SUBMITTED' ? 'accept' : 'assess') : step;
-  const plain = record.kind.steps.find((/** @type {any} */ one) => one.name === name);
+  const plain = named(name);
   if (plain) return mainButton(word(`claim.${name}`), () => stepDialog(record, plain));
   return step === 'pay' && h('a.button', { href: '/payable' }, t('去生成批次', 'Make a batch'));
 }
@@ -273,7 +289,7 @@ export async function claimPage(kind, visit) {
     }),
     state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',
       'Accepted and sent for review. The receipt is for the person.')),
-    strip(record),
+    returnNote(record), strip(record),
     h('div.halves.papers', h('div', calculationSection(record, papers), payeeSection(record, papers)),
       h('div', invoices.map((one) => invoiceSection(one, record, state, opens)))),
     columns(timeline(record), [

@@ -23,16 +23,22 @@ const pathOf = (login, action = '') => `/staff/${encodeURIComponent(login)}${act
 const postsOf = ({ posts, manager }) =>
   joined([...posts.map((post) => recorded(titleOfPost(post))), manager && word('manager')], t('、', ', '));
 
-/** @type {(login: string, password: string) => Element} */
-const showPassword = (login, password) => dialog(t('新密码', 'New password'),
+/** @type {(login: string, password: string, title?: string) => Element} */
+const showPassword = (login, password, title = t('新密码', 'New password')) => dialog(title,
   note(t('工号 ', 'Login '), recorded(login)), h('p.password', h('code', password)),
   message('wait', t('只显示这一次。', 'It is shown this once only.')));
 
-/** @type {(login: string, outcome: { waits: boolean, password: string }) => Promise<void>} */
-async function tell(login, { waits, password }) {
+/**
+ * @param {string} login
+ * @param {{ waits: boolean, password: string }} outcome
+ * @param {boolean} [isConfirmation]
+ */
+async function tell(login, { waits, password }, isConfirmation) {
   document.querySelector('dialog')?.close();
   await redraw();
-  if (password) showPassword(login, password);
+  const half = waits ? t('密码的前一半，请交给本人', 'The first half of the password, for the person')
+    : t('密码的后一半，请交给本人', 'The second half of the password, for the person');
+  if (password) showPassword(login, password, waits || isConfirmation ? half : undefined);
   else if (waits) announce(t('等另一位管理员复核后生效。', 'It takes effect once another manager confirms.'));
   else announce(t('已生效。', 'It is in force.'));
 }
@@ -80,7 +86,7 @@ function personDialog(person) {
 function changeRow(change) {
   const { operator, id } = change;
   const decide = (/** @type {boolean} */ drop) => async () =>
-    tell(operator, await call('POST', pathOf(operator, '/confirm'), { id, drop }));
+    tell(operator, await call('POST', pathOf(operator, '/confirm'), { id, drop }), true);
   return [
     [recorded(change.name), h('small', recorded(operator))],
     [postsOf(change), change.newPassword && h('small.wait', t('重置密码', 'New password'))],
