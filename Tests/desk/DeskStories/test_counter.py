@@ -59,13 +59,17 @@ class Counter(unittest.TestCase):
     def test_two_handlers_with_one_invoice_make_one_claim_which_is_paid_to_its_payee(self):
         body, names = self.application(2), ["460000:C2", "460000:C3"]
         with concurrent.futures.ThreadPoolExecutor(2) as pool:
-            made = list(pool.map(lambda one: self.handler.ask(f"/v1/claim/{one}/make", body), names))
+            made = list(
+                pool.map(lambda one: self.handler.ask(f"/v1/claim/{one}/make", body), names)
+            )
         (name,) = [one for one, answer in zip(names, made, strict=True) if answer.status == 200]
         claim, invoice = f"/v1/claim/{name}", body["invoices"][0]
         self.assertEqual(self.handler.done(f"/v1/invoice/{invoice}/claims")["claims"], [name])
         body.pop("grantedFen")
         again = self.handler.done("/v1/claim/460000:C4/calculate", body)
-        self.assertEqual((again["problem"]["code"], again["problem"]["value"]), ("claim.in_claim", name))
+        self.assertEqual(
+            (again["problem"]["code"], again["problem"]["value"]), ("claim.in_claim", name)
+        )
         eventually(lambda: self.handler.done("/v1/reports")["stopped"]["count"] == 1)
 
         first = self.reviewer("review-1")

@@ -13,6 +13,7 @@ HOME = network.FOLDER / "nation"
 BUREAU = HOME / "beijing"
 PATIENT = "460106201101199865"
 INVOICE = "46060125:3361672518"
+ACCOUNT, NEW_ACCOUNT = "6217000010012345678", "6217000010012340001"
 SCAN = "CZ-EI-46,1.0.0,46060125,3361672518,0,20250707,577.80"
 
 
@@ -57,11 +58,6 @@ def start():
         )
 
 
-def answer_to(order, result):
-    head, line = order.read_bytes().decode("gb18030").splitlines()
-    return f"{head}\r\n{line}|{result}\r\n".encode("gb18030")
-
-
 class Bureau(Story):
     @classmethod
     def setUpClass(cls):
@@ -84,11 +80,12 @@ class Bureau(Story):
 
         def is_there():
             clerk.goes_to("待办|To do")
-            clerk.sees("等您处理|Waiting for you")
+            clerk.page.locator("main:not([aria-busy]) h1").wait_for()
             return link.count() > 0
 
         network.eventually(is_there)
-        clerk.inspect("queue")
+        if task in ("初审", "Review"):
+            clerk.inspect("queue")
         link.first.click()
 
     def test_a_scanned_invoice_of_another_province_is_paid(self):
@@ -101,7 +98,11 @@ class Bureau(Story):
         )
         reviewers = [self.post("review-1"), self.post("review-2", language="en", width=PHONE)]
         reviewers.append(self.post("review-3"))
-        self.pay(treasurer, reviewers, bank)
+        self.order(treasurer, reviewers, ACCOUNT)
+        self.fail_and_correct(bank, handler, reviewers[0], claim)
+        self.order(treasurer, reviewers, NEW_ACCOUNT)
+        self.answer(bank, "0000|", "成功 1 · 失败 0")
+        bank.sees("成功 1 笔，46.31 元")
         handler.page.goto(claim)
         handler.sees("46.31 元，银行已支付")
         handler.inspect("claim-paid")
@@ -218,37 +219,60 @@ class Bureau(Story):
         last.sees("46.31 元，等拨付")
         last.page.close()
 
-    def pay(self, treasurer, reviewers, bank):
+    def order(self, treasurer, reviewers, account):
         """Twelve actions make the bank's file, however many claims are ticked."""
+        is_first = account == ACCOUNT
         self.opens(treasurer, "拨付")
-        treasurer.fills(account="9900000000000009")
-        treasurer.inspect("payable")
+        if is_first:
+            treasurer.fills(account="9900000000000009")
+            treasurer.inspect("payable")
         treasurer.presses("生成批次：1 笔，46.31 元")
         treasurer.sees("等初审")
         for reviewer, task in zip(reviewers, ["初审", "Recheck", "复核"], strict=True):
             self.opens(reviewer, task)
-            reviewer.sees("周伟", "尾号 5678|ending in 5678")
-            reviewer.inspect("batch")
+            reviewer.sees("周伟", f"尾号 {account[-4:]}|ending in {account[-4:]}")
+            if is_first:
+                reviewer.inspect("batch")
             reviewer.presses(f"{task}通过|{task}")
             expect(reviewer.page.locator(".yours")).to_have_count(0)
-            reviewer.page.close()
         self.opens(treasurer, "下达")
         treasurer.presses("下达并下载银行文件")
         treasurer.sees("付出 1 笔，46.31 元？", "9900000000000009")
         treasurer.inspect("order")
-        order = treasurer.saves("确认")
-        self.assertIn("6217000010012345678", order.read_bytes().decode("gb18030"))
+        self.file = treasurer.saves("确认").read_bytes().decode("gb18030")
+        self.assertIn(account, self.file)
         treasurer.sees("等银行回盘")
 
+    def answer(self, bank, result, counts):
+        head, line = self.file.splitlines()
+        answer = f"{head}\r\n{line}|{result}\r\n".encode("gb18030")
         self.opens(bank, "回盘")
         bank.sees("把回盘文件拖到这里")
-        bank.drops(re.sub(rb"4631|46\.31", b"99", answer_to(order, "0000|")), onto=".batch")
+        bank.drops(re.sub(rb"4631|46\.31", b"99", answer), onto=".batch")
         expect(bank.front.get_by_role("alert")).to_be_visible()
         bank.was_answered(422)
         bank.closes()
-        bank.drops(answer_to(order, "0000|"), onto=".batch")
-        bank.sees("成功 1 · 失败 0")
+        bank.drops(answer, onto=".batch")
+        bank.sees(counts)
         bank.inspect("answer")
         bank.presses("确认回盘")
-        bank.sees("成功 1 笔，46.31 元")
-        bank.inspect("batch-answered")
+        bank.sees("银行已回盘")
+
+    def fail_and_correct(self, bank, handler, reviewer, claim):
+        self.answer(bank, "E001|账户已销户", "成功 0 · 失败 1")
+        bank.inspect("batch-failed")
+        with handler.page.expect_navigation():
+            handler.page.get_by_label("当前岗位").select_option("insurance")
+        self.opens(handler, "核对收款账户")
+        handler.sees("上次没有付出")
+        self.enters_payee(handler)
+        handler.sees("等确认收款账户")
+        self.opens(reviewer, "收款账户")
+        self.assertEqual(reviewer.page.url, claim)
+        self.enters_payee(reviewer)
+        reviewer.sees("两人已核对")
+
+    def enters_payee(self, clerk):
+        clerk.presses("收款账户")
+        clerk.fills(holder="周伟", account=NEW_ACCOUNT)
+        clerk.presses("收款账户")

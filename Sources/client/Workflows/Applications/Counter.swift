@@ -172,7 +172,12 @@ package struct Counter: Sendable {
       let region = application?.region ?? String(name.prefix(6))
       result = try await papers(claim.facts, in: region, under: use)
     }
-    result.papers.payee = application.map { ($0.payee.name, $0.payee.account) }
+    guard let payee = application?.payee else { return result }
+    // After a correction, the papers have another account than the one that is paid.
+    let entry = try PayeeEntry(claim: name, name: payee.name, account: payee.account)
+    if (try? await session.namePayee(entry, Decision(), replaces: false)) != nil {
+      result.papers.payee = (payee.name, payee.account)
+    }
     return result
   }
 

@@ -41,6 +41,7 @@ export function fourEyes(record) {
   if (!due && !taken.some((event) => stepOf(event)?.needsAnother)) return null;
   return h('ol.eyes', { 'aria-label': t('经手', 'Who handled it') },
     taken.map((event) => cell('', happened(event.operation, kind), member(event.actor),
-      h('small', joined([operatorOf(kind, event), time(event.timeMs)])), badge('proven'))),
+      h('small', joined([operatorOf(kind, event), time(event.timeMs)])),
+      badge(record.isReported ? 'reported' : 'proven'))),
     due && turn(due, record));
 }

@@ -57,7 +57,7 @@ export const claim = {
   })[step],
   proposes: (step, record) => {
     // A reviewer who confirms a payee must not replace it by a slip of the hand.
-    const corrects = record.value.payee && claims.dueStep(record) !== 'namePayee';
+    const corrects = record.value.payee && !claims.dueStep(record);
     return step === 'namePayee' ? { replace: corrects ? true : null } : {};
   },
   listActions: () => worksAs('handler')

@@ -211,6 +211,8 @@ function paymentSection(payments, opened) {
           listed(payee.marks.map((/** @type {string} */ mark) => t(...MARKS[mark]))))]] : [],
       resultOf(payment), amount(payment.value.facts.amountFen),
     ])),
+    payees.size > 0 && note(t('金额已证明；户名和账号由工作台解密，并与报销单核对。',
+      'Amounts are proven. The desk opened names and accounts, and compared them with the claims.')),
     shown.length < rows.length && note(t(`另有 ${rows.length - shown.length} 笔没有提示。`,
       `${rows.length - shown.length} more have no warning.`)));
 }

@@ -131,6 +131,9 @@ function dueButton(record, papers) {
     // The reviewer confirms the payee that the page shows, and no other.
     const shownPayee = lacksSecondPayee(record) && papers.payee
       && { holder: papers.payee.name, account: papers.payee.account };
+    if (lacksSecondPayee(record) && !shownPayee && papers.payers) {
+      return mainButton(word('claim.namePayee'), () => stepDialog(record, named('namePayee')));
+    }
     return mainButton(t('初审通过', 'Pass the first review'), async (say) => {
       await run(record, 'pass', { version, ...shownPayee }, 'review', say);
       await goOn(record);
@@ -192,9 +195,7 @@ function calculationSection(record, { calculation, problem }) {
 function payeeSection(record, { payee, payers = [] }) {
   const known = record.value.payee;
   if (!known?.enteredBy) return null;
-  // After a correction, the papers no longer have the account that is paid.
-  const isCurrent = payee && !known.late;
-  const isOthers = isCurrent && payers.some((/** @type {string} */ name) => name !== payee.name);
+  const isOthers = payee && payers.some((/** @type {string} */ name) => name !== payee.name);
   return section(t('付给谁', 'Who is paid'),
     known.confirmedBy ? badge('proven', t('两人已核对', 'Two have checked it'))
       : h('small.wait', t('等第二人核对', 'A second person must check it')),
@@ -203,11 +204,12 @@ function payeeSection(record, { payee, payers = [] }) {
     pairs([
       [t('票据上的交款人', 'Payer on the invoice'),
         payers.length > 0 && joined([...new Set(payers)].map(recorded))],
-      isCurrent && [t('户名', 'Holder'), recorded(payee.name)],
-      isCurrent && [t('收款账号', 'Account'), payee.account.replace(/\d{4}(?=\d)/g, '$& ')],
+      payee && [t('户名', 'Holder'), recorded(payee.name)],
+      payee && [t('收款账号', 'Account'), payee.account.replace(/\d{4}(?=\d)/g, '$& ')],
     ]),
-    !isCurrent && note(known.late
-      ? t('收款账户在初审后改过。请按本人的新材料核对。', 'It was changed after the first review.')
+    !payee && note(known.late || payers.length > 0
+      ? t('收款账户不是申请材料里的那一个。请按本人的新材料核对。',
+        "It is not the application's account. Check it against the person's new papers.")
       : t('户名和账号在密封的材料里。', 'Holder and account are in the sealed papers.')));
 }
 

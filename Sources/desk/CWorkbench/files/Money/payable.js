@@ -2,7 +2,7 @@
 
 import { fill, h } from '../dom.js';
 import { control, form, valuesOf } from '../forms.js';
-import { addressOf, insuranceOf, kindNamed, linkTo } from '../kinds.js';
+import { addressOf, insuranceOf, kindNamed, linkTo, statusOf } from '../kinds.js';
 import { eachProven } from '../Pages/list.js';
 import { ageWarning, chooseFiles, link, note, recorded, section, table } from '../parts.js';
 import { go } from '../router.js';
@@ -48,8 +48,10 @@ export async function payablePage(kind, { query, state }) {
   const insurance = insurances.includes(query.insurance) ? query.insurance : insurances[0];
   const claims = all.filter(({ value }) => value.facts.insurance === insurance);
   const batch = { kind, key: state.key ??= newName('PF') };
+  // The same account would fail again, so such a claim is paid only on purpose.
+  const failed = all.filter(({ value }) => value.payment && !value.payee?.late);
   /** @type {Set<string>} */
-  const unticked = state.unticked ??= new Set();
+  const unticked = state.unticked ??= new Set(failed.map(({ key }) => key));
   const ticked = () => claims.filter(({ key }) => !unticked.has(key));
   const sum = (/** @type {Proven[]} */ some) =>
     some.reduce((fen, one) => fen + grantedOf(one), 0);
@@ -107,7 +109,8 @@ export async function payablePage(kind, { query, state }) {
     table([t('选择', 'Pick'), word('claim'), t('申请日期', 'Day'), word('status'),
       { right: t('核定支付（元）', 'Granted (¥)') }],
     claims.map((one, index) => [h('label.tick', boxes[index]), linkTo(one), day(one.value.facts.date),
-      one.value.payment && h('span.wait', t('上次没有付出', 'The last payment had no effect')),
+      one.value.payment ? h('span.wait', t('上次没有付出', 'The last payment had no effect'))
+        : statusOf(one),
       amount(grantedOf(one))])),
     h('div.foot', eachProven(), link('/fund', t('全部批次', 'All batches'))),
     found.cursor && note(t('还有更多，生成这一批后会列出。', 'More appear after this batch.'))),

@@ -1,6 +1,6 @@
 // The strip of the paper form for a claim or a batch: every stage, done or still to come.
 
-import { h, joined } from '../dom.js';
+import { h } from '../dom.js';
 import { member } from '../kinds.js';
 import { badge } from '../parts.js';
 import { operatorOf } from '../timeline.js';
@@ -43,8 +43,8 @@ export function stageStrip(record, stages, current, isMine) {
     }
     if (!event || (current >= 0 && index > current)) return cell('later', post);
     const name = us.titles[event.actor] ? h('bdi', us.titles[event.actor]) : member(event.actor);
-    return cell('', name, h('small', joined([operatorOf(kind, event), time(event.timeMs)])),
-      badge('proven'));
+    return cell('', name, h('small', operatorOf(kind, event)), h('small', time(event.timeMs)),
+      badge(record.isReported ? 'reported' : 'proven'));
   });
   return h('ol.eyes.stages', { 'aria-label': t('经手', 'Who handled it') }, cells);
 }

@@ -13,7 +13,7 @@ import { dayAt, happened, t } from '../words.js';
 
 /**
  * @typedef {{ kind: any, key: string }} Named
- * @typedef {Named & { value: any, events: any[], proof: any }} Proven
+ * @typedef {Named & { value: any, events: any[], proof: any, isReported?: boolean }} Proven
  * @typedef {(...content: unknown[]) => void} Say
  * @typedef {{ key: string, query: Record<string, string>, state: any,
  *   every: (ms: number, look: () => Promise<void>) => void }} Visit
