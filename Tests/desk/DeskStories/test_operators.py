@@ -38,7 +38,8 @@ class Operators(unittest.TestCase):
         self.assertEqual(window.refusal("/v1/staff", change), (403, "desk.not_permitted"))
         manager = self.desk.admin()
         manager.done("/v1/staff", change)
-        self.assertIn(change, manager.done("/v1/staff")["operators"])
+        listed = manager.done("/v1/staff")["operators"]
+        self.assertIn(change, [{name: one[name] for name in change} for one in listed])
         for wrong in ({"staff": "B 8"}, {"staff": None}, {"operator": "../desk"}):
             self.assertEqual(manager.ask("/v1/staff", change | wrong).status, 400)
         window.done("/v1/claim/460000:C1/accept", {})

@@ -1541,7 +1541,8 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/staff/{key}/confirm. Confirms another manager's change, or drops it.
+   * POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
+   * second half, or drops it.
    */
   public JsonObject confirmAppointment(String key, Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {

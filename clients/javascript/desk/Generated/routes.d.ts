@@ -495,7 +495,8 @@ export class Routes {
    */
   claimWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
-   * POST /v1/staff/{key}/confirm. Confirms another manager's change, or drops it.
+   * POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
+   * second half, or drops it.
    */
   confirmAppointment(key: string, fields: { 'drop'?: boolean; 'id'?: string }): Promise<{ 'password'?: string; 'waits'?: boolean }>;
   /**

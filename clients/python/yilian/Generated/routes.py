@@ -512,7 +512,8 @@ class Routes:
         return self._caller.json("POST", "claim/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
     def confirm_appointment(self, key: str, fields: dict) -> dict:
-        """POST /v1/staff/{key}/confirm. Confirms another manager's change, or drops it."""
+        """POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
+        second half, or drops it."""
         return self._caller.json("POST", "staff/{key}/confirm", key=key, fields=fields)
 
     def decisions(self) -> dict:
