@@ -175,6 +175,8 @@ class Bureau(Story):
         rival.sees("不能重复报销")
         rival.was_answered(409)
         rival.closes()
+        rival.goes_to("待办")  # A new claim takes scans for itself.
+        rival.sees("等您处理")
         rival.finds(INVOICE)
         rival.sees("入账随其终审办理")
         expect(rival.front.get_by_role("button", name="入账", exact=True)).to_have_count(0)
