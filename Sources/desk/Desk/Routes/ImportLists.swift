@@ -39,12 +39,16 @@ struct ImportLists: Sendable {
     Route(
       method: "POST", path: "/v1/imports/{key}", name: "keepImportList",
       summary: "Keeps or replaces the list of an import. Its key is 32 hexadecimal digits.",
-      body: .fields(["summary": .shape([:]), "rows": .array(.shape([:]))]),
+      roles: [importing], body: .fields(["summary": .shape([:]), "rows": .array(.shape([:]))]),
       answer: .shape(headFields), bodyBytes: bytes.rows
     ) { desk, call in
       WebResponse(try await blocking { try desk.importLists.keep(call) })
     },
   ].map(\.ofBureau)
+
+  /// The roles with which an operator can import anything.
+  private static let importing: [String] = Set(Kind.all.flatMap { $0.importer?.roles ?? [] })
+    .sorted()
 
   private static let headFields: JSON = ["key": .string, "timeMs": .whole, "summary": .shape([:])]
 
