@@ -210,10 +210,16 @@ let client = area(
   "Sources/client",
   [
     .target(
+      name: "ForeignChains",
+      dependencies: [
+        "Documents", "LedgerModel", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ], exclude: ["evidence.proto", "fabric.proto"]),
+    .target(
       name: "LedgerClient",
       dependencies: [
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "Wire", "Cryptography",
-        "Telemetry", "OutboundHTTP",
+        "Telemetry", "OutboundHTTP", "ForeignChains",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -231,7 +237,7 @@ let client = area(
       name: "Workflows",
       dependencies: [
         "Clocks", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents",
-        "NetworkLayout", "Wording", "OutboundHTTP", "Wire", "Cryptography",
+        "NetworkLayout", "Wording", "OutboundHTTP", "ForeignChains", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -252,7 +258,7 @@ let desk = area(
       dependencies: [
         "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
-        "OutboundHTTP", "Wire", "Cryptography", "Telemetry",
+        "OutboundHTTP", "ForeignChains", "Wire", "Cryptography", "Telemetry",
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -297,10 +303,48 @@ let relay = area(
         .product(name: "NIOHTTP1", package: "swift-nio"),
       ]),
     .target(
+      name: "ForeignGateway",
+      dependencies: [
+        "GatewayKit", "ForeignChains", "LedgerClient", "BuiltinContracts", "LedgerModel", "Storage",
+        "Clocks", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "NIOPosix", package: "swift-nio"),
+      ]),
+    .target(
+      name: "FabricGateway",
+      dependencies: [
+        "ForeignGateway", "GatewayKit", "ForeignChains", "LedgerModel", "Clocks", "Wire",
+        "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "GRPCCore", package: "grpc-swift-2"),
+        .product(name: "GRPCNIOTransportHTTP2Posix", package: "grpc-swift-nio-transport"),
+      ]),
+    .target(
+      name: "FISCOGateway",
+      dependencies: [
+        "ForeignGateway", "GatewayKit", "ForeignChains", "OutboundHTTP", "LedgerModel", "Wire",
+        "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "AsyncHTTPClient", package: "async-http-client"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+      ]),
+    .target(
+      name: "Connector",
+      dependencies: [
+        "RESTGateway", "GatewayKit", "ForeignChains", "LedgerClient", "BuiltinContracts",
+        "HTTPServer", "NetworkLayout", "Clocks", "RocksStorage", "Storage", "LedgerModel", "Wire",
+        "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "NIOPosix", package: "swift-nio"),
+        .product(name: "Logging", package: "swift-log"),
+        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+      ]),
+    .target(
       name: "YilianGateway",
       dependencies: [
         "GatewayKit", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts", "Wire",
-        "Cryptography",
+        "Cryptography", "ForeignChains",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ]),
@@ -311,7 +355,8 @@ let relay = area(
         "NetworkLayout",
         "LightVerifier",
         "LedgerModel", "BuiltinContracts", "Wire", "Cryptography", "GatewayKit", "RESTGateway",
-        "YilianGateway", "RocksStorage", "Storage", "Telemetry",
+        "YilianGateway", "RocksStorage", "Storage", "Telemetry", "ForeignGateway", "FabricGateway",
+        "FISCOGateway", "OutboundHTTP",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
@@ -321,7 +366,8 @@ let relay = area(
     .executableTarget(
       name: "yilian-router",
       dependencies: [
-        "RouterAssembly", "Console",
+        "RouterAssembly", "Connector", "RESTGateway", "GatewayKit", "NetworkLayout", "Clocks",
+        "Cryptography", "Console",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -338,7 +384,7 @@ let yilian = area(
       dependencies: [
         "Clocks", "Console", "Workflows", "LedgerClient", "RouterCore", "LightVerifier",
         "LedgerModel",
-        "Documents", "Backup", "Audit", "Layout",
+        "Documents", "Backup", "Audit", "Layout", "ForeignChains",
         "BuiltinContracts", "NetworkLayout", "Wording", "Wire", "Cryptography",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
@@ -378,6 +424,16 @@ let testSupport = area(
       ]),
     .target(
       name: "GatewayConformance", dependencies: ["GatewayKit"], path: "Tests/GatewayConformance"),
+    .target(
+      name: "ForeignNodes",
+      dependencies: [
+        "FabricGateway", "FISCOGateway", "ForeignChains", "GatewayConformance", "GatewayKit",
+        "HTTPServer", "TestSupport", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "GRPCCore", package: "grpc-swift-2"),
+        .product(name: "GRPCNIOTransportHTTP2Posix", package: "grpc-swift-nio-transport"),
+        .product(name: "Logging", package: "swift-log"),
+      ]),
     .target(
       name: "BureauServer",
       dependencies: [
@@ -570,6 +626,14 @@ let relayTests = area(
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(
+      name: "ForeignTests",
+      dependencies: [
+        "ForeignNodes", "ForeignGateway", "FabricGateway", "FISCOGateway", "ForeignChains",
+        "Connector", "RESTGateway", "GatewayConformance", "GatewayKit", "LedgerClient", "Workflows",
+        "BuiltinContracts", "LedgerModel", "Storage", "Clocks", "TestSupport", "Wire",
+        "Cryptography", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .testTarget(
       name: "GatewayTests",
       dependencies: [
         "TestSupport",
@@ -597,7 +661,8 @@ let systemTests = area(
         "NetworkLayout", "NodeAPI", "NodeCore", "Transport", "BuiltinContracts", "Documents",
         "Wire",
         "Cryptography", "YilianGateway", "GatewayKit", "GatewayConformance", "BureauServer",
-        "RESTGateway", "TestLedger",
+        "RESTGateway", "TestLedger", "ForeignNodes", "ForeignChains", "FabricGateway",
+        "FISCOGateway",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
@@ -636,6 +701,8 @@ let package = Package(
     .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1"),
     .package(url: "https://github.com/swift-server/async-http-client", from: "1.37.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
+    .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
+    .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
   ],
   targets: Array(
     [
@@ -651,7 +718,7 @@ func area(_ folder: String, _ targets: [Target]) -> [Target] {
   // Pointers are allowed only in the owner of a C library, and in code that protobuf generates.
   let unsafeAllowed: Set<String> = [
     "Cryptography", "RocksStorage", "Documents", "Wire", "BuiltinContracts", "GatewayKit",
-    "SM2Oracle", "Projection", "Layout", "Audit",
+    "SM2Oracle", "ForeignNodes", "Projection", "Layout", "Audit", "ForeignChains", "FabricGateway",
   ]
   for target in targets {
     target.path = target.path ?? "\(folder)/\(target.name)"

@@ -183,6 +183,9 @@ components:
         told:
           $ref: "#/components/schemas/Bytes"
           description: "what a chain's contract adds, at most 32768 bytes; chains ignore a system's"
+        evidence:
+          $ref: "#/components/schemas/Bytes"
+          description: "what proves a foreign chain's document; a system without a chain omits it"
     Outcome:
       description: What became of a document where it went.
       type: object

@@ -49,6 +49,13 @@ package struct Wanted: Hashable, Sendable {
   package var isPending = false
 }
 
+extension Wanted {
+  /// A document for the place.
+  package static func numbered(_ number: Int, timeoutMs: UInt64) -> Wanted {
+    Wanted(number: number, timeoutMs: timeoutMs)
+  }
+}
+
 /// What the place was told of a document that came from it.
 package struct Told: Hashable, Sendable {
   package let id: DocumentID

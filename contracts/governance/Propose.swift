@@ -37,7 +37,9 @@ extension GovernanceContract {
       try scope.open(call.proposal, proposal)
     }
   ).widened(in: 2) { (call: WirePropose) in
-    call.changes.contains { $0.setSettings.namesSafeguards || $0.setRegister.namesHub }
+    call.changes.contains {
+      $0.setSettings.namesSafeguards || $0.setRegister.namesHub || !$0.setChannel.trustRoot.isEmpty
+    }
   }
 
   /// V6. The proposing organisation takes back a proposal that is not decided.

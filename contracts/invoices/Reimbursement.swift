@@ -125,6 +125,9 @@ extension CallScope {
     try invoice.checkUsable()
     try checkKeptHere(invoice)
     try checkSubject(invoice)
+    if unit.chain.isEmpty, invoice.needsVerifying(by: unit.id) {
+      throw Refusal(InvoiceContract.notVerified, field: "organisation", value: unit.id)
+    }
     try checkNotHeld(invoice, except: unit)
     // I11. Claims of two chains are two reimbursements, also if both fit into the amount.
     if rules > 1, id.namesClaim,

@@ -36,7 +36,7 @@ extension RelayContract {
       guard packet.sentMs == 0 else {
         throw Refusal(malformed, field: "packet.sent_ms", value: "\(packet.sentMs)")
       }
-      guard packet.organisation.isEmpty, packet.told.isEmpty else {
+      guard packet.organisation.isEmpty, packet.told.isEmpty || terms.vouches(for: packet) else {
         throw Refusal(malformed, field: "packet.organisation", value: packet.organisation)
       }
       var document = try call.checkedDocument(scope.suite)
@@ -55,7 +55,9 @@ extension RelayContract {
       record.outcome.height = scope.height
       // A timeout beyond the terms would keep an open packet undecided for as long (R6).
       let isInTerms = packet.timeoutMs - scope.timeMs <= terms.maxTimeoutMs
-      let (failure, result) = try scope.deliver(packet, call.sealed, terms, isWhole: isInTerms)
+      let isWhole = isInTerms && (terms.trustRoot.isEmpty || packet.hasContent)
+      if !terms.trustRoot.isEmpty { record.depositor = terms.depositor(scope.suite) }
+      let (failure, result) = try scope.deliver(packet, call.sealed, terms, isWhole: isWhole)
       record.outcome.failure = failure
       record.outcome.result = result.data
       if failure == .none {
@@ -214,7 +216,7 @@ extension RelaySettle {
 
 extension [UInt8] {
   /// R43. 1 to 64 of `a-z`, `0-9`, `.`, `_`, `-`.
-  fileprivate var isCode: Bool {
+  var isCode: Bool {
     1...RelayContract.Limit.resultBytes ~= count
       && allSatisfy { byte in
         UInt8(ascii: "a")...UInt8(ascii: "z") ~= byte

@@ -20,6 +20,8 @@ protocol MessageType: Sendable {
 
   /// What packets and channels call it; at most `RelayContract.Limit.messageTypeBytes` bytes.
   static var name: String { get }
+  /// Whether a packet's content becomes that of the record that it is about, if it is about one.
+  static var bringsRecordContent: Bool { get }
   /// R13. The key that a packet with this public part has.
   static func businessKey(_ packet: RelayPacket, _ body: Body) -> String
   /// The source's asset.
@@ -63,6 +65,8 @@ protocol MessageType: Sendable {
 }
 
 extension MessageType {
+  static var bringsRecordContent: Bool { true }
+
   /// What the source says of the matter beside the public part, as its state is at this moment.
   /// The sender could not know it for sure.
   static func told(_ packet: RelayPacket, _ scope: CallScope) -> [UInt8] { [] }

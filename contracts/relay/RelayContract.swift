@@ -63,7 +63,8 @@ public enum RelayContract {
       update, send.withGrounds.askingDeciders.passingDocuments.uploadingShares,
       receive.reservingArrivals.passingOn, skip,
       acknowledge.holdingRefusedShares.answeringHeld,
-      timeOut.failingHeld, decide, lapse, blame, recognise, revoke, deposit, settle, giveUp, open,
+      timeOut.failingHeld, decide, lapse, blame, recognise, revoke, deposit.reservingDeposits, settle,
+      giveUp, open, dispute,
     ], codes: codes + messageCodes,
     assets: assets,
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)
@@ -90,7 +91,9 @@ public enum RelayContract {
 
   /// Whether the content of a packet belongs to a record of its destination.
   public static func isOfRecord(_ packet: RelayPacket) -> Bool {
-    let asset = messageType(packet.messageType).map { $0.delivery(packet) }
+    let asset = messageType(packet.messageType).flatMap {
+      $0.bringsRecordContent ? $0.delivery(packet) : nil
+    }
     return asset.flatMap { BuiltinContracts.assets(in: $0.namespace) }?.hasContents ?? false
   }
 

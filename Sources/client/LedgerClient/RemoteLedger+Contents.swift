@@ -17,6 +17,8 @@ public struct OpenedRecord: Sendable {
   public let bundle: WireProofBundle
   /// The main one first.
   public let files: [File]
+  /// Of a foreign chain's record: the evidence from which its file was taken.
+  public var foreign: ForeignProof?
 }
 
 extension RemoteLedger {
@@ -29,18 +31,23 @@ extension RemoteLedger {
     timeMs: UInt64
   ) async throws(LedgerClientFault) -> (value: ProvenValue, content: [UInt8]) {
     let opened = try await open(attachment, of: record, under: use, by: identity, timeMs: timeMs)
+    await confirm(opened, by: identity)
     return (opened.value, mainFile(in: opened, for: identity).original)
   }
 
   /// The same for the main content, with its standard form if the member can open one.
-  /// - Parameter suites: Of other chains as far as they are known, by `suiteKey`.
+  /// - Parameters:
+  ///   - suites: Of other chains as far as they are known, by `suiteKey`.
+  ///   - confirms: `false` if the caller confirms the evidence of many records together.
   package func mainFile(
     of record: AssetID, under use: AssetID, by identity: Identity, timeMs: UInt64,
-    suites: [[UInt8]: any CryptoSuite] = [:]
+    suites: [[UInt8]: any CryptoSuite] = [:], confirms: Bool = true
   ) async throws(LedgerClientFault) -> MainFile {
     let opened = try await open(
       nil, of: record, under: use, by: identity, timeMs: timeMs, suites: suites)
+    if confirms { await confirm(opened, by: identity) }
     var file = mainFile(in: opened, for: identity)
+    file.foreign = opened.foreign
     let further = try recordHead(opened.value).contents(readableBy: identity.member).dropFirst()
     if let form = further.last(where: { $0.content.schema == SealedContent.standardForm }) {
       file.standard = try await content(
@@ -48,6 +55,11 @@ extension RemoteLedger {
       ).content
     }
     return file
+  }
+
+  private func confirm(_ opened: OpenedRecord, by identity: Identity) async {
+    guard let checked = CheckedEvidence(opened.value, opened.foreign) else { return }
+    await confirm([checked], by: identity)
   }
 
   private func mainFile(in opened: OpenedRecord, for identity: Identity) -> MainFile {
@@ -78,10 +90,15 @@ extension RemoteLedger {
       throw .sealing(error)
     }
     if readable.packet != nil {
-      let content = try await packetContent(
+      let (received, content) = try await packetContent(
         ciphertext, readable, in: packet, from: head.origin, suites[head.origin.suiteKey],
         key: key, by: identity)
-      return OpenedRecord(value: value, bundle: response.bundle, files: [(content, nil)])
+      let foreign =
+        received.hasDepositor
+        ? try await proof(of: received, content, bundle: response.bundle, by: identity) : nil
+      return OpenedRecord(
+        value: value, bundle: response.bundle, files: [(foreign?.file ?? content.plaintext, nil)],
+        foreign: foreign)
     }
     do {
       let (content, blinding) = try SealedContent.open(
@@ -106,6 +123,7 @@ extension RemoteLedger {
   ) async throws(LedgerClientFault) -> OpenedRecord {
     // A grantee gets the record's value only with a content.
     let main = try await open(nil, of: record, under: use, by: identity, timeMs: timeMs)
+    await confirm(main, by: identity)
     let head = try recordHead(main.value)
     let own = head.contents(readableBy: identity.member)
     var files: [OpenedRecord.File] = []
@@ -120,7 +138,7 @@ extension RemoteLedger {
       let parts = PlainContent(schema: one.content.schema, file.bytes).unpacked.flatMap(\.unpacked)
       files += one.content.schema == Records.parcelSchema ? parts.map { ($0.bytes, nil) } : [file]
     }
-    return OpenedRecord(value: main.value, bundle: main.bundle, files: files)
+    return OpenedRecord(value: main.value, bundle: main.bundle, files: files, foreign: main.foreign)
   }
 
   /// The contents with the keys that their owner released for a use.
@@ -171,8 +189,8 @@ extension RemoteLedger {
   private func packetContent(
     _ ciphertext: [UInt8], _ readable: ReadableContent, in packet: ProvenValue?,
     from origin: RecordOrigin, _ known: (any CryptoSuite)?, key: SecretBytes, by identity: Identity
-  ) async throws(LedgerClientFault) -> [UInt8] {
-    guard let (channel, sequence) = readable.packet else { return [] }
+  ) async throws(LedgerClientFault) -> (RelayReceivedPacket, PacketContent) {
+    let (channel, sequence) = readable.packet ?? ("", 0)
     let asset = RelayContract.received(channel, sequence)
     guard let packet, packet.asset == asset,
       let received = try? RelayReceivedPacket(strict: packet.value, limit: Limits.valueBytes)
@@ -194,6 +212,6 @@ extension RemoteLedger {
     guard content.isContent(of: received.packet, suite: source) else {
       throw .sealing(.otherCommitment)
     }
-    return content.plaintext
+    return (received, content)
   }
 }

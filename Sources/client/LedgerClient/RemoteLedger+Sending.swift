@@ -118,10 +118,18 @@ extension RemoteLedger {
     ofPacket sequence: UInt64, received channel: String, source: any CryptoSuite,
     by identity: Identity, timeMs: UInt64
   ) async throws(LedgerClientFault) -> [UInt8]? {
+    try await open(packet: sequence, received: channel, source: source, by: identity, timeMs: timeMs)?
+      .file
+  }
+
+  /// The same with the evidence, if the packet is a foreign chain's.
+  package func open(
+    packet sequence: UInt64, received channel: String, source: any CryptoSuite,
+    by identity: Identity, timeMs: UInt64
+  ) async throws(LedgerClientFault) -> (file: [UInt8], foreign: ForeignProof?)? {
     let asset = RelayContract.received(channel, sequence)
-    guard let received = try await message(RelayReceivedPacket.self, of: asset).message else {
-      return nil
-    }
+    let (message, answer) = try await message(RelayReceivedPacket.self, of: asset)
+    guard let received = message else { return nil }
     guard let wrapped = received.sealed.keys.first(where: { $0.recipient == identity.member })
     else { return nil }
     let contents = try await packetContents(
@@ -145,6 +153,10 @@ extension RemoteLedger {
     guard content.isContent(of: received.packet, suite: source) else {
       throw .sealing(.otherCommitment)
     }
-    return try received.packet.file(of: content.plaintext, suite: source)
+    guard received.hasDepositor else {
+      return (try received.packet.file(of: content.plaintext, suite: source), nil)
+    }
+    let foreign = try await proof(of: received, content, bundle: answer.bundle, by: identity)
+    return (foreign.file, foreign)
   }
 }

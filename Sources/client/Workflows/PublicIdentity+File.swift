@@ -16,7 +16,7 @@ extension PublicIdentity {
   package init(file: URL) throws {
     let bytes = try Files.read(file)
     guard bytes.first == UInt8(ascii: "{") else {
-      self = try KeyFile.readPublic(String(decoding: bytes, as: UTF8.self))
+      try self.init(text: String(decoding: bytes, as: UTF8.self))
       return
     }
     let shown = try Files.decode(Shown.self, from: file)

@@ -12,6 +12,10 @@ final class EllipticCurve: @unchecked Sendable {
   static let p256 = EllipticCurve(
     identifier: NID_X9_62_prime256v1, keyType: copenssl_type_ec, groupName: "P-256",
     digestName: "SHA256", signerIdentity: [], excludedSecrets: 1)
+  /// SEC 2, for the accounts and sealers of FISCO BCOS. No suite uses it.
+  static let secp256k1 = EllipticCurve(
+    identifier: NID_secp256k1, keyType: copenssl_type_ec, groupName: "secp256k1",
+    digestName: "SHA256", signerIdentity: [], excludedSecrets: 1)
 
   /// Bytes of a coordinate or a scalar.
   static let coordinateByteCount = 32
@@ -26,7 +30,7 @@ final class EllipticCurve: @unchecked Sendable {
   let digestName: String
   /// What SM2 hashes before a message to bind the signer; empty for ECDSA.
   let signerIdentity: [UInt8]
-  private let group: OpaquePointer
+  let group: OpaquePointer
   private let excludedSecrets: UInt
 
   private init(
@@ -101,7 +105,7 @@ final class EllipticCurve: @unchecked Sendable {
   }
 
   /// Reads a secret scalar d, which must satisfy 0 < d ≤ n - `excludedSecrets`.
-  private func scalar(_ secret: SecretBytes) throws(CryptographyFault) -> BigNumber {
+  func scalar(_ secret: SecretBytes) throws(CryptographyFault) -> BigNumber {
     guard secret.count == Self.coordinateByteCount else { throw .malformedPrivateKey }
     let scalar = try BigNumber.reading(secret)
     let greatest = try BigNumber()
@@ -114,7 +118,7 @@ final class EllipticCurve: @unchecked Sendable {
     return scalar
   }
 
-  private func publicPoint(of scalar: borrowing BigNumber) throws(CryptographyFault) -> [UInt8] {
+  func publicPoint(of scalar: borrowing BigNumber) throws(CryptographyFault) -> [UInt8] {
     let point = try CurvePoint(group: group)
     var encoded = [UInt8](repeating: 0, count: Self.pointByteCount)
     guard EC_POINT_mul(group, point.pointer, scalar.pointer, nil, nil, nil) == 1,

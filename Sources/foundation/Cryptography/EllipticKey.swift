@@ -6,7 +6,7 @@ internal import Synchronization
 // OpenSSL lets threads use one key with a context each.
 final class EllipticKey: @unchecked Sendable {
   private let curve: EllipticCurve
-  private let pointer: OpaquePointer
+  let pointer: OpaquePointer
   private let keptSigner = Mutex<SM2Signer?>(nil)
 
   /// Makes a public key.

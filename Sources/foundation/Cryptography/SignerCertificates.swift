@@ -76,7 +76,7 @@ public struct SignerCertificates: Sendable {
 }
 
 /// Owns one parsed certificate.
-private final class Certificate {
+final class Certificate {
   /// The id under which Chinese authorities sign with SM2.
   private static let signerIdentity = Array("1234567812345678".utf8)
 
@@ -162,7 +162,7 @@ private final class Certificate {
 }
 
 /// Owns one store of OpenSSL's with trusted certificates.
-private struct CertificateStore: ~Copyable {
+struct CertificateStore: ~Copyable {
   private let pointer: OpaquePointer
 
   init?(_ anchors: [Certificate], time: Int) {

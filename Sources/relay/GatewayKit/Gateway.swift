@@ -17,6 +17,10 @@ public protocol Gateway: Sendable {
   /// - Throws: `GatewayFault` if there is no answer; the document may have been taken all the same.
   func deliver(_ document: GatewayDocument) async throws(GatewayFault) -> GatewayOutcome
 
+  /// Hands documents to the place in their order, each as `deliver` does.
+  /// - Returns: The outcomes of the first so many, and at least of one.
+  func deliver(all documents: [GatewayDocument]) async throws(GatewayFault) -> [GatewayOutcome]
+
   /// What became of a document that was delivered here; `nil` if there is no such document.
   func outcome(of id: DocumentID) async throws(GatewayFault) -> GatewayOutcome?
 
@@ -35,6 +39,16 @@ public protocol Gateway: Sendable {
   /// - Throws: `GatewayFault.refused` for a document that did not come from here, or that was
   ///   settled otherwise.
   func settle(_ id: DocumentID, as outcome: GatewayOutcome) async throws(GatewayFault)
+}
+
+extension Gateway {
+  /// Delivers only the first.
+  public func deliver(
+    all documents: [GatewayDocument]
+  ) async throws(GatewayFault) -> [GatewayOutcome] {
+    guard let first = documents.first else { return [] }
+    return [try await deliver(first)]
+  }
 }
 
 /// What became of a document where it went.

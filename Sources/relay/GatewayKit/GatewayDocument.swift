@@ -71,6 +71,9 @@ public struct GatewayDocument: Hashable, Sendable {
   /// What a chain's contract says of the matter, beside the sender; empty if nothing.
   public let told: [UInt8]
   public let content: Content?
+  /// What proves a foreign chain's document; empty for all others. It is no part of the document:
+  /// the same one may be proven anew.
+  public private(set) var evidence: [UInt8] = []
 
   /// - Throws: `ModelFault.invalid` that names the field, its value and the remedy.
   public init(
@@ -89,6 +92,29 @@ public struct GatewayDocument: Hashable, Sendable {
     self.told = told
     self.content = content
   }
+
+  /// The same document with its evidence.
+  /// - Throws: `ModelFault.invalid` if the evidence is larger than a content may be.
+  public func proven(by evidence: [UInt8]) throws(ModelFault) -> GatewayDocument {
+    guard evidence.count <= GatewayLimits.contentBytes else {
+      throw .invalid(
+        field: "evidence", value: "\(evidence.count) bytes",
+        remedy: "use at most \(GatewayLimits.contentBytes) bytes")
+    }
+    var document = self
+    document.evidence = evidence
+    return document
+  }
+
+  public static func == (left: GatewayDocument, right: GatewayDocument) -> Bool {
+    left.id == right.id && left.heading == right.heading && left.body == right.body
+      && left.told == right.told && left.content == right.content
+  }
+
+  public func hash(into hasher: inout Hasher) { hasher.combine(id) }
+
+  /// The bytes of its content and its evidence.
+  package var weight: Int { (content?.bytes.count ?? 0) + evidence.count }
 }
 
 extension GatewayDocument.Heading {

@@ -34,6 +34,7 @@ extension WireGatewayDocument {
     businessKey = document.heading.businessKey
     body = document.body.data
     told = document.told.data
+    evidence = document.evidence.data
     guard let content = document.content else { return }
     schema = content.schema
     schemaVersion = content.schemaVersion
@@ -66,6 +67,7 @@ extension GatewayDocument {
         policy: message.policy, purpose: message.purpose, timeoutMs: message.timeoutMs,
         businessKey: message.businessKey),
       body: message.body.octets, told: message.told.octets, content: content)
+    self = try proven(by: message.evidence.octets)
   }
 
   /// The canonical encoding.
@@ -77,7 +79,8 @@ extension GatewayDocument {
   public init(encoded bytes: [UInt8]) throws(ModelFault) {
     let message: WireGatewayDocument
     do {
-      message = try WireGatewayDocument(strict: bytes, limit: GatewayLimits.documentBytes)
+      message = try WireGatewayDocument(
+        strict: bytes, limit: GatewayLimits.documentBytes + GatewayLimits.contentBytes)
     } catch {
       throw .wire(error)
     }

@@ -24,13 +24,14 @@ struct Lane: Sendable {
     case pull(after: GatewayCursor?, limit: Int)
     case settle(UInt64, DocumentID, GatewayOutcome)
     case deliver(UInt64)
+    case deliverAll([UInt64])
     case ask(UInt64, DocumentID)
 
     /// Who is asked.
     var side: Side {
       switch self {
       case .pull, .settle: .source
-      case .deliver, .ask: .target
+      case .deliver, .deliverAll, .ask: .target
       }
     }
   }
@@ -40,6 +41,8 @@ struct Lane: Sendable {
     case pulled(GatewayPage)
     case settled
     case delivered(GatewayOutcome)
+    /// Of the first so many.
+    case deliveredAll([GatewayOutcome])
     case told(GatewayOutcome?)
     case failed(GatewayFault)
   }
@@ -109,8 +112,10 @@ struct Lane: Sendable {
   }
 
   private func nextOfTarget(_ now: Duration) -> Next {
-    if let first = entries.first(where: { $0.stage == .waiting }) {
-      return .call(.deliver(first.number))
+    let waiting = entries.lazy.filter { $0.stage == .waiting }.prefix(max(1, limits.together))
+    let numbers = Array(waiting.map(\.number))
+    if let first = numbers.first {
+      return .call(numbers.count > 1 ? .deliverAll(numbers) : .deliver(first))
     }
     let pending = entries.filter { $0.stage == .pending }
     guard let first = pending.min(by: { $0.due < $1.due }) else { return .rest(until: nil) }
@@ -148,6 +153,12 @@ struct Lane: Sendable {
     case (.deliver(let number), .delivered(let outcome)):
       patience[.target]?.succeed()
       return decide(number, outcome, now)
+    case (.deliverAll(let numbers), .deliveredAll(let outcomes)):
+      guard !outcomes.isEmpty else {
+        return fail(call, .violation(reason: "no document has an outcome"), now, &generator)
+      }
+      patience[.target]?.succeed()
+      return zip(numbers, outcomes).flatMap { decide($0, $1, now) }
     case (.ask(let number, let id), .told(let outcome)):
       patience[.target]?.succeed()
       guard let outcome else {
@@ -158,7 +169,7 @@ struct Lane: Sendable {
       return decide(number, outcome, now)
     case (_, .failed(let fault)):
       return fail(call, fault, now, &generator)
-    case (.pull, _), (.settle, _), (.deliver, _), (.ask, _):
+    case (.pull, _), (.settle, _), (.deliver, _), (.deliverAll, _), (.ask, _):
       preconditionFailure("a reply belongs to its call")
     }
   }

@@ -82,6 +82,16 @@ struct LaneDriver<Time: Clock>: Sendable where Time.Duration == Duration {
     case .deliver(let number):
       let document = try await blocking { try outbox.document(number) }
       return .delivered(try await target.deliver(document))
+    case .deliverAll(let numbers):
+      let documents = try await blocking {
+        var (documents, bytes) = ([GatewayDocument](), 0)
+        for number in numbers where bytes < GatewayLimits.pageBytes {
+          documents.append(try outbox.document(number))
+          bytes += documents.last?.weight ?? 0
+        }
+        return documents
+      }
+      return .deliveredAll(try await target.deliver(all: documents))
     case .ask(_, let id):
       return .told(try await target.outcome(of: id))
     }

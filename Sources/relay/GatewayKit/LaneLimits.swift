@@ -2,6 +2,8 @@
 public struct LaneLimits: Hashable, Sendable {
   /// Documents that wait for delivery: what they take on disk is at most this many contents.
   public var waiting = 64
+  /// Documents that are offered to a target in one call, if so many wait.
+  public var together = 1
   /// Documents under way, those included: each takes some hundred bytes of memory.
   public var underWay = 4_096
   /// Failures that are kept for operators; the oldest go first.

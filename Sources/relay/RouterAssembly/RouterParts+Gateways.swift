@@ -24,7 +24,27 @@ extension RouterParts {
     let passphrase = try Self.passphrase(configuration, in: home)
     let keys = try Self.keys(
       gateway.memberKey, of: gateway.member, in: home, passphrase, genesis.suite.id)
-    let file = Self.file(gateway.systemKey, in: home)
+    let chain = YilianGateway(
+      ledgers: ledgers, channel: gateway.channel, member: gateway.member, signing: keys.signing,
+      sealing: keys.sealing, nowMs: { RouterClock.now().wallMs })
+    let data = Self.file(configuration.data, in: home)
+    let system =
+      if let access = gateway.foreign {
+        try foreignChain(
+          gateway, access, of: chain, home: home,
+          journal: Self.folder("journals", gateway.channel, data))
+      } else {
+        try system(gateway, keys, home: home)
+      }
+    return SystemBridge(
+      channel: gateway.channel, chain: chain, system: system,
+      folder: Self.folder("outboxes", gateway.channel, data), logger: logger)
+  }
+
+  private func system(
+    _ gateway: RouterConfiguration.Gateway, _ keys: KeyFile, home: URL
+  ) throws(RouterHomeFault) -> SystemBridge.System {
+    let file = Self.file(gateway.systemKey ?? "", in: home)
     let text: String
     do throws(LayoutFault) {
       text = String(decoding: try Files.read(file), as: UTF8.self)
@@ -35,7 +55,7 @@ extension RouterParts {
     do throws(CryptographyFault) {
       envelope = try EnvelopeKeys(
         name: gateway.member, signing: keys.signing, sealing: keys.sealing,
-        peer: KeyFile.readPublic(text))
+        peer: PublicIdentity(text: text))
     } catch {
       throw .key(
         path: file.path,
@@ -49,19 +69,13 @@ extension RouterParts {
     } catch {
       throw .system(channel: gateway.channel, reason: "\(error)")
     }
-    let chain = YilianGateway(
-      ledgers: ledgers, channel: gateway.channel, member: gateway.member, signing: keys.signing,
-      sealing: keys.sealing, nowMs: { RouterClock.now().wallMs })
-    return SystemBridge(
-      channel: gateway.channel, chain: chain, system: system,
-      folder: Self.outbox(gateway.channel, Self.file(configuration.data, in: home)),
-      logger: logger)
+    return SystemBridge.System(gateway: system, url: system.url) { await system.close() }
   }
 
   /// A channel's id may be no name of a file.
-  private static func outbox(_ channel: String, _ data: URL) -> URL {
+  private static func folder(_ kind: String, _ channel: String, _ data: URL) -> URL {
     let name = channel.addingPercentEncoding(withAllowedCharacters: .outboxNames) ?? "%"
-    return data.appending(path: "outboxes", directoryHint: .isDirectory)
+    return data.appending(path: kind, directoryHint: .isDirectory)
       .appending(path: name, directoryHint: .isDirectory)
   }
 }

@@ -3,7 +3,6 @@ internal import GatewayKit
 internal import Logging
 internal import NIOPosix
 internal import NetworkLayout
-internal import RESTGateway
 internal import RocksStorage
 internal import RouterCore
 internal import Storage
@@ -14,8 +13,18 @@ internal import YilianGateway
 ///
 /// Whatever happens to it leaves the router's other work as it is.
 final class SystemBridge: Sendable {
+  /// The other end.
+  struct System: Sendable {
+    let gateway: any Gateway
+    let url: String
+    var limits: LaneLimits = LaneLimits()
+    let close: @Sendable () async -> Void
+
+    var name: String { gateway.name }
+  }
+
   let channel: String
-  let system: RESTGateway
+  let system: System
   private let chain: YilianGateway
   private let folder: URL
   private let logger: Logger
@@ -38,7 +47,7 @@ final class SystemBridge: Sendable {
 
   /// - Parameter folder: Of the outbox; made if it is not there.
   init(
-    channel: String, chain: YilianGateway, system: RESTGateway, folder: URL, logger: Logger
+    channel: String, chain: YilianGateway, system: System, folder: URL, logger: Logger
   ) {
     self.channel = channel
     self.chain = chain
@@ -66,11 +75,11 @@ final class SystemBridge: Sendable {
   private func carry() async {
     while !Task.isCancelled {
       do {
-        let store = try await blocking { [folder] in try Self.open(folder) }
+        let store = try await blocking { [folder] in try Self.open(folder, tables: Outbox.tables) }
         for tail in store.tornTails {
           logger.warning("\(TornTail.notice)", metadata: ["kept in": "\(tail.copy)"])
         }
-        let bridge = Bridge(chain, system, store: store)
+        let bridge = Bridge(chain, system.gateway, store: store, limits: system.limits)
         state.withLock { state in
           state.bridge = bridge
           state.started = .now
@@ -95,7 +104,7 @@ final class SystemBridge: Sendable {
     }
   }
 
-  private static func open(_ folder: URL) throws -> RocksStore {
+  static func open(_ folder: URL, tables: [Table]) throws -> RocksStore {
     try FileManager.default.createDirectory(
       at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
     var options = RocksOptions()
@@ -103,7 +112,7 @@ final class SystemBridge: Sendable {
     options.writeBufferBytes = 16 << 20
     options.writeAheadLogBytes = 64 << 20
     options.reservedDiskBytes = 256 << 20
-    return try RocksStore(path: folder.path, tables: Outbox.tables, options: options)
+    return try RocksStore(path: folder.path, tables: tables, options: options)
   }
 
   /// Takes note of what is waited for, and tells whoever reads the log.

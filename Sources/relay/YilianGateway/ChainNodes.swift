@@ -52,6 +52,13 @@ final class ChainNodes: Sendable {
   func submit(
     _ call: Transaction.Call, attachments: [[UInt8]]
   ) async throws(GatewayFault) -> Receipt {
+    try await submit(all: [call], attachments: attachments)[0]
+  }
+
+  /// The same for calls that take effect together or not at all.
+  func submit(
+    all calls: [Transaction.Call], attachments: [[UInt8]]
+  ) async throws(GatewayFault) -> [Receipt] {
     let identity = identity
     let (ledger, transaction) = try await ask { (ledger) async throws(LedgerClientFault) in
       let status = try await node { () async throws(ClientFault) in
@@ -60,18 +67,15 @@ final class ChainNodes: Sendable {
       // The height is the node's word.
       let (last, overflow) = status.height.addingReportingOverflow(Self.validBlocks)
       let transaction = try ledger.sign(
-        [call], attachments: attachments, validUntil: overflow ? .max : last, by: identity)
+        calls, attachments: attachments, allOrNothing: calls.count > 1,
+        validUntil: overflow ? .max : last, by: identity)
       _ = try await node { () async throws(ClientFault) in
         try await ledger.connection.submit(transaction.encoded())
       }
       return (ledger, transaction)
     }
     do throws(LedgerClientFault) {
-      let receipts = try await ledger.receipts(of: transaction)
-      guard let receipt = receipts.first else {
-        throw .notProven(.otherAnswer(expected: "a receipt", found: "none"))
-      }
-      return receipt
+      return try await ledger.receipts(of: transaction)
     } catch {
       moveOn()
       let fault = GatewayFault(error)

@@ -30,21 +30,11 @@ struct PlacePackets: Sendable {
   /// A22. The call that deposits a document: the same document is always the same packet.
   /// - Parameter recipient: `nil` if there is no such member: the chain says so.
   func deposit(
-    _ document: GatewayDocument, over terms: WireChannelRecord, to recipient: WireMemberRecord?
+    _ document: GatewayDocument, over terms: WireChannelRecord, to recipient: WireMemberRecord?,
+    timeoutMs: UInt64? = nil
   ) throws(CryptographyFault) -> (call: Transaction.Call, attachments: [[UInt8]]) {
-    var packet = RelayPacket()
-    packet.version = RelayContract.Limit.packetVersion
-    packet.sourceChain = terms.remoteChain
-    packet.destinationChain = terms.localChain
-    packet.channel = channel
-    packet.messageType = document.heading.messageType
-    packet.sender = document.heading.sender
-    packet.recipient = document.heading.recipient
-    packet.timeoutMs = document.heading.timeoutMs
-    packet.policy = document.heading.policy
-    packet.purpose = document.heading.purpose
-    packet.businessKey = document.heading.businessKey
-    packet.body = document.body.data
+    var packet = packet(of: document, over: terms)
+    if let timeoutMs { packet.timeoutMs = timeoutMs }
     var call = RelayDeposit()
     call.origin = document.id.origin
     call.key = document.id.key
@@ -52,9 +42,9 @@ struct PlacePackets: Sendable {
       RelayContract.documentHash(channel, call.origin, call.key, suite: suite).bytes.data
     var attachments: [[UInt8]] = []
     if let content = document.content {
-      let plain = PacketContent(content.bytes, blinding: blinding(of: document))
-      packet.schema = content.schema
-      packet.schemaVersion = content.schemaVersion
+      // Readers take a foreign chain's file from its evidence.
+      let bytes = terms.trustRoot.isEmpty ? content.bytes : document.evidence
+      let plain = PacketContent(bytes, blinding: blinding(of: document))
       packet.commitment =
         plain.commitment(
           schema: content.schema, version: content.schemaVersion, suite: suite
@@ -72,6 +62,27 @@ struct PlacePackets: Sendable {
         attachments: attachments.map { suite.hash(.attachment, $0) }),
       attachments
     )
+  }
+
+  /// A document's packet, without its commitment. Only evidence vouches for `told`.
+  func packet(of document: GatewayDocument, over terms: WireChannelRecord) -> RelayPacket {
+    var packet = RelayPacket()
+    packet.version = RelayContract.Limit.packetVersion
+    packet.sourceChain = terms.remoteChain
+    packet.destinationChain = terms.localChain
+    packet.channel = channel
+    packet.messageType = document.heading.messageType
+    packet.sender = document.heading.sender
+    packet.recipient = document.heading.recipient
+    packet.timeoutMs = document.heading.timeoutMs
+    packet.policy = document.heading.policy
+    packet.purpose = document.heading.purpose
+    packet.businessKey = document.heading.businessKey
+    packet.body = document.body.data
+    packet.schema = document.content?.schema ?? 0
+    packet.schemaVersion = document.content?.schemaVersion ?? 0
+    if !terms.trustRoot.isEmpty { packet.told = document.told.data }
+    return packet
   }
 
   /// A22. Secret, and the same for the same document: so is its commitment.

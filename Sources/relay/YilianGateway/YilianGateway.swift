@@ -20,7 +20,7 @@ public struct YilianGateway: Gateway {
   let nodes: ChainNodes
   let channel: String
   let packets: PlacePackets
-  private let nowMs: @Sendable () -> UInt64
+  let nowMs: @Sendable () -> UInt64
 
   /// - Parameters:
   ///   - ledgers: The chain's nodes, at least one, asked in this order.
@@ -50,6 +50,7 @@ public struct YilianGateway: Gateway {
     guard let terms = try known.message(0, WireChannelRecord.self) else {
       throw .refusal("relay.unknown_channel")
     }
+    guard terms.trustRoot.isEmpty else { return try await deposit([document], over: terms)[0] }
     let recipient = try known.message(1, WireMemberRecord.self)
     let (call, attachments) = try await blocking { [packets] () throws(CryptographyFault) in
       try packets.deposit(document, over: terms, to: recipient)
@@ -219,7 +220,7 @@ public struct YilianGateway: Gateway {
   }
 
   /// Runs what takes long on a thread that may be kept.
-  private func blocking<Value: Sendable, Fault: Error>(
+  func blocking<Value: Sendable, Fault: Error>(
     _ body: @escaping @Sendable () throws(Fault) -> Value
   ) async throws(GatewayFault) -> Value {
     do {

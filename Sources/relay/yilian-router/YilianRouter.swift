@@ -12,7 +12,7 @@ struct YilianRouter: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "yilian-router",
     abstract: "Relays packets between chains, on behalf of one of them.",
-    version: ProgramVersion.text, subcommands: [Run.self])
+    version: ProgramVersion.text, subcommands: [Run.self, ConnectorCommand.self, CheckSystem.self])
 
   static func main() async { await runProgram() }
 }

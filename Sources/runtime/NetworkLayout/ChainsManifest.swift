@@ -51,7 +51,25 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
     public var url: String
     /// The system's key file, of the chain's suite: its public part. Its path, relative to the
     /// manifest's folder unless absolute; it is copied into the router's home.
-    public var systemKey: String
+    public var systemKey: String?
+    /// As in `router.json`. These files stay where they are.
+    public var trustRoots: String?
+    public var foreign: RouterConfiguration.ForeignAccess?
+
+    /// Makes its paths absolute.
+    fileprivate mutating func resolvePaths(in folder: URL) {
+      let paths: [WritableKeyPath<Self, String?>] = [\.systemKey, \.trustRoots]
+      let further: [WritableKeyPath<RouterConfiguration.ForeignAccess, String?>] = [
+        \.certificate, \.key, \.tlsCertificate, \.tlsKey,
+      ]
+      func absolute(_ path: String) -> String {
+        path.hasPrefix("/") ? path : folder.appending(path: path).standardizedFileURL.path
+      }
+      for path in paths { self[keyPath: path] = self[keyPath: path].map(absolute) }
+      guard var access = foreign else { return }
+      for path in further { access[keyPath: path] = access[keyPath: path].map(absolute) }
+      foreign = access
+    }
   }
 
   /// Whom a chain releases records to.
@@ -121,11 +139,7 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
     }
     for router in routers.indices {
       for index in (routers[router].gateways ?? []).indices {
-        guard let path = routers[router].gateways?[index].systemKey, !path.hasPrefix("/") else {
-          continue
-        }
-        routers[router].gateways?[index].systemKey =
-          folder.appending(path: path).standardizedFileURL.path
+        routers[router].gateways?[index].resolvePaths(in: folder)
       }
     }
     if let reason = obstacle { throw .malformed(path: file.path, reason: reason) }
@@ -271,6 +285,9 @@ extension ChainsManifest {
       guard channel?.place != nil, channel?.chains == [router.chain] else {
         return "router \(router.name) has a gateway on channel '\(gateway.channel)': name one of "
           + "\(router.chain) that leads to an external system"
+      }
+      guard (gateway.systemKey == nil) != (gateway.foreign == nil) else {
+        return "gateway \(gateway.channel) needs either systemKey or, for a foreign chain, foreign"
       }
     }
     guard !channels(of: router).isEmpty || !(router.gateways ?? []).isEmpty else {

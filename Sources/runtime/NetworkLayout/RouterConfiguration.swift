@@ -49,10 +49,12 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
     public var memberKey: String
     /// Where the system answers: `http://` or `https://`, a host and a port.
     public var url: String
-    /// The system's key file, of the chain's suite: its public part.
-    public var systemKey: String
+    /// The system's public keys, of the chain's suite; none for a foreign chain.
+    public var systemKey: String?
     /// A PEM file of the authorities to trust instead of the machine's.
     public var trustRoots: String?
+    /// How the router is a client of a foreign chain.
+    public var foreign: ForeignAccess?
 
     public init(
       channel: String, member: String, memberKey: String, url: String, systemKey: String,
@@ -65,6 +67,24 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
       self.systemKey = systemKey
       self.trustRoots = trustRoots
     }
+  }
+
+  /// The router's identity on a foreign chain. Its files are in PEM.
+  public struct ForeignAccess: Codable, Hashable, Sendable {
+    /// Fabric: the MSP id and the certificate of the client.
+    public var organisation: String?
+    public var certificate: String?
+    /// The private key of that certificate, or of an account of FISCO BCOS.
+    public var key: String?
+    /// The name in the node's TLS certificate, if that is not its host.
+    public var serverName: String?
+    /// For a node that asks its clients for a TLS certificate.
+    public var tlsCertificate: String?
+    public var tlsKey: String?
+    /// FISCO BCOS: addresses of other organisations' nodes.
+    public var witnesses: [String]?
+
+    public init() {}
   }
 
   /// The router's name, under which the other chains' terms have its keys.
@@ -181,6 +201,9 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
     }
     if let twice = served.first(where: { id in served.count { $0 == id } > 1 }) {
       return "channel \(twice) is named twice: in channels, or as one gateway's"
+    }
+    if let wrong = gateways?.first(where: { ($0.systemKey == nil) == ($0.foreign == nil) }) {
+      return "gateway \(wrong.channel) needs either systemKey or, for a foreign chain, foreign"
     }
     guard peers.count <= Self.namesMax else {
       return "peers has \(peers.count) routers: name at most \(Self.namesMax)"

@@ -47,6 +47,18 @@ package struct ServerTrust: Sendable {
     pinned += certificates
   }
 
+  /// Presents a certificate to servers that ask for one.
+  /// - Parameter checksName: `false` if an authority of its own certifies servers without hosts.
+  package mutating func identify(certificate: String, key: String, checksName: Bool)
+    throws(Unreadable)
+  {
+    tls.certificateChain = try Self.certificates(in: certificate).map { .certificate($0) }
+    do { tls.privateKey = .privateKey(try NIOSSLPrivateKey(file: key, format: .pem)) } catch {
+      throw Unreadable(path: key, reason: "\(error)")
+    }
+    if !checksName { tls.certificateVerification = .noHostnameVerification }
+  }
+
   private static func certificates(in path: String) throws(Unreadable) -> [NIOSSLCertificate] {
     do {
       return try NIOSSLCertificate.fromPEMFile(path)

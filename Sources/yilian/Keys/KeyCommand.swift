@@ -10,7 +10,7 @@ struct KeyCommand: ParsableCommand {
     commandName: "key", abstract: "Manages keys, from their creation to their destruction.",
     subcommands: [
       Create.self, Show.self, Check.self, ChangePassphrase.self, Split.self, Join.self, List.self,
-      Archive.self, Destroy.self,
+      Archive.self, Destroy.self, Export.self, Import.self,
     ])
 }
 

@@ -83,19 +83,22 @@ struct ChainsCreation {
         return shares
       })
     for gateway in router.gateways ?? [] {
+      guard let keys = try systemKey(gateway, of: router) else { continue }
       try Files.write(
-        systemKey(gateway, of: router),
-        to: home.appending(path: ChainsFolder.systemKey(on: gateway.channel)), isSecret: true)
+        keys, to: home.appending(path: ChainsFolder.systemKey(on: gateway.channel)), isSecret: true)
     }
     configuration.gateways = router.gateways.map { gateways in
       gateways.compactMap { gateway in
         guard
           let member = manifest.channels.first(where: { $0.id == gateway.channel })?.gateway
         else { return nil }
-        return RouterConfiguration.Gateway(
+        var served = RouterConfiguration.Gateway(
           channel: gateway.channel, member: member,
           memberKey: "\(inHome)/keys/\(chain.key(of: member).lastPathComponent)",
-          url: gateway.url, systemKey: ChainsFolder.systemKey(on: gateway.channel))
+          url: gateway.url, systemKey: ChainsFolder.systemKey(on: gateway.channel),
+          trustRoots: gateway.trustRoots)
+        if let access = gateway.foreign { (served.systemKey, served.foreign) = (nil, access) }
+        return served
       }
     }
     let passphrase = try Files.read(chain.passphrase).filter { $0 != 0x0a }
@@ -107,13 +110,14 @@ struct ChainsCreation {
   /// The key file of a system, of which the router's home gets a copy: the folder can be moved.
   private func systemKey(
     _ gateway: ChainsManifest.Gateway, of router: ChainsManifest.Router
-  ) throws -> [UInt8] {
-    let bytes = try Files.read(URL(filePath: gateway.systemKey))
+  ) throws -> [UInt8]? {
+    guard let path = gateway.systemKey else { return nil }
+    let bytes = try Files.read(URL(filePath: path))
     do throws(CryptographyFault) {
-      _ = try KeyFile.readPublic(String(decoding: bytes, as: UTF8.self))
+      _ = try PublicIdentity(text: String(decoding: bytes, as: UTF8.self))
     } catch {
       throw Failure.usage(
-        "systemKey of router \(router.name), \(gateway.systemKey), is not a key file: \(error)")
+        "systemKey of router \(router.name), \(path), is not a key file: \(error)")
     }
     return bytes
   }
@@ -125,6 +129,7 @@ struct ChainsCreation {
       var router = router
       let home = "\(ChainsFolder.routersName)/\(router.name)"
       router.gateways = router.gateways?.map { gateway in
+        guard gateway.systemKey != nil else { return gateway }
         var gateway = gateway
         gateway.systemKey = "\(home)/\(ChainsFolder.systemKey(on: gateway.channel))"
         return gateway

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import ForeignChains
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
@@ -43,7 +44,8 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
       if !facts, files != nil { try save(await ledger.documents(of: name.asset, record.head)) }
     } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
       do {
-        let opened = try await contents(on: ledger)
+        let (opened, grade) = try await contents(on: ledger)
+        view.provenBy = grade
         let isBatch = Kind.name == Funds.name
         (view.contents, view.table) = isBatch ? ([], opened.first) : (opened, nil)
       } catch {
@@ -67,14 +69,16 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
   }
 
   /// Opens everything that the member can.
-  private func contents(on ledger: RemoteLedger) async throws -> [Outline] {
+  private func contents(on ledger: RemoteLedger) async throws -> ([Outline], ForeignGrade?) {
     let identity = try connection.identity()
     let use = try await ledger.open(
       [name.asset], because: opening.reason("\(Kind.name) show", by: identity), by: identity)
-    let opened = try await ledger.files(
+    let record = try await ledger.contents(
       of: name.asset, under: use, by: identity, timeMs: nowMs())
+    let opened = record.files.map(\.bytes)
     try save(opened)
-    return opened.compactMap { Outline(of: $0, in: name.asset, reader: FileReader()) }
+    let outlines = opened.compactMap { Outline(of: $0, in: name.asset, reader: FileReader()) }
+    return (outlines, record.foreign?.grade)
   }
 }
 
@@ -102,6 +106,8 @@ struct RecordView: Encodable {
   var contents: [Outline]?
   /// A batch's payee table, which is not among `contents`.
   var table: Outline?
+  /// The signers of a foreign chain's record, if it was opened.
+  var provenBy: ForeignGrade?
 
   init(
     _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
@@ -135,7 +141,7 @@ struct RecordView: Encodable {
 
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
-    case contents, table, through
+    case contents, table, through, provenBy
   }
 
   func show(_ kind: String) {
@@ -156,6 +162,7 @@ struct RecordView: Encodable {
       Terminal.print("\(line)")
     }
     Terminal.print("proven", proven.words)
+    if let provenBy { Terminal.print("proven by", provenBy.words) }
     for outline in table.map({ [$0] }) ?? contents ?? [] {
       Terminal.print("sealed content, opened with this member's own key, commitment checked:")
       for line in OutlineText.lines(outline) { Terminal.print("\(line)") }

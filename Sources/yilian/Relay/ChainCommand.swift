@@ -11,7 +11,7 @@ internal import Workflows
 struct ChainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "chain", abstract: "Lets this chain trust another.",
-    subcommands: [LinkChain.self])
+    subcommands: [LinkChain.self, InspectChain.self])
 }
 
 /// A joint decision to believe another chain's headers.

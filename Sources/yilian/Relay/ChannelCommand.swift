@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ForeignChains
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
@@ -45,7 +46,10 @@ struct OpenChannel: AsyncParsableCommand {
       let change = try options.change()
       let terms = try change.terms(id, await ledger.terms(id).terms, of: ledger.genesis)
       let isCompared = options.chain != nil || !other.other.isEmpty
-      let registers = isCompared ? try await missingRegisters(of: terms, on: ledger) : []
+      var registers = isCompared ? try await missingRegisters(of: terms, on: ledger) : []
+      if let root = change.trustRoot {
+        registers = try await ledger.registers(for: root, over: terms)
+      }
       let ceded = try await ceded(by: registers, on: ledger)
       let decision = try await JointDecision(on: ledger, json: json).set(
         terms, with: registers, hours: deadline
@@ -147,6 +151,9 @@ struct TermsOptions: ParsableArguments {
   @Option(help: "With --place: the member of this chain that acts for the external system.")
   var gateway: String?
 
+  @Option(help: "The trust root and mapping of a Fabric or FISCO BCOS chain, in JSON.")
+  var trustRoot: String?
+
   @Option(parsing: .upToNextOption, help: "Types of messages. (new channel: all known types)")
   var types: [String] = []
 
@@ -195,6 +202,7 @@ struct TermsOptions: ParsableArguments {
     change.chain = try chain.map { try Genesis(document: Files.read(URL(filePath: $0))) }
     change.place = place
     change.gateway = gateway
+    change.trustRoot = try trustRoot.map { try TrustRoot(file: URL(filePath: $0)) }
     change.types = types
     change.window = window
     change.maxTimeoutHours = maxTimeoutHours

@@ -78,6 +78,8 @@ struct ChannelView: Encodable {
   var received: UInt64
   /// Packets received here whose recipients have not decided.
   var open: UInt32
+  /// Packets of a foreign chain whose evidence a reader found wrong; absent if there are none.
+  var disputed: UInt32?
   /// The oldest packet sent from here that is not settled.
   var oldest: Waiting?
   /// Packets sent there and not received here, if the other chain was asked.
@@ -99,6 +101,7 @@ struct ChannelView: Encodable {
     unsettled = state?.unsettled ?? 0
     received = state?.received ?? 0
     open = state?.open ?? 0
+    if terms.trust != nil, let count = state?.blamed, count > 0 { disputed = count }
     self.proven = proven
   }
 
@@ -169,6 +172,9 @@ struct ChannelView: Encodable {
       ["sent", "\(sent), of which \(unsettled) not settled"],
       ["received", open > 0 ? "\(received), of which \(open) wait to be decided" : "\(received)"],
     ]
+    if let disputed {
+      rows.append(["DISPUTED", "readers found the gateway's evidence wrong in \(disputed) packets"])
+    }
     if let client {
       rows.append([
         "follows",

@@ -52,14 +52,16 @@ struct OpenPacket: LedgerCommand {
   @OptionGroup var opening: OpeningOptions
   @Option(help: "Write the content here.")
   var out: String
+  @OptionGroup var foreign: EvidenceOptions
 
   func run(on ledger: RemoteLedger) async throws {
     let identity = try connection.identity()
-    let content = try await ledger.document(
+    let (_, content, proof) = try await ledger.document(
       in: packet, for: identity, timeMs: nowMs(),
-      because: opening.reason("packet open", by: identity)
-    ).content
+      because: opening.reason("packet open", by: identity))
     try Files.write(content, to: URL(filePath: out), isSecret: true)
     Terminal.print("wrote \(content.count) bytes to \(out), commitment checked")
+    if let proof { Terminal.print("proven by", proof.grade.words) }
+    try foreign.save(proof)
   }
 }

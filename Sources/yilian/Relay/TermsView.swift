@@ -26,6 +26,8 @@ struct TermsView: Encodable {
   /// Of a channel to a place without a chain: its name, and who speaks for it here.
   var place: String?
   var gateway: String?
+  /// Of a foreign chain: whom its trust root trusts.
+  var trust: Words?
   /// Set by the command that has the terms decided.
   var decision: DecisionView?
   /// The invoices of this chain in the ranges that the decision accepts.
@@ -45,6 +47,7 @@ struct TermsView: Encodable {
     if terms.leadsToPlace {
       place = terms.place
       gateway = terms.gateway
+      trust = terms.trustWords
     }
     remoteRouters = terms.remoteRouters.map {
       Router(name: $0.name, signingKey: $0.signingKey.octets.hex)
@@ -54,7 +57,9 @@ struct TermsView: Encodable {
   /// With the names of the chains, if they are known.
   func rows(from local: String? = nil, to remote: String? = nil) -> [[Words]] {
     let content: [[Words]] =
-      if let place, let gateway {
+      if let place, let gateway, let trust {
+        [["foreign chain", "\(place)"], ["trusted", trust], ["gateway", "\(gateway)"]]
+      } else if let place, let gateway {
         [
           ["system", "\(place), without a chain: nothing is proven there"],
           ["gateway", "\(gateway)"],

@@ -1,5 +1,8 @@
 internal import ArgumentParser
+internal import BuiltinContracts
+internal import ForeignChains
 internal import Foundation
+internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
@@ -14,11 +17,11 @@ struct VerifyPacket: AsyncParsableCommand {
     abstract: "Checks a packet's saved proof offline; exit code 0 only if all of it is proven.",
     discussion: "Refused calls are not in the file, since a node cannot prove where they are.")
 
-  @Argument(help: "The proof, as 'yilian packet trace --bundle' wrote it.")
+  @Argument(help: "The proof, from 'yilian packet trace --bundle' or from --evidence.")
   var file: String
 
-  @Option(help: "The genesis document of the chain that sent the packet.")
-  var source: String
+  @Option(help: "The genesis document of the chain that sent the packet, unless that is foreign.")
+  var source: String?
 
   @Option(help: "The genesis document of the chain that received it.")
   var destination: String
@@ -27,7 +30,14 @@ struct VerifyPacket: AsyncParsableCommand {
 
   func run() async throws {
     do {
+      let own = try Genesis(file: URL(filePath: destination))
+      if let foreign = try ForeignProof(saved: Files.read(URL(filePath: file)), genesis: own) {
+        return try show(foreign)
+      }
       let proof = try read()
+      guard let source else {
+        throw Failure.usage("name the genesis document of the packet's source with --source")
+      }
       guard let name = PacketName(argument: "\(proof.channel):\(proof.sequence)") else {
         throw Failure.refused("NOT PROVEN: \(file) does not name a packet")
       }
@@ -42,6 +52,27 @@ struct VerifyPacket: AsyncParsableCommand {
     } catch {
       throw Failure(error)
     }
+  }
+
+  private struct ForeignView: Encodable {
+    let packet: String
+    let messageType: String
+    let body: ForeignValue?
+    let provenBy: ForeignGrade
+  }
+
+  private func show(_ proof: ForeignProof) throws {
+    let packet = proof.packet
+    let view = ForeignView(
+      packet: "\(packet.channel):\(packet.sequence)", messageType: packet.messageType,
+      body: StandardDocument.fields(of: packet.body.octets, type: packet.messageType),
+      provenBy: proof.grade)
+    if json { return try Terminal.json(view) }
+    Terminal.print(table: [
+      ["packet", "\(view.packet), \(view.messageType)"],
+      ["body", "\(String(decoding: view.body?.json ?? [], as: UTF8.self))"],
+      ["proven by", proof.grade.words],
+    ])
   }
 
   private func read() throws -> WirePacketProof {

@@ -36,7 +36,7 @@ struct LaneTests {
 
   @Test(
     "Whatever fails, every document is taken once, in order, and its source told once",
-    arguments: [UInt64](1...40))
+    arguments: [UInt64](1...50))
   func exactlyOnce(seed: UInt64) async throws {
     let world = try await run(seed: seed)
     let documents = try (0..<Self.documents).map { try sample($0) }

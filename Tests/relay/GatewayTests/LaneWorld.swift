@@ -25,6 +25,7 @@ struct LaneWorld {
     var limits = LaneLimits()
     limits.waiting = 4
     limits.underWay = 8
+    limits.together = seed > 40 ? 3 : 1
     self.limits = limits
     generator = SeededGenerator(seed: seed)
     outbox = Outbox(MemoryStore(), lane: 0, source: "source", target: "target")
@@ -74,6 +75,13 @@ struct LaneWorld {
         return .settled
       case .deliver(let number):
         return .delivered(try await target.deliver(outbox.document(number)))
+      case .deliverAll(let numbers):
+        // As a target that takes only some of them.
+        var outcomes: [GatewayOutcome] = []
+        for number in numbers.dropLast() {
+          outcomes.append(try await target.deliver(outbox.document(number)))
+        }
+        return .deliveredAll(outcomes)
       case .ask(_, let id):
         return .told(try await target.outcome(of: id))
       }

@@ -52,7 +52,9 @@ struct OpenAPITests {
       }
     }
     // What stays within the outbox is nobody else's business.
-    for name in ["LaneState", "LaneEntry", "Failure"] { fields[name] = nil }
+    for name in ["LaneState", "LaneEntry", "Failure", "JournalEntry", "Attempt"] {
+      fields[name] = nil
+    }
     #expect(described == fields)
     #expect(fields.count == 9)
   }

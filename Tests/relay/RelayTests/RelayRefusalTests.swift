@@ -29,7 +29,7 @@ struct RelayRefusalTests {
   @Test(
     "Only routers carry, only senders send",
     arguments: RelayContract.contract.methods.map(\.name).filter {
-      !["decide", "open", "recognise", "revoke", "deposit", "settle"].contains($0)
+      !["decide", "open", "recognise", "revoke", "deposit", "settle", "dispute"].contains($0)
     })
   func roles(method: String) throws {
     let chain = try RelayChain("finance", .intl, number: 1, validators: 1)

@@ -30,6 +30,8 @@ PAGES = [
     "docs/guides/formats.md",
     "docs/guides/tables.md",
     "docs/guides/collecting.md",
+    "docs/guides/connector.md",
+    "docs/guides/fabric.md",
 ]
 # A page often waits for blocks, so two can share the cores.
 PAGES_AT_ONCE = 2

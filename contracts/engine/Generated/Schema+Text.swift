@@ -751,10 +751,18 @@ extension Schema {
       14 upload yilian.invoices.v1.Upload the settlement that another chain uploaded, until it is revoked
       15 revokedByUnit bool `revoked` has a bound for each unit
       20 copyLink yilian.invoices.v1.Link to the copy of another chain's settlement; it limits nothing
+      21 evidence yilian.invoices.v1.Evidence 外链证据: of a copy from a foreign chain
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
       1 REVERSED - 已冲红: a red invoice ended it
       2 ANNULLED - a joint decision ended it: its name is free
+    message yilian.invoices.v1.Evidence
+      1 sequence uint64 of the packet that brought the owner's file
+      2 verifiedBy *string 已核验单位: organisations
+    message yilian.invoices.v1.ConfirmEvidence
+      1 code string
+      2 number string
+      3 sequence uint64 as the invoice's `evidence` has it
     message yilian.invoices.v1.Link
       1 settlement string
       2 differing *string fields that do not agree, as JSON names them
@@ -1043,6 +1051,11 @@ extension Schema {
       4 brought bytes
       5 record yilian.relay.v1.Reencryption
       6 height uint64
+      7 cause string of a dispute: the code of what the evidence fails in
+    message yilian.relay.v1.Dispute
+      1 channel string
+      2 sequence uint64
+      3 cause string a code
     message yilian.relay.v1.Deposit
       1 origin string of the document's id
       2 key string
@@ -1278,6 +1291,10 @@ extension Schema {
       2 sealed yilian.relay.v1.Sealed absent if it failed
       3 outcome yilian.relay.v1.Acknowledgement
       4 records *yilian.relay.v1.Reencryption
+      5 depositor yilian.relay.v1.Depositor of a foreign chain's packet, whose content is evidence
+    message yilian.relay.v1.Depositor
+      1 gateway string
+      2 trustRoot bytes its hash
     message yilian.relay.v1.BusinessKeyUse
       1 channel string
       2 sequence uint64

@@ -230,6 +230,7 @@ extension InvoiceState: WireMessage {
     if let value = reader.message(14, InvoiceUpload.self) { self.upload = value }
     if let value = reader.bool(15) { self.revokedByUnit = value }
     if let value = reader.message(20, InvoiceLink.self) { self.copyLink = value }
+    if let value = reader.message(21, InvoiceEvidence.self) { self.evidence = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -249,6 +250,33 @@ extension InvoiceState: WireMessage {
     if self.hasUpload { writer.message(14, self.upload) }
     writer.bool(15, self.revokedByUnit)
     if self.hasCopyLink { writer.message(20, self.copyLink) }
+    if self.hasEvidence { writer.message(21, self.evidence) }
+  }
+}
+
+extension InvoiceEvidence: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint64(1) { self.sequence = value }
+    while let value = reader.string(2, evenEmpty: true) { self.verifiedBy.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint64(1, self.sequence)
+    for value in self.verifiedBy { writer.string(2, value, evenEmpty: true) }
+  }
+}
+
+extension InvoiceConfirmEvidence: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.string(2) { self.number = value }
+    if let value = reader.uint64(3) { self.sequence = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.string(2, self.number)
+    writer.uint64(3, self.sequence)
   }
 }
 

@@ -540,6 +540,16 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
   /// Clears the value of `copyLink`. Subsequent reads from it will return its default value.
   public mutating func clearCopyLink() {_uniqueStorage()._copyLink = nil}
 
+  /// 外链证据: of a copy from a foreign chain
+  public var evidence: InvoiceEvidence {
+    get {_storage._evidence ?? InvoiceEvidence()}
+    set {_uniqueStorage()._evidence = newValue}
+  }
+  /// Returns true if `evidence` has been explicitly set.
+  public var hasEvidence: Bool {_storage._evidence != nil}
+  /// Clears the value of `evidence`. Subsequent reads from it will return its default value.
+  public mutating func clearEvidence() {_uniqueStorage()._evidence = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -587,6 +597,41 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The checks of the evidence that came with a foreign chain's invoice.
+public nonisolated struct InvoiceEvidence: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// of the packet that brought the owner's file
+  public var sequence: UInt64 = 0
+
+  /// 已核验单位: organisations
+  public var verifiedBy: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The caller has opened a foreign chain's invoice, and its evidence bears the facts out.
+public nonisolated struct InvoiceConfirmEvidence: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var code: String = String()
+
+  public var number: String = String()
+
+  /// as the invoice's `evidence` has it
+  public var sequence: UInt64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 /// How an invoice and its settlement were compared (票实核对).
@@ -1794,7 +1839,7 @@ nonisolated extension InvoicePayment: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1813,6 +1858,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _upload: InvoiceUpload? = nil
     var _revokedByUnit: Bool = false
     var _copyLink: InvoiceLink? = nil
+    var _evidence: InvoiceEvidence? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1839,6 +1885,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _upload = source._upload
       _revokedByUnit = source._revokedByUnit
       _copyLink = source._copyLink
+      _evidence = source._evidence
     }
   }
 
@@ -1873,6 +1920,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 14: try { try decoder.decodeSingularMessageField(value: &_storage._upload) }()
         case 15: try { try decoder.decodeSingularBoolField(value: &_storage._revokedByUnit) }()
         case 20: try { try decoder.decodeSingularMessageField(value: &_storage._copyLink) }()
+        case 21: try { try decoder.decodeSingularMessageField(value: &_storage._evidence) }()
         default: break
         }
       }
@@ -1933,6 +1981,9 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       try { if let v = _storage._copyLink {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 20)
       } }()
+      try { if let v = _storage._evidence {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 21)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1958,6 +2009,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._upload != rhs_storage._upload {return false}
         if _storage._revokedByUnit != rhs_storage._revokedByUnit {return false}
         if _storage._copyLink != rhs_storage._copyLink {return false}
+        if _storage._evidence != rhs_storage._evidence {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1969,6 +2021,81 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension InvoiceState.Status: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0RECORDED\0\u{1}REVERSED\0\u{1}ANNULLED\0")
+}
+
+nonisolated extension InvoiceEvidence: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Evidence"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sequence\0\u{3}verified_by\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.sequence) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.verifiedBy) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.sequence != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sequence, fieldNumber: 1)
+    }
+    if !self.verifiedBy.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.verifiedBy, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceEvidence, rhs: InvoiceEvidence) -> Bool {
+    if lhs.sequence != rhs.sequence {return false}
+    if lhs.verifiedBy != rhs.verifiedBy {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceConfirmEvidence: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".ConfirmEvidence"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}number\0\u{1}sequence\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.code) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.number) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.sequence) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.code.isEmpty {
+      try visitor.visitSingularStringField(value: self.code, fieldNumber: 1)
+    }
+    if !self.number.isEmpty {
+      try visitor.visitSingularStringField(value: self.number, fieldNumber: 2)
+    }
+    if self.sequence != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sequence, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceConfirmEvidence, rhs: InvoiceConfirmEvidence) -> Bool {
+    if lhs.code != rhs.code {return false}
+    if lhs.number != rhs.number {return false}
+    if lhs.sequence != rhs.sequence {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -115,8 +115,11 @@ enum ShareMessage: PlainMessage {
         throw Refusal(
           isSame ? Records.duplicate : Records.conflict, field: "facts.number", value: name)
       }
-      return try before.shared(again: copy, packet, on: path)
+      invoice = try before.shared(again: copy, packet, on: path)
+      if packet.recipient == before.head.owner { invoice.expectEvidence(in: packet, scope) }
+      return invoice
     }
+    invoice.expectEvidence(in: packet, scope)
     invoice.facts = share.facts
     invoice.head.after = packet.toldUse.after
     invoice.head.origin = path
@@ -183,6 +186,7 @@ extension CallScope {
 /// for a paper one, locked, posted or reversed.
 enum StatusMessage: PlainMessage {
   static let name = "invoice.status"
+  static let bringsRecordContent: Bool = false
 
   static func businessKey(_ packet: RelayPacket, _ status: InvoiceUpdate) -> String {
     packet.key(status.code, status.number, "\(status.version)")

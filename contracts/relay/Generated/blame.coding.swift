@@ -32,6 +32,7 @@ extension RelayBlamedRouter: WireMessage {
     if let value = reader.data(4) { self.brought = value }
     if let value = reader.message(5, RelayReencryption.self) { self.record = value }
     if let value = reader.uint64(6) { self.height = value }
+    if let value = reader.string(7) { self.cause = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -41,5 +42,20 @@ extension RelayBlamedRouter: WireMessage {
     writer.data(4, self.brought)
     if self.hasRecord { writer.message(5, self.record) }
     writer.uint64(6, self.height)
+    writer.string(7, self.cause)
+  }
+}
+
+extension RelayDispute: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.channel = value }
+    if let value = reader.uint64(2) { self.sequence = value }
+    if let value = reader.string(3) { self.cause = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.channel)
+    writer.uint64(2, self.sequence)
+    writer.string(3, self.cause)
   }
 }

@@ -145,11 +145,32 @@ public nonisolated struct RelayBlamedRouter: Sendable {
 
   public var height: UInt64 = 0
 
+  /// of a dispute: the code of what the evidence fails in
+  public var cause: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _record: RelayReencryption? = nil
+}
+
+/// A reader says that the evidence of a foreign chain's packet does not bear it out.
+public nonisolated struct RelayDispute: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var channel: String = String()
+
+  public var sequence: UInt64 = 0
+
+  /// a code
+  public var cause: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
@@ -221,7 +242,7 @@ nonisolated extension RelayBlame: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension RelayBlamedRouter: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".BlamedRouter"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}router\0\u{1}carrier\0\u{1}fault\0\u{1}brought\0\u{1}record\0\u{1}height\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}router\0\u{1}carrier\0\u{1}fault\0\u{1}brought\0\u{1}record\0\u{1}height\0\u{1}cause\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -235,6 +256,7 @@ nonisolated extension RelayBlamedRouter: SwiftProtobuf.Message, SwiftProtobuf._M
       case 4: try { try decoder.decodeSingularBytesField(value: &self.brought) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._record) }()
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.height) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.cause) }()
       default: break
       }
     }
@@ -263,6 +285,9 @@ nonisolated extension RelayBlamedRouter: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.height != 0 {
       try visitor.visitSingularUInt64Field(value: self.height, fieldNumber: 6)
     }
+    if !self.cause.isEmpty {
+      try visitor.visitSingularStringField(value: self.cause, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -273,6 +298,47 @@ nonisolated extension RelayBlamedRouter: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.brought != rhs.brought {return false}
     if lhs._record != rhs._record {return false}
     if lhs.height != rhs.height {return false}
+    if lhs.cause != rhs.cause {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension RelayDispute: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Dispute"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}channel\0\u{1}sequence\0\u{1}cause\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.channel) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.sequence) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.cause) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.channel.isEmpty {
+      try visitor.visitSingularStringField(value: self.channel, fieldNumber: 1)
+    }
+    if self.sequence != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sequence, fieldNumber: 2)
+    }
+    if !self.cause.isEmpty {
+      try visitor.visitSingularStringField(value: self.cause, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RelayDispute, rhs: RelayDispute) -> Bool {
+    if lhs.channel != rhs.channel {return false}
+    if lhs.sequence != rhs.sequence {return false}
+    if lhs.cause != rhs.cause {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -390,6 +390,7 @@ extension RelayReceivedPacket: WireMessage {
     if let value = reader.message(2, RelaySealed.self) { self.sealed = value }
     if let value = reader.message(3, RelayAcknowledgement.self) { self.outcome = value }
     while let value = reader.message(4, RelayReencryption.self) { self.records.append(value) }
+    if let value = reader.message(5, RelayDepositor.self) { self.depositor = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -397,6 +398,19 @@ extension RelayReceivedPacket: WireMessage {
     if self.hasSealed { writer.message(2, self.sealed) }
     if self.hasOutcome { writer.message(3, self.outcome) }
     for value in self.records { writer.message(4, value) }
+    if self.hasDepositor { writer.message(5, self.depositor) }
+  }
+}
+
+extension RelayDepositor: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.gateway = value }
+    if let value = reader.data(2) { self.trustRoot = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.gateway)
+    writer.data(2, self.trustRoot)
   }
 }
 

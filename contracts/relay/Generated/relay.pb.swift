@@ -856,6 +856,16 @@ public nonisolated struct RelayReceivedPacket: Sendable {
 
   public var records: [RelayReencryption] = []
 
+  /// of a foreign chain's packet, whose content is evidence
+  public var depositor: RelayDepositor {
+    get {_depositor ?? RelayDepositor()}
+    set {_depositor = newValue}
+  }
+  /// Returns true if `depositor` has been explicitly set.
+  public var hasDepositor: Bool {self._depositor != nil}
+  /// Clears the value of `depositor`. Subsequent reads from it will return its default value.
+  public mutating func clearDepositor() {self._depositor = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -863,6 +873,23 @@ public nonisolated struct RelayReceivedPacket: Sendable {
   fileprivate var _packet: RelayPacket? = nil
   fileprivate var _sealed: RelaySealed? = nil
   fileprivate var _outcome: RelayAcknowledgement? = nil
+  fileprivate var _depositor: RelayDepositor? = nil
+}
+
+/// The gateway member that brought evidence, and the trust root in force then.
+public nonisolated struct RelayDepositor: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var gateway: String = String()
+
+  /// its hash
+  public var trustRoot: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 /// The value of an asset in namespaces `relay.sent.key` and `relay.received.key`.
@@ -2161,7 +2188,7 @@ nonisolated extension RelaySentPacket.State: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension RelayReceivedPacket: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ReceivedPacket"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}packet\0\u{1}sealed\0\u{1}outcome\0\u{1}records\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}packet\0\u{1}sealed\0\u{1}outcome\0\u{1}records\0\u{1}depositor\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2173,6 +2200,7 @@ nonisolated extension RelayReceivedPacket: SwiftProtobuf.Message, SwiftProtobuf.
       case 2: try { try decoder.decodeSingularMessageField(value: &self._sealed) }()
       case 3: try { try decoder.decodeSingularMessageField(value: &self._outcome) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.records) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._depositor) }()
       default: break
       }
     }
@@ -2195,6 +2223,9 @@ nonisolated extension RelayReceivedPacket: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.records.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.records, fieldNumber: 4)
     }
+    try { if let v = self._depositor {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2203,6 +2234,42 @@ nonisolated extension RelayReceivedPacket: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs._sealed != rhs._sealed {return false}
     if lhs._outcome != rhs._outcome {return false}
     if lhs.records != rhs.records {return false}
+    if lhs._depositor != rhs._depositor {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension RelayDepositor: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Depositor"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}gateway\0\u{3}trust_root\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.gateway) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.trustRoot) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.gateway.isEmpty {
+      try visitor.visitSingularStringField(value: self.gateway, fieldNumber: 1)
+    }
+    if !self.trustRoot.isEmpty {
+      try visitor.visitSingularBytesField(value: self.trustRoot, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RelayDepositor, rhs: RelayDepositor) -> Bool {
+    if lhs.gateway != rhs.gateway {return false}
+    if lhs.trustRoot != rhs.trustRoot {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -6,13 +6,22 @@ internal import Wire
 extension Method {
   /// `relay.receive`, with the assets of reservations. A shared invoice meets its settlement.
   var reservingArrivals: Method {
+    reserving(RelayReceive.self) { RelayContract.arriving($0.proof.octets) }
+  }
+
+  /// The same for `relay.deposit`.
+  var reservingDeposits: Method { reserving(RelayDeposit.self) { [$0.packet] } }
+
+  private func reserving<Call: WireMessage & Sendable>(
+    _ type: Call.Type, arriving: @escaping @Sendable (Call) -> [RelayPacket]
+  ) -> Method {
     amended(
-      in: 2, RelayReceive.self,
+      in: 2, type,
       derives: { call, state in
-        RelayContract.arriving(call.proof.octets).flatMap { Self.assets(arriving: $0, state) }
+        arriving(call).flatMap { Self.assets(arriving: $0, state) }
       },
       perform: { (call, scope, former) throws(Refusal) in
-        guard let facts = RelayContract.arriving(call.proof.octets).first?.sharedInvoice else {
+        guard let facts = arriving(call).first?.sharedInvoice else {
           return try former(&scope)
         }
         let asset = InvoiceContract.invoices.asset(facts.name)

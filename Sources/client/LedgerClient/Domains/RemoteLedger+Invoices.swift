@@ -103,23 +103,7 @@ extension RemoteLedger {
   }
 
   /// The public facts of an invoice, as the ledger keeps them.
-  public func facts(of invoice: Invoice) -> InvoiceFacts {
-    var facts = InvoiceFacts()
-    facts.code = invoice.code
-    facts.number = invoice.number
-    facts.amountFen = invoice.totalAmount.rawValue
-    facts.issueDate = invoice.issueDate.number
-    facts.institution = invoice.issuer.code
-    facts.region = invoice.supervisorAreaCode
-    facts.institutionName = invoice.issuer.name.asFact
-    if let payment = invoice.payment {
-      facts.settled.id = payment.settlementID.map(RecordNumber.of) ?? ""
-      facts.settled.date = payment.settlementDate?.number ?? 0
-      facts.settled.pooledFen = payment.pooledFund.rawValue
-      facts.settled.selfPaidFen = (payment.selfPaid ?? .zero).rawValue
-    }
-    return facts
-  }
+  public func facts(of invoice: Invoice) -> InvoiceFacts { InvoiceFacts(of: invoice) }
 
   /// The invoice as the ledger has it now, or `nil` if it is proven not to be there.
   public func invoice(
@@ -169,5 +153,24 @@ extension RemoteLedger {
         ).content)
     }
     return files
+  }
+}
+
+extension InvoiceFacts {
+  init(of invoice: Invoice) {
+    self.init()
+    code = invoice.code
+    number = invoice.number
+    amountFen = invoice.totalAmount.rawValue
+    issueDate = invoice.issueDate.number
+    institution = invoice.issuer.code
+    region = invoice.supervisorAreaCode
+    institutionName = invoice.issuer.name.asFact
+    if let payment = invoice.payment {
+      settled.id = payment.settlementID.map(RecordNumber.of) ?? ""
+      settled.date = payment.settlementDate?.number ?? 0
+      settled.pooledFen = payment.pooledFund.rawValue
+      settled.selfPaidFen = (payment.selfPaid ?? .zero).rawValue
+    }
   }
 }

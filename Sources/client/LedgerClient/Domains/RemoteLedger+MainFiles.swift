@@ -10,6 +10,7 @@ package struct MainFile: Sendable {
   package let value: ProvenValue
   package let original: [UInt8]
   package var standard: [UInt8]?
+  package var foreign: ForeignProof?
 
   /// Takes a parcel of an original and its standard form apart.
   init(_ content: PlainContent, of value: ProvenValue) {
@@ -41,6 +42,7 @@ extension RemoteLedger {
     let uses = try await groups.mapTogether { try await Self.uses(of: $0, opening) }.joined()
     var rest = Array(zip(records, uses))[...]
     var suites: [[UInt8]: any CryptoSuite] = [:]
+    var checked: [CheckedEvidence] = []
     while !rest.isEmpty {
       // The first file of a chain's records finds that chain's suite for the others.
       let next = Array(rest.prefix(rest.count == records.count ? 1 : Self.filesAtOnce))
@@ -48,10 +50,12 @@ extension RemoteLedger {
       let files = try await next.mapTogether { [suites] record, use in
         try await Self.forOneRecord { () async throws(LedgerClientFault) in
           try await mainFile(
-            of: record, under: use.get(), by: identity, timeMs: nowMs(), suites: suites)
+            of: record, under: use.get(), by: identity, timeMs: nowMs(), suites: suites,
+            confirms: false)
         }
       }
       for case .success(let file) in files {
+        if let one = CheckedEvidence(file.value, file.foreign) { checked.append(one) }
         guard let head = Records.head(of: file.value.value), head.packet != nil,
           suites[head.origin.suiteKey] == nil
         else { continue }
@@ -59,6 +63,7 @@ extension RemoteLedger {
       }
       try await take(files)
     }
+    await confirm(checked, by: identity)
   }
 
   /// The use of each record. One that was closed to the member has a whole use refused.

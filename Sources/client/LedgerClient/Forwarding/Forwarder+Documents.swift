@@ -67,7 +67,8 @@ extension Forwarder {
     of document: RelayReceivedDocument, for packet: inout RelayPacket
   ) async throws(LedgerClientFault) -> [UInt8] {
     let asset = RelayContract.received(document.channel, document.sequence)
-    let source = try await ledger.suite(of: RecordOrigin.with { $0.chain = document.origin })
+    let source = try await ledger.suite(
+      of: RecordOrigin.with { ($0.chain, $0.channel) = (document.origin, document.channel) })
     guard let first = try await ledger.message(RelayReceivedPacket.self, of: asset).message?.packet,
       let content = try await ledger.content(
         ofPacket: document.sequence, received: document.channel, source: source, by: identity,

@@ -103,7 +103,11 @@ extension RemoteLedger {
   func suite(of origin: RecordOrigin) async throws(LedgerClientFault) -> any CryptoSuite {
     guard let id = Digest(origin.source), let chain = try await trustedChain(id).record,
       let suite = SuiteID(name: chain.suite)
-    else { throw .notProven(.otherAnswer(expected: origin.source.hex, found: "nothing")) }
+    else {
+      // The gateway of an external system commits in this chain's suite.
+      if try await terms(origin.channel).terms?.leadsToPlace == true { return self.suite }
+      throw .notProven(.otherAnswer(expected: origin.source.hex, found: "nothing"))
+    }
     return suite.suite
   }
 

@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+package import ForeignChains
 internal import Foundation
 package import LedgerModel
 internal import NetworkLayout
@@ -13,6 +14,8 @@ package struct ChannelChange {
   /// An external system, and the member of this chain who speaks for it.
   package var place: String?
   package var gateway: String?
+  /// What is trusted of an external system that is a foreign chain.
+  package var trustRoot: TrustRoot?
   package var types: [String] = []
   package var window: UInt32?
   package var maxTimeoutHours: UInt64?
@@ -38,6 +41,13 @@ package struct ChannelChange {
           "channel \(id) leads to chain \(terms.remoteChain.octets.hex), not to \(chain.name): "
             + "open one with another id")
       }
+    }
+    if let trustRoot {
+      guard terms.leadsToPlace else {
+        throw Objection.usage("--trust-root is for a foreign chain: name it with --place")
+      }
+      terms.trustRoot = trustRoot.encoded.data
+      terms.messageTypes = trustRoot.messageTypes
     }
     if !types.isEmpty { terms.messageTypes = types }
     if let releases {

@@ -135,7 +135,9 @@ extension WireChannelRecord {
         : "released without their owners: "
           + "\(grounds.map(\.words.description).joined(separator: "; "))",
     ]
-    if leadsToPlace {
+    if let trustWords {
+      parts += ["to the foreign chain \(place), for which \(gateway) acts here", trustWords]
+    } else if leadsToPlace {
       parts.append("to the system \(place) without a chain, for which \(gateway) acts here")
     } else {
       parts += [

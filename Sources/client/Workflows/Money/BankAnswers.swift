@@ -33,7 +33,7 @@ extension Session {
     case .file(let bytes, let name):
       results = try await newResults(in: bytes, named: name, of: batch, needsNumber: needsNumber)
     case .packet(let packet):
-      let (type, bytes) = try await ledger.document(
+      let (type, bytes, _) = try await ledger.document(
         in: packet, for: identity, timeMs: clock.nowMs())
       guard type == "payment.result" else { throw Objection("\(packet) is a \(type)") }
       results = try await newResults(

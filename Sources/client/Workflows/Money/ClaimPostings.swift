@@ -85,6 +85,7 @@ extension Session {
 
   func post(_ share: ClaimShare, of claim: String, over crossing: Crossing?) async throws -> Plan {
     let invoice = (share.invoice.facts.code, share.invoice.facts.number)
+    try await verify(share.invoice, for: "claim/\(claim)")
     var id = claim
     if let crossing, try await ledger.standing().settings.rulesVersion > 1 {
       id = try await postingID(of: claim, on: invoice, over: crossing)

@@ -11,7 +11,7 @@ extension RemoteLedger {
   package func document(
     in packet: PacketName, for identity: Identity, timeMs: UInt64,
     because reason: AuthorisationReason? = nil
-  ) async throws -> (type: String, content: [UInt8]) {
+  ) async throws -> (type: String, content: [UInt8], foreign: ForeignProof?) {
     let received = try await message(
       RelayReceivedPacket.self, of: RelayContract.received(packet.channel, packet.sequence)
     ).message?.packet
@@ -24,14 +24,14 @@ extension RemoteLedger {
         by: identity)
     }
     guard let received, !RelayContract.isOfRecord(received),
-      let content = try await content(
-        ofPacket: packet.sequence, received: packet.channel, source: sourceSuite(of: received),
+      let opened = try await open(
+        packet: packet.sequence, received: packet.channel, source: sourceSuite(of: received),
         by: identity, timeMs: timeMs)
     else {
       throw Objection(
         "packet \(packet) brought no document for \(identity.member): records open with 'show'")
     }
-    return (received.messageType, content)
+    return (received.messageType, opened.file, opened.foreign)
   }
 
   /// A place without a chain commits in this chain's suite.

@@ -46,7 +46,23 @@ async function contents({ kind, key }, reason) {
     }
     return { ...file, bytes, grade: blinding ? 'original' : 'reported' };
   }));
-  return { files, use: answer.use };
+  return { files, use: answer.use, provenBy: answer.provenBy };
+}
+
+/** By whom a foreign chain's record is proven. The desk has checked the evidence. */
+function foreignNote(grade) {
+  if (!grade) return null;
+  const { chain, block, basis, author } = grade;
+  const signers = grade.signers.join(', ');
+  const proof = {
+    endorsed: t(`由 ${signers} 背书。`, `endorsed by ${signers}.`),
+    author: t(`由 ${author} 签名，由 ${signers} 出块。`, `signed by ${author}, sealed by ${signers}.`),
+    nodes: t(`由 ${signers} 出块。它确为合约事件，依据是该链限制部署合约，且网关称多个节点一致。`,
+      `sealed by ${signers}. That it is an event rests on restricted deployment, and on the `
+        + "gateway's word that several nodes agree."),
+  }[basis];
+  return note(t(`外链证据已由工作台核验。${chain}，第 ${block} 块：`,
+    `The desk checked a foreign chain's evidence. ${chain}, block ${block}: `), proof);
 }
 
 // As in contracts/records/Record.swift. What is public is sealed to nobody.
@@ -76,8 +92,8 @@ async function openDialog(record, given) {
   async function open({ purpose }, say) {
     say(badge('sent', t('正在登记查阅，等保管方准许调阅', 'Logging the reading; waiting for the key')));
     const reason = { authorisation: consent?.key, purpose };
-    const { files, use } = await contents(record, reason);
-    await showFiles(record, { ...reason, use }, files);
+    const { files, use, provenBy } = await contents(record, reason);
+    await showFiles(record, { ...reason, use }, files, provenBy);
     await redraw();
   }
   return dialog(title, consent && note(t('依据授权 ', 'Under authorisation '), linkTo(consent)),
@@ -134,7 +150,7 @@ export async function layoutPreview(record, purpose) {
     badge('reported', t('由工作台排版', 'Set by the desk'))));
 }
 
-async function showFiles(record, reading, files) {
+async function showFiles(record, reading, files, provenBy) {
   const name = fileName(record);
   const original = ({ type, bytes }) =>
     button(originalWord(type), () => download(`${name}.${type}`, bytes));
@@ -152,6 +168,7 @@ async function showFiles(record, reading, files) {
       'This browser checked that the files are the recorded ones. The desk read the fields below.'))
     : note(badge('reported'), ' ', t('内容由工作台解密并核对，本浏览器没有核对。',
       'The desk decrypted and checked the contents; this browser did not.')),
+    foreignNote(provenBy),
     h('div.actions', layout?.pages && [printButton(record, layout), ['pdf', 'ofd'].map(layoutFile)],
       files.map(original),
       isChecked && saving(t('可比对原件的存证证明', 'Certificate with originals'), 'certificate', {},
@@ -164,12 +181,14 @@ async function showFiles(record, reading, files) {
 export function documentButton({ key, recipient }) {
   const title = t('打开内容', 'Open document');
   async function open(reason) {
-    const { files } = await call('POST', `/packets/${encodeURIComponent(key)}/open`, reason);
+    const { files, provenBy } =
+      await call('POST', `/packets/${encodeURIComponent(key)}/open`, reason);
     const [{ type, content, fields }] = files;
     const bytes = fromBase64(content);
     const text = ['json', 'xml'].includes(type) && recorded(new TextDecoder().decode(bytes));
     dialog(key, note(badge('reported'), ' ', t('内容由工作台解密并核对，本浏览器没有核对。',
       'The desk decrypted and checked the contents; this browser did not.')),
+    foreignNote(provenBy),
     h('div.actions', button(originalWord(type),
       () => download(`${key.replaceAll(':', '-')}.${type}`, bytes))),
     tree(fields) || h('p', text)).classList.add('contents');

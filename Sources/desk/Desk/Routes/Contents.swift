@@ -21,7 +21,9 @@ extension Kind {
       method: "POST", path: "/v1/\(name)/{key}/open", name: "\(name)Open",
       summary: "Opens the record's files, by the member's own right or under an authorisation.",
       roles: assets.isPublic ? [] : .only(.opener), body: .fields(ground),
-      answer: .shape(["use": .string, "files": .array(file), "proof": .file]), once: .use
+      answer: .shape([
+        "use": .string, "files": .array(file), "proof": .file, "provenBy": .foreignGrade,
+      ]), once: .use
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.open(self, call) }
     }
     let layout = Route(
@@ -69,6 +71,7 @@ extension Desk {
       let opened = try await ledger.contents(of: asset, under: use, by: identity, timeMs: nowMs())
       files = opened.files
       answer = ["use": .text(use.key), "proof": proof(opened.bundle, for: call)]
+      answer["provenBy"] = opened.foreign.map { JSON($0.grade) }
     }
     answer["files"] = try await describe(files, of: asset)
     return WebResponse(answer)

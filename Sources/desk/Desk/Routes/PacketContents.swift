@@ -16,7 +16,7 @@ extension Packets {
     roles: .only(.opener), body: .fields(["purpose": .string]),
     answer: .shape([
       "messageType": .string, "businessKey": .string, "sender": .string, "sourceChain": .digits,
-      "files": .array(.shape(Desk.openedFileFields)), "proof": .file,
+      "files": .array(.shape(Desk.openedFileFields)), "proof": .file, "provenBy": .foreignGrade,
     ])
   ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.openPacket(call) } }
 }
@@ -34,7 +34,9 @@ extension Desk {
       ($0, packet[$0] ?? "")
     }
     let files = try await describe([(document.content, nil)], of: value.asset)
-    return WebResponse(JSON(facts) + ["files": files, "proof": proof(answer.bundle, for: call)])
+    var opened = JSON(facts) + ["files": files, "proof": proof(answer.bundle, for: call)]
+    opened["provenBy"] = document.foreign.map { JSON($0.grade) }
+    return WebResponse(opened)
   }
 
   /// The purpose that a request gives for an opening, which this logs.

@@ -328,6 +328,7 @@ extension WireChannelRecord: WireMessage {
     while let value = reader.message(13, WireGround.self) { self.grounds.append(value) }
     if let value = reader.string(40) { self.gateway = value }
     if let value = reader.string(41) { self.place = value }
+    if let value = reader.data(42) { self.trustRoot = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -344,6 +345,7 @@ extension WireChannelRecord: WireMessage {
     for value in self.grounds { writer.message(13, value) }
     writer.string(40, self.gateway)
     writer.string(41, self.place)
+    writer.data(42, self.trustRoot)
   }
 }
 

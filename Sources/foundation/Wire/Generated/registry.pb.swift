@@ -519,6 +519,9 @@ public nonisolated struct WireChannelRecord: Sendable {
 
   public var place: String = String()
 
+  /// JSON, if the place is a foreign chain; from version 2 of the rules on
+  public var trustRoot: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1494,7 +1497,7 @@ nonisolated extension WireChainRecord: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension WireChannelRecord: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ChannelRecord"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{3}local_chain\0\u{3}remote_chain\0\u{3}message_types\0\u{1}window\0\u{1}closed\0\u{3}max_timeout_ms\0\u{1}mechanism\0\u{1}carriers\0\u{3}remote_routers\0\u{2}\u{3}grounds\0\u{2}\u{1b}gateway\0\u{1}place\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{3}local_chain\0\u{3}remote_chain\0\u{3}message_types\0\u{1}window\0\u{1}closed\0\u{3}max_timeout_ms\0\u{1}mechanism\0\u{1}carriers\0\u{3}remote_routers\0\u{2}\u{3}grounds\0\u{2}\u{1b}gateway\0\u{1}place\0\u{3}trust_root\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1515,6 +1518,7 @@ nonisolated extension WireChannelRecord: SwiftProtobuf.Message, SwiftProtobuf._M
       case 13: try { try decoder.decodeRepeatedMessageField(value: &self.grounds) }()
       case 40: try { try decoder.decodeSingularStringField(value: &self.gateway) }()
       case 41: try { try decoder.decodeSingularStringField(value: &self.place) }()
+      case 42: try { try decoder.decodeSingularBytesField(value: &self.trustRoot) }()
       default: break
       }
     }
@@ -1560,6 +1564,9 @@ nonisolated extension WireChannelRecord: SwiftProtobuf.Message, SwiftProtobuf._M
     if !self.place.isEmpty {
       try visitor.visitSingularStringField(value: self.place, fieldNumber: 41)
     }
+    if !self.trustRoot.isEmpty {
+      try visitor.visitSingularBytesField(value: self.trustRoot, fieldNumber: 42)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1577,6 +1584,7 @@ nonisolated extension WireChannelRecord: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.grounds != rhs.grounds {return false}
     if lhs.gateway != rhs.gateway {return false}
     if lhs.place != rhs.place {return false}
+    if lhs.trustRoot != rhs.trustRoot {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

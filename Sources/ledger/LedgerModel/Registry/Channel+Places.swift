@@ -36,6 +36,18 @@ extension Channel {
     }
   }
 
+  /// Most bytes of a trust root: with the other terms it fits the arguments of a proposal.
+  public static let trustRootBytes: Int = 48 * 1_024
+
+  /// Only clients read a trust root, so only its size is checked here.
+  static func checkTrustRoot(_ terms: WireChannelRecord) throws(ModelFault) {
+    guard terms.trustRoot.count <= (terms.leadsToPlace ? trustRootBytes : 0) else {
+      throw .invalid(
+        field: "channel.trust_root", value: "\(terms.trustRoot.count) bytes",
+        remedy: "use at most \(trustRootBytes) bytes, on a channel to an external system")
+    }
+  }
+
   /// Nobody stands between this chain and the place but the gateway member.
   static func checkPlace(_ terms: WireChannelRecord) throws(ModelFault) {
     let gateway = try terms.gateway.checkedName(field: "channel.gateway")

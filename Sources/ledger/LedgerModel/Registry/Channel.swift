@@ -81,6 +81,7 @@ public enum Channel {
         field: "channel.grounds", value: "\(terms.grounds.count)",
         remedy: "name at most \(groundsMax)")
     }
+    try checkTrustRoot(terms)
     if terms.leadsToPlace { return try checkPlace(terms) }
     guard let mechanism = SuiteID(name: terms.mechanism) else {
       throw .invalid(

@@ -32,6 +32,7 @@ extension WireGatewayDocument: WireMessage {
     if let value = reader.uint32(12) { self.schemaVersion = value }
     if let value = reader.data(13) { self.content = value }
     if let value = reader.data(14) { self.told = value }
+    if let value = reader.data(15) { self.evidence = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -49,6 +50,7 @@ extension WireGatewayDocument: WireMessage {
     writer.uint32(12, self.schemaVersion)
     writer.data(13, self.content)
     writer.data(14, self.told)
+    writer.data(15, self.evidence)
   }
 }
 
@@ -201,5 +203,41 @@ extension WireGatewayFailure: WireMessage {
     if self.hasID { writer.message(1, self.id) }
     writer.enumeration(2, self.where)
     writer.string(3, self.code)
+  }
+}
+
+extension WireGatewayJournalEntry: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint64(1) { self.number = value }
+    if let value = reader.message(2, WireGatewayDocumentId.self) { self.id = value }
+    if let value = reader.data(3) { self.digest = value }
+    if let value = reader.message(4, WireGatewayOutcome.self) { self.outcome = value }
+    if let value = reader.data(5) { self.document = value }
+    if let value = reader.message(6, WireGatewayAttempt.self) { self.attempt = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint64(1, self.number)
+    if self.hasID { writer.message(2, self.id) }
+    writer.data(3, self.digest)
+    if self.hasOutcome { writer.message(4, self.outcome) }
+    writer.data(5, self.document)
+    if self.hasAttempt { writer.message(6, self.attempt) }
+  }
+}
+
+extension WireGatewayAttempt: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint32(1) { self.number = value }
+    if let value = reader.string(2) { self.id = value }
+    if let value = reader.data(3) { self.transaction = value }
+    if let value = reader.uint64(4) { self.lastBlock = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint32(1, self.number)
+    writer.string(2, self.id)
+    writer.data(3, self.transaction)
+    writer.uint64(4, self.lastBlock)
   }
 }

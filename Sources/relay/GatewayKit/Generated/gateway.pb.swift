@@ -89,6 +89,9 @@ public nonisolated struct WireGatewayDocument: Sendable {
   /// what a chain's contract says of the matter, beside the sender
   public var told: Data = Data()
 
+  /// of a foreign chain: what proves all the rest
+  public var evidence: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -539,6 +542,79 @@ public nonisolated struct WireGatewayFailure: Sendable {
   fileprivate var _id: WireGatewayDocumentId? = nil
 }
 
+/// Journal: what became of one document at an endpoint that has no such memory of its own.
+public nonisolated struct WireGatewayJournalEntry: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// in the journal's order
+  public var number: UInt64 = 0
+
+  public var id: WireGatewayDocumentId {
+    get {_id ?? WireGatewayDocumentId()}
+    set {_id = newValue}
+  }
+  /// Returns true if `id` has been explicitly set.
+  public var hasID: Bool {self._id != nil}
+  /// Clears the value of `id`. Subsequent reads from it will return its default value.
+  public mutating func clearID() {self._id = nil}
+
+  /// of a document that was delivered there; empty for one that came from there
+  public var digest: Data = Data()
+
+  public var outcome: WireGatewayOutcome {
+    get {_outcome ?? WireGatewayOutcome()}
+    set {_outcome = newValue}
+  }
+  /// Returns true if `outcome` has been explicitly set.
+  public var hasOutcome: Bool {self._outcome != nil}
+  /// Clears the value of `outcome`. Subsequent reads from it will return its default value.
+  public mutating func clearOutcome() {self._outcome = nil}
+
+  /// while it is pending
+  public var document: Data = Data()
+
+  /// the same
+  public var attempt: WireGatewayAttempt {
+    get {_attempt ?? WireGatewayAttempt()}
+    set {_attempt = newValue}
+  }
+  /// Returns true if `attempt` has been explicitly set.
+  public var hasAttempt: Bool {self._attempt != nil}
+  /// Clears the value of `attempt`. Subsequent reads from it will return its default value.
+  public mutating func clearAttempt() {self._attempt = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _id: WireGatewayDocumentId? = nil
+  fileprivate var _outcome: WireGatewayOutcome? = nil
+  fileprivate var _attempt: WireGatewayAttempt? = nil
+}
+
+/// A signed transaction that may have reached a foreign chain.
+public nonisolated struct WireGatewayAttempt: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// from 0: earlier ones had no effect
+  public var number: UInt32 = 0
+
+  public var id: String = String()
+
+  public var transaction: Data = Data()
+
+  /// FISCO BCOS: that may execute it
+  public var lastBlock: UInt64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "yilian.gateway.v1"
@@ -580,7 +656,7 @@ nonisolated extension WireGatewayDocumentId: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension WireGatewayDocument: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Document"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}id\0\u{3}message_type\0\u{1}sender\0\u{1}recipient\0\u{1}policy\0\u{1}purpose\0\u{3}timeout_ms\0\u{3}business_key\0\u{1}body\0\u{1}schema\0\u{3}schema_version\0\u{1}content\0\u{1}told\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}id\0\u{3}message_type\0\u{1}sender\0\u{1}recipient\0\u{1}policy\0\u{1}purpose\0\u{3}timeout_ms\0\u{3}business_key\0\u{1}body\0\u{1}schema\0\u{3}schema_version\0\u{1}content\0\u{1}told\0\u{1}evidence\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -602,6 +678,7 @@ nonisolated extension WireGatewayDocument: SwiftProtobuf.Message, SwiftProtobuf.
       case 12: try { try decoder.decodeSingularUInt32Field(value: &self.schemaVersion) }()
       case 13: try { try decoder.decodeSingularBytesField(value: &self.content) }()
       case 14: try { try decoder.decodeSingularBytesField(value: &self.told) }()
+      case 15: try { try decoder.decodeSingularBytesField(value: &self.evidence) }()
       default: break
       }
     }
@@ -654,6 +731,9 @@ nonisolated extension WireGatewayDocument: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.told.isEmpty {
       try visitor.visitSingularBytesField(value: self.told, fieldNumber: 14)
     }
+    if !self.evidence.isEmpty {
+      try visitor.visitSingularBytesField(value: self.evidence, fieldNumber: 15)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -672,6 +752,7 @@ nonisolated extension WireGatewayDocument: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.schemaVersion != rhs.schemaVersion {return false}
     if lhs.content != rhs.content {return false}
     if lhs.told != rhs.told {return false}
+    if lhs.evidence != rhs.evidence {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1236,4 +1317,108 @@ nonisolated extension WireGatewayFailure: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WireGatewayFailure.Where: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DELIVERY\0\u{1}SETTLEMENT\0")
+}
+
+nonisolated extension WireGatewayJournalEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".JournalEntry"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}id\0\u{1}digest\0\u{1}outcome\0\u{1}document\0\u{1}attempt\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.number) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._id) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.digest) }()
+      case 4: try { try decoder.decodeSingularMessageField(value: &self._outcome) }()
+      case 5: try { try decoder.decodeSingularBytesField(value: &self.document) }()
+      case 6: try { try decoder.decodeSingularMessageField(value: &self._attempt) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.number != 0 {
+      try visitor.visitSingularUInt64Field(value: self.number, fieldNumber: 1)
+    }
+    try { if let v = self._id {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if !self.digest.isEmpty {
+      try visitor.visitSingularBytesField(value: self.digest, fieldNumber: 3)
+    }
+    try { if let v = self._outcome {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+    } }()
+    if !self.document.isEmpty {
+      try visitor.visitSingularBytesField(value: self.document, fieldNumber: 5)
+    }
+    try { if let v = self._attempt {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: WireGatewayJournalEntry, rhs: WireGatewayJournalEntry) -> Bool {
+    if lhs.number != rhs.number {return false}
+    if lhs._id != rhs._id {return false}
+    if lhs.digest != rhs.digest {return false}
+    if lhs._outcome != rhs._outcome {return false}
+    if lhs.document != rhs.document {return false}
+    if lhs._attempt != rhs._attempt {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireGatewayAttempt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Attempt"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}id\0\u{1}transaction\0\u{3}last_block\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.number) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.id) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.transaction) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.lastBlock) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.number != 0 {
+      try visitor.visitSingularUInt32Field(value: self.number, fieldNumber: 1)
+    }
+    if !self.id.isEmpty {
+      try visitor.visitSingularStringField(value: self.id, fieldNumber: 2)
+    }
+    if !self.transaction.isEmpty {
+      try visitor.visitSingularBytesField(value: self.transaction, fieldNumber: 3)
+    }
+    if self.lastBlock != 0 {
+      try visitor.visitSingularUInt64Field(value: self.lastBlock, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: WireGatewayAttempt, rhs: WireGatewayAttempt) -> Bool {
+    if lhs.number != rhs.number {return false}
+    if lhs.id != rhs.id {return false}
+    if lhs.transaction != rhs.transaction {return false}
+    if lhs.lastBlock != rhs.lastBlock {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }

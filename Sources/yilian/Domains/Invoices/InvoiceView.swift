@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import ForeignChains
 internal import Foundation
 internal import LedgerModel
 internal import Wire
@@ -66,6 +67,9 @@ struct InvoiceView: Encodable {
   var postedAtOriginYuan: String?
   var lockedAtOriginUntil: String?
   var sealed: SealedView?
+  /// Of a foreign chain's invoice: the organisations that had checked it, and its signers.
+  var verifiedBy: [String]?
+  var provenBy: ForeignGrade?
 
   init(_ state: InvoiceState, at header: BlockHeader) {
     let facts = state.facts
@@ -181,6 +185,12 @@ struct InvoiceView: Encodable {
     }
     rows.append(["readers", readers.isEmpty ? "owner only" : "\(readers.joined(separator: ", "))"])
     rows.append(["proven", proven.words])
+    if let provenBy {
+      rows.append(["proven by", provenBy.words])
+    } else if let verifiedBy {
+      let names: Words = verifiedBy.isEmpty ? "nobody" : "\(verifiedBy.joined(separator: ", "))"
+      rows.append(["evidence", "of a foreign chain, checked by \(names): --as MEMBER checks it"])
+    }
     if let sealed {
       rows.append(["sealed content", "opened with this member's own key, commitment checked"])
       rows += sealed.rows.map { ["  \($0[0])", $0[1]] }

@@ -23,6 +23,7 @@ struct ShowInvoice: LedgerCommand {
 
   @OptionGroup var opening: OpeningOptions
   @OptionGroup var dialects: DialectOptions
+  @OptionGroup var foreign: EvidenceOptions
 
   @Option(help: "Write the original file here (with --as).")
   var original: String?
@@ -54,6 +55,7 @@ struct ShowInvoice: LedgerCommand {
         """)
     }
     var view = InvoiceView(state, at: answer.header)
+    if state.hasEvidence { view.verifiedBy = state.evidence.verifiedBy }
     var refusal: (any Error)?
     if connection.namesMember, !facts {
       do {
@@ -64,6 +66,8 @@ struct ShowInvoice: LedgerCommand {
           of: invoice.asset, under: use, by: identity, timeMs: nowMs())
         let (sealed, file) = (try ledger.invoiceState(main.value.value), main.original)
         if let original { try Files.write(file, to: URL(filePath: original), isSecret: true) }
+        view.provenBy = main.foreign?.grade
+        try foreign.save(main.foreign)
         if let standard {
           let form = try main.standard ?? InvoiceFiles(main).invoice(readBy: parser).standardForm
           try Files.write(form, to: URL(filePath: standard), isSecret: true)

@@ -1,0 +1,66 @@
+/// Why something of a foreign chain is not believed.
+/// - Source: docs/spec/38-foreign-chains.md, "Causes".
+package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible {
+  package enum Cause: String, CaseIterable, Sendable {
+    case malformed
+    case trustRoot = "trust_root"
+    case mapping
+    case altered
+    case tooFewSigners = "too_few_signers"
+    case countedTwice = "counted_twice"
+    case notPeer = "not_peer"
+    case expired
+    case unknownSigner = "unknown_signer"
+    case otherCall = "other_call"
+    case notCommitted = "not_committed"
+    case oldAnswer = "old_answer"
+    case otherSealers = "other_sealers"
+    case unsignedPayload = "unsigned_payload"
+    case nodesDisagree = "nodes_disagree"
+    case withheld
+    case otherFacts = "other_facts"
+    case unknownRefusal = "unknown_refusal"
+  }
+
+  package let cause: Cause
+  /// The field and its value.
+  package let detail: String
+
+  package init(_ cause: Cause, _ detail: String) {
+    self.cause = cause
+    self.detail = String(detail.prefix(600))
+  }
+
+  /// The same, with the transaction that it was found in.
+  package func about(_ transaction: String) -> ForeignFault {
+    ForeignFault(cause, "transaction \(transaction): \(detail)")
+  }
+
+  package var code: String { "foreign.\(cause.rawValue)" }
+
+  package var description: String { "\(code): \(detail): \(remedy)" }
+
+  package var remedy: String {
+    switch cause {
+    case .malformed: "use the data as a node of that chain gives it"
+    case .trustRoot: "correct the trust root: see docs/spec/38-foreign-chains.md"
+    case .mapping:
+      "correct the mapping in the trust root, or name the transaction under passOver there"
+    case .altered: "do not use this data: ask another node of that chain"
+    case .tooFewSigners, .countedTwice:
+      "ask another node of that chain, and compare the trust root with its configuration"
+    case .notPeer, .expired, .unknownSigner:
+      "have that chain renew the certificate, or decide on a trust root that names its authority"
+    case .otherCall: "evidence must be an event or a query that the trust root's mapping names"
+    case .notCommitted, .oldAnswer, .withheld:
+      "ask another node of that chain: this one is behind or lies"
+    case .otherSealers:
+      "decide on a trust root with the new sealers, and with this block as firstBlock"
+    case .unsignedPayload:
+      "the event may be forged: compare authors in the trust root with the payload's signer"
+    case .nodesDisagree: "one of these nodes lies: have their operators compare the receipt"
+    case .otherFacts: "do not use the record, and have the gateway member replaced"
+    case .unknownRefusal: "remove the cause there, or name it under refusals in the trust root"
+    }
+  }
+}

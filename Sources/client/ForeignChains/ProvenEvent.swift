@@ -1,0 +1,97 @@
+package import SwiftProtobuf
+internal import Wire
+
+/// By whom a foreign chain's record is proven.
+public struct ForeignGrade: Hashable, Sendable, Encodable {
+  /// What stands between a lying node and a forged record.
+  public enum Basis: String, Sendable, Encodable {
+    /// Fabric: peers signed the record as the committed state.
+    case endorsed
+    /// FISCO BCOS: sealers signed the block, and the record's author signed the record.
+    case author
+    /// FISCO BCOS: sealers signed the block. The gateway says that several nodes read it alike.
+    case nodes
+  }
+
+  /// The chain and its contract.
+  public let chain: String
+  public let basis: Basis
+  /// Each peer with its organisation, or the start of each sealer's key.
+  public let signers: [String]
+  /// The block that wrote the record.
+  public let block: UInt64
+  /// The name in the author's certificate.
+  public package(set) var author: String?
+}
+
+/// A record whose evidence holds under a trust root.
+package struct ProvenEvent: Sendable {
+  /// The rule of the mapping that it is for.
+  package let rule: TrustRoot.Collected
+  package let fields: ForeignValue
+  /// Higher for a later state of the same record.
+  package let version: UInt64
+  /// The time of its block or its query, in seconds since 1970.
+  package let time: Int
+  package let grade: ForeignGrade
+
+  /// Blocks below 2³², and 2³² places in each.
+  static func version(block: UInt64, place: UInt64) throws(ForeignFault) -> UInt64 {
+    guard block <= UInt32.max, place <= UInt32.max else {
+      throw ForeignFault(.malformed, "the record is at place \(place) of block \(block)")
+    }
+    return block << 32 | place
+  }
+}
+
+extension ProvenEvent {
+  /// For a preview of a mapping: nothing proves it.
+  package init(supposing fields: ForeignValue, for rule: TrustRoot.Collected, in block: UInt64) {
+    let grade = ForeignGrade(chain: "", basis: .endorsed, signers: [], block: block)
+    self.init(rule: rule, fields: fields, version: block &<< 32, time: 0, grade: grade)
+  }
+}
+
+extension TrustRoot {
+  /// Whether a joint decision leaves a transaction out.
+  package func passesOver(_ id: String) -> Bool {
+    (passOver ?? []).contains { $0.withoutHexMark.lowercased() == id }
+  }
+
+  /// An attachment's size, less what sealing adds.
+  package static let evidenceBytes: Int = 2 * 1_024 * 1_024 - 1_024
+
+  /// Checks evidence, and reads it by each rule of a type that it fits.
+  /// - Parameter timeMs: The time of its deposit.
+  /// - Returns: At least one.
+  package func events(in evidence: [UInt8], of type: String, atMs timeMs: UInt64)
+    throws(ForeignFault) -> [ProvenEvent]
+  {
+    guard let evidence = try? ForeignEvidence(strict: evidence, limit: Self.evidenceBytes),
+      fabric != nil ? !evidence.fabric.isEmpty : evidence.hasFisco
+    else { throw ForeignFault(.malformed, "the content is no evidence of \(name)") }
+    let rules = (collect ?? []).filter { $0.type == type }
+    let events =
+      if let fabric {
+        try fabric.events(in: evidence.fabric.octets, by: rules, at: Int(timeMs / 1_000))
+      } else {
+        try fisco?.events(in: evidence.fisco, by: rules) ?? []
+      }
+    guard !events.isEmpty else {
+      throw ForeignFault(.otherCall, "the evidence fits no rule for \(type)")
+    }
+    return events
+  }
+}
+
+extension Message {
+  /// Reads a message of another chain, which has fields that ours leaves out.
+  package init(foreign bytes: [UInt8]) throws(ForeignFault) {
+    var options = BinaryDecodingOptions()
+    options.discardUnknownFields = true
+    options.messageDepthLimit = 32
+    do { try self.init(serializedBytes: bytes, options: options) } catch {
+      throw ForeignFault(.malformed, "\(bytes.count) bytes are not a \(Self.protoMessageName)")
+    }
+  }
+}

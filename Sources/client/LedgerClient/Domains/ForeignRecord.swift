@@ -1,0 +1,91 @@
+package import BuiltinContracts
+package import Cryptography
+internal import Documents
+package import ForeignChains
+internal import Foundation
+internal import SwiftProtobuf
+internal import Wire
+
+/// What a trust root's mapping makes of evidence. The router and every reader derive the same.
+package struct ForeignRecord: Sendable {
+  package let packet: RelayPacket
+  /// The file that the mapping names, or else the foreign record in JSON.
+  package let file: [UInt8]
+  package let grade: ForeignGrade
+
+  /// - Parameter route: A packet with the ids of both chains.
+  package init(
+    _ event: ProvenEvent, under root: TrustRoot, along route: RelayPacket, suite: any CryptoSuite
+  ) throws(ForeignFault) {
+    let rule = event.rule
+    var (fields, grade) = (event.fields, event.grade)
+    let file = try (rule.file?.filled(from: fields)).map(\.content) ?? fields.json
+    if let authors = root.fisco?.authors {
+      grade.author = try Self.author(of: file, in: event, among: authors)
+      // The event's other fields are not signed.
+      fields = ForeignValue(json: file) ?? .null
+    }
+    let document = try StandardDocument(
+      rule.type, body: rule.body?.filled(from: fields), state: rule.state?.filled(from: fields),
+      file: file, version: event.version, suite: suite)
+    var packet = document.packet(
+      from: route.sourceChain.octets, to: route.destinationChain.octets,
+      key: try rule.key?.filled(from: fields).text ?? "\(event.version)")
+    packet.recipient = root.recipient
+    self.packet = packet
+    self.file = document.content?.bytes ?? []
+    self.grade = grade
+  }
+
+  /// Checks that evidence says all that a packet does.
+  /// - Parameter timeMs: The time of the packet's deposit.
+  package init(
+    verifying packet: RelayPacket, by evidence: [UInt8], under root: TrustRoot, atMs timeMs: UInt64,
+    suite: any CryptoSuite
+  ) throws(ForeignFault) {
+    var fault: ForeignFault?
+    for event in try root.events(in: evidence, of: packet.messageType, atMs: timeMs) {
+      do throws(ForeignFault) {
+        let record = try ForeignRecord(event, under: root, along: packet, suite: suite)
+        guard let field = record.field(differingFrom: packet) else {
+          self = record
+          return
+        }
+        fault = ForeignFault(.otherFacts, "the evidence does not give this packet's \(field)")
+      } catch {
+        fault = error
+      }
+    }
+    throw fault ?? ForeignFault(.otherCall, "the evidence fits no rule")
+  }
+
+  private func field(differingFrom other: RelayPacket) -> String? {
+    let parts = [
+      ("body", packet.body == other.body), ("told", packet.told == other.told),
+      ("business key", packet.businessKey == other.businessKey),
+      ("schema", packet.schema == other.schema), ("recipient", packet.recipient == other.recipient),
+    ]
+    return parts.first { !$0.1 }?.0
+  }
+
+  private static func author(of file: [UInt8], in event: ProvenEvent, among authors: [String])
+    throws(ForeignFault) -> String
+  {
+    let certificates = try authors.certificates("authors")
+    if let signature = try event.rule.signature?.filled(from: event.fields).content {
+      let forms = CurveSignature.forms(of: signature)
+      let author = certificates.first { author in
+        author.isValid(at: event.time) && forms.contains { author.isSignature($0, of: file) }
+      }
+      if let author { return author.name }
+    } else if event.rule.type == "invoice.share" {
+      let trusted = certificates.map { author in
+        WireCertificateRecord.with { $0.certificate = author.der.data }
+      }
+      let signed = try (try? InvoiceSigners(trusted: trusted))?.judge(Invoice(mapped: file))
+      if signed == .verified { return certificates.map(\.name).joined(separator: " / ") }
+    }
+    throw ForeignFault(
+      .unsignedPayload, "no author signed the \(event.rule.type) of block \(event.grade.block)")
+  }
+}

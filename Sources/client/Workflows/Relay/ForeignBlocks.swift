@@ -1,0 +1,102 @@
+internal import BuiltinContracts
+internal import Cryptography
+package import ForeignChains
+internal import Foundation
+internal import LedgerClient
+internal import SwiftProtobuf
+internal import Wire
+
+/// Recorded blocks of a foreign chain, checked without a network.
+package struct ForeignBlocks {
+  /// What a trust root's mapping makes of one event.
+  package struct Mapped: Encodable {
+    package var block: UInt64
+    package var type: String
+    /// Fabric: the query that the router would have endorsed.
+    package var query: [String]?
+    /// Fabric: from a value that the transaction wrote, which the query need not answer with.
+    package var body: ForeignValue?
+    package var fileBytes: Int?
+  }
+
+  package private(set) var inspection: Inspection
+  package private(set) var mapped: [Mapped] = []
+
+  /// - Parameters:
+  ///   - file: A block file of Fabric, or a block of FISCO BCOS in JSON.
+  ///   - root: With it, signers must be trusted, and events are mapped.
+  package init(_ file: [UInt8], receipt: [UInt8]?, root: TrustRoot?) throws(ForeignFault) {
+    guard let block = ForeignValue(json: file)?.result else {
+      let isJSON = file.drop { $0 <= 0x20 }.starts(with: "{".utf8) && file.allSatisfy { $0 >= 9 }
+      guard !isJSON, !file.isEmpty else { throw ForeignFault(.malformed, "it is not whole JSON") }
+      guard receipt == nil, root?.fisco == nil else {
+        throw ForeignFault(
+          .malformed, "the receipt or trust root is of FISCO BCOS, the file is not")
+      }
+      let blocks = try FabricBlock.blocks(in: file)
+      inspection = Inspection(fabric: blocks)
+      guard let root else { return }
+      for block in blocks {
+        noting(block.head.number) { (all) throws(ForeignFault) in try all.map(block, root) }
+      }
+      return
+    }
+    let read = receipt.map { ForeignValue(json: $0)?.result ?? .null }
+    inspection = try Inspection(fisco: block, receipt: read)
+    guard let root else { return }
+    let header = try ForeignHeader(json: block)
+    noting(header.number) { (all) throws(ForeignFault) in try all.map(header, read, root) }
+  }
+
+  private mutating func noting(_ block: UInt64, _ work: (inout Self) throws(ForeignFault) -> Void) {
+    do { try work(&self) } catch { inspection.note(error, in: block) }
+  }
+
+  private mutating func map(_ block: FabricBlock, _ root: TrustRoot) throws(ForeignFault) {
+    guard let fabric = root.fabric else { return }
+    let number = block.head.number
+    for hint in try fabric.hints(in: block, by: root) {
+      let rule = (root.collect ?? [])[hint.rule]
+      let time = Int(clamping: hint.transaction.header.time.seconds)
+      _ = try fabric.endorsers(of: hint.transaction, at: time)
+      var shown = Mapped(
+        block: number, type: rule.type,
+        query: hint.query.map { String(decoding: $0, as: UTF8.self) })
+      for written in hint.transaction.writes(in: fabric.chaincode) where shown.body == nil {
+        let fields = ForeignValue(json: written.value.octets) ?? .bytes(written.value.octets)
+        let event = ProvenEvent(supposing: fields, for: rule, in: number)
+        (shown.body, shown.fileBytes) = (try? preview(event, root)) ?? (nil, nil)
+      }
+      mapped.append(shown)
+    }
+  }
+
+  private mutating func map(_ header: ForeignHeader, _ receipt: ForeignValue?, _ root: TrustRoot)
+    throws(ForeignFault)
+  {
+    guard let fisco = root.fisco else {
+      throw ForeignFault(.trustRoot, "it is of Fabric, and the block is of FISCO BCOS")
+    }
+    _ = try fisco.signers(of: header)
+    guard let receipt else { return }
+    let read = try ForeignReceipt(json: receipt)
+    let proof = try Inspection.proof(in: receipt)
+    for hint in try fisco.hints(in: read, of: header, by: root, proof: { proof }) {
+      let rule = (root.collect ?? [])[hint.rule]
+      for event in try root.events(in: hint.evidence, of: rule.type, atMs: 0)
+      where event.rule == rule {
+        var shown = Mapped(block: header.number, type: rule.type)
+        (shown.body, shown.fileBytes) = try preview(event, root)
+        mapped.append(shown)
+      }
+    }
+  }
+
+  private func preview(_ event: ProvenEvent, _ root: TrustRoot) throws(ForeignFault) -> (
+    ForeignValue?, Int?
+  ) {
+    let record = try ForeignRecord(event, under: root, along: RelayPacket(), suite: SMSuite())
+    let body = StandardDocument.fields(of: record.packet.body.octets, type: event.rule.type)
+    return (body, record.file.count)
+  }
+}

@@ -1,0 +1,128 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import ForeignChains
+internal import Foundation
+public import GatewayKit
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+package import Wire
+
+// Documents of a foreign chain: docs/spec/38-foreign-chains.md, "Deposits".
+
+extension YilianGateway {
+  /// The channel's terms as they are now.
+  package func terms() async throws(GatewayFault) -> WireChannelRecord {
+    let known = try await nodes.values(of: [Channel.asset(channel)])
+    guard let terms = try known.message(0, WireChannelRecord.self) else {
+      throw .refusal("relay.unknown_channel")
+    }
+    return terms
+  }
+
+  public func deliver(all documents: [GatewayDocument]) async throws(GatewayFault)
+    -> [GatewayOutcome]
+  {
+    guard let first = documents.first else { return [] }
+    let terms = try await terms()
+    guard !terms.trustRoot.isEmpty else { return [try await deliver(first)] }
+    return try await deposit(documents, over: terms)
+  }
+
+  /// Deposits under one signature the first so many documents whose evidence holds.
+  /// - Returns: At least one outcome.
+  func deposit(_ all: [GatewayDocument], over terms: WireChannelRecord) async throws(GatewayFault)
+    -> [GatewayOutcome]
+  {
+    let known = try await outcomes(of: all, over: terms)
+    let settled = known.prefix { $0 != nil }.compactMap(\.self)
+    guard settled.isEmpty else { return settled }
+    let documents = Array(all.prefix(known.prefix { $0 == nil }.count))
+    let name = documents[0].heading.recipient
+    let member = try await nodes.values(of: [Member.asset(name)]).message(0, WireMemberRecord.self)
+    // The chain would record each document as failed, for good.
+    guard let member else { throw .refusal("relay.unknown_recipient") }
+    let calls = try await blocking { [self] in try deposits(of: documents, over: terms, to: member)
+    }
+    let receipts = try await nodes.submit(
+      all: calls.map(\.call), attachments: calls.flatMap(\.attachments))
+    for case .refused(let refused) in receipts.map(\.outcome)
+    where refused.code != Refusal.Code.rolledBack.name {
+      // Another router was first, or the recipient's key was replaced meanwhile.
+      let passing = ["relay.already_received", "relay.other_document", "relay.sealed_content"]
+      throw passing.contains(refused.code) ? .busy(retryAfter: nil) : .refusal(refused.code)
+    }
+    let outcomes = try await outcomes(of: Array(documents.prefix(calls.count)), over: terms)
+    guard outcomes.first != .some(nil) else {
+      throw .violation(reason: "\(documents[0].id) was deposited and is not there")
+    }
+    return outcomes.prefix { $0 != nil }.compactMap(\.self)
+  }
+
+  /// The trust root may have changed while a document waited, so its evidence is checked again.
+  private func deposits(
+    of documents: [GatewayDocument], over terms: WireChannelRecord, to recipient: WireMemberRecord
+  ) throws -> [(call: Transaction.Call, attachments: [[UInt8]])] {
+    let (root, now) = (try TrustRoot(decoding: terms.trustRoot.octets), nowMs())
+    var calls: [(call: Transaction.Call, attachments: [[UInt8]])] = []
+    for document in documents {
+      do throws(ForeignFault) {
+        _ = try ForeignRecord(
+          verifying: packets.packet(of: document, over: terms), by: document.evidence, under: root,
+          atMs: now, suite: nodes.suite)
+      } catch {
+        guard calls.isEmpty else { break }
+        throw GatewayFault.violation(
+          reason: "\(error.code): \(document.id) waits with evidence that does not hold now "
+            + "(\(error.detail)): stop the router and delete this channel's outbox, to collect it again"
+        )
+      }
+      calls.append(
+        try packets.deposit(
+          document, over: terms, to: recipient, timeoutMs: now + terms.maxTimeoutMs / 2))
+    }
+    return calls
+  }
+
+  /// What became of the first so many documents, and at least of one; `nil` if it is not here.
+  private func outcomes(of documents: [GatewayDocument], over terms: WireChannelRecord)
+    async throws(GatewayFault) -> [GatewayOutcome?]
+  {
+    let deposited = try await nodes.values(
+      of: documents.map {
+        let hash = RelayContract.documentHash(channel, $0.id.origin, $0.id.key, suite: nodes.suite)
+        return RelayContract.deposited(hash.bytes)
+      })
+    var sequences: [UInt64?] = []
+    for index in deposited.values.indices {
+      sequences.append(try deposited.message(index, RelayDepositedDocument.self)?.sequence)
+    }
+    let assets = sequences.compactMap { $0.map { RelayContract.received(channel, $0) } }
+    guard !assets.isEmpty else { return sequences.map { _ in nil } }
+    let received = try await nodes.values(of: assets)
+    var (outcomes, next) = ([GatewayOutcome?](), 0)
+    for (document, sequence) in zip(documents, sequences) {
+      guard sequence != nil else {
+        outcomes.append(nil)
+        continue
+      }
+      guard let record = try received.message(next, RelayReceivedPacket.self) else { break }
+      outcomes.append(try outcome(of: document, as: record))
+      next += 1
+    }
+    guard !outcomes.isEmpty else { throw .violation(reason: "a deposited packet is missing") }
+    return outcomes
+  }
+
+  private func outcome(of document: GatewayDocument, as record: RelayReceivedPacket)
+    throws(GatewayFault) -> GatewayOutcome
+  {
+    // A query answers with the newest state: two events may give one, and one event a later one.
+    let isState = !document.told.isEmpty
+    guard record.packet.messageType == document.heading.messageType,
+      isState || record.packet.body.octets == document.body
+    else { return .refused(.conflict) }
+    return isState && record.outcome.failure == .businessKey
+      ? .done : try GatewayOutcome(record.outcome)
+  }
+}

@@ -1,0 +1,152 @@
+import BuiltinContracts
+import Cryptography
+import FabricGateway
+import ForeignChains
+import ForeignNodes
+import Foundation
+import GatewayConformance
+import GatewayKit
+import LedgerClient
+import SwiftProtobuf
+import Testing
+import Wire
+
+@Suite("Hyperledger Fabric as a gateway")
+struct FabricTests {
+  let rig: ForeignRig<MemoryFabric>
+  var peer: MemoryFabric { rig.foreign }
+
+  init() throws { rig = try ForeignRig(MemoryFabric()) }
+
+  @Test("It keeps every promise", arguments: ConformanceCheck.allCases)
+  func conforms(_ check: ConformanceCheck) async throws {
+    try await Conformance(check, on: rig).run()
+  }
+
+  @Test(
+    "Wrong endorsers stop the lane by name, and nothing is lost",
+    arguments: [
+      ([], ForeignFault.Cause.tooFewSigners), ([("a-peer", "A")], .countedTwice),
+      ([("a-peer1", "A")], .countedTwice), ([("b-client", "B")], .notPeer),
+      ([("b-expired", "B")], .expired), ([("stranger-peer", "B")], .unknownSigner),
+      ([("a-peer1", "B")], .unknownSigner), ([("b-peer", "C")], .unknownSigner),
+    ] as [([(String, String)], ForeignFault.Cause)])
+  func endorsers(_ second: [(String, String)], _ cause: ForeignFault.Cause) async throws {
+    let (offered, honest) = (try rig.offer([rig.notice(1)]), peer.with { $0.endorsers })
+    let others = try second.map { try TestMember($0, of: $1) }
+    peer.with { $0.endorsers = [honest[0]] + others }
+    await rig.expectStop(cause) { try await rig.all() }
+    await rig.expectStop(cause) { try await rig.gateway.deliver(rig.notice(2)) }
+    peer.with { $0.endorsers = honest }
+    #expect(try await rig.all() == offered)
+    #expect(try rig.taken() == [])
+  }
+
+  @Test("A revoked certificate counts no longer")
+  func revoked() async throws {
+    try rig.offer([rig.notice(1)])
+    try rig.trust(peer.root().replacing(#""id": "B","#, with: #""id": "B", "revoked": ["21"],"#))
+    await rig.expectStop(.unknownSigner) { try await rig.all() }
+  }
+
+  @Test(
+    "A lying peer stops the lane by name, and nothing is lost",
+    arguments: [
+      (MemoryFabric.Lie.altersAnswer, ForeignFault.Cause.altered), (.repeatsAnswer, .oldAnswer),
+      (.withholdsBlock, .withheld), (.dropsTransaction, .withheld),
+    ])
+  func lies(_ lie: MemoryFabric.Lie, _ cause: ForeignFault.Cause) async throws {
+    let offered = try rig.offer([rig.notice(1)])
+    #expect(try await rig.all() == offered)
+    try rig.restart()
+    peer.with { $0.lie = lie }
+    await rig.expectStop(cause) { try await rig.all() }
+    peer.with { $0.lie = nil }
+    #expect(try await rig.all() == offered)
+  }
+
+  @Test(
+    "An endorsed transaction that was never committed gives no document",
+    arguments: ["new", "key-1"])
+  func neverCommitted(_ key: String) async throws {
+    let first = try rig.offer([rig.notice(1)])
+    try peer.record("invalid", [1], takesEffect: false, verdict: 11)
+    try peer.record(key, [1], takesEffect: false)
+    let last = try rig.offer([rig.notice(2)])
+    let page = try await rig.gateway.documents(after: nil, limit: 10)
+    #expect(page.documents == first)
+    await rig.expectStop(.notCommitted) {
+      try await rig.gateway.documents(after: page.cursor, limit: 10)
+    }
+    try rig.trust(peer.root() + #", "passOver": ["t3"]"#)
+    #expect(try await rig.gateway.documents(after: page.cursor, limit: 10).documents == last)
+  }
+
+  @Test("A reader takes neither a write, nor an old answer, nor other facts for evidence")
+  func readers() async throws {
+    try rig.offer([rig.notice(1)])
+    let (document, root) = (try await rig.all()[0], try rig.root)
+    let packet = RelayPacket.with {
+      ($0.messageType, $0.recipient, $0.schema) = ("notice", "hospital", 1)
+      ($0.businessKey, $0.body) = ("key-1", document.body.data)
+    }
+    func cause(_ packet: RelayPacket, _ evidence: [UInt8], days: UInt64 = 0) -> ForeignFault.Cause?
+    {
+      do {
+        let time = rig.nowMs() + days * 86_400_000
+        _ = try ForeignRecord(
+          verifying: packet, by: evidence, under: root, atMs: time, suite: SMSuite())
+        return nil
+      } catch { return error.cause }
+    }
+    #expect(cause(packet, document.evidence) == nil)
+    #expect(cause(packet, document.evidence, days: 8) == .oldAnswer)
+    #expect(cause(packet, document.content?.bytes ?? []) == .malformed)
+    let changes: [(inout RelayPacket) -> Void] = [
+      { $0.body.append(0x41) }, { $0.businessKey = "key-2" }, { $0.recipient = "clerk" },
+      { $0.told = Data([8, 1]) }, { $0.schema = 3 },
+    ]
+    for change in changes {
+      var other = packet
+      change(&other)
+      #expect(cause(other, document.evidence) == .otherFacts)
+    }
+    // The chaincode answers this write with whatever it is given.
+    _ = try await rig.gateway.deliver(rig.notice(2))
+    let write = try #require(peer.with { $0.lastEnvelope }).payload
+    #expect(cause(packet, ForeignEvidence.with { $0.fabric = write }.encoded) == .notCommitted)
+  }
+
+  @Test("A call is made once: after conflicts, and after the journal is lost")
+  func once() async throws {
+    let document = try rig.notice(1)
+    peer.with { $0.conflicts = 5 }
+    #expect(try await rig.gateway.deliver(document) == .pending)
+    #expect(try await rig.gateway.outcome(of: document.id) == .done)
+    try rig.loseJournal()
+    rig.pass(.seconds(7_200))
+    #expect(try await rig.gateway.deliver(document) == .done)
+    #expect(try rig.taken() == [document])
+  }
+
+  @Test("A transaction on its way is neither late nor refused")
+  func onItsWay() async throws {
+    let document = try rig.notice(1)
+    peer.decide("key-1", .holds)
+    #expect(try await rig.gateway.deliver(document) == .pending)
+    rig.pass(.seconds(7_200))
+    try rig.restart()
+    peer.decide("key-1", .refuses("an unknown voucher"))
+    #expect(try await rig.gateway.deliver(document) == .done)
+  }
+
+  @Test("A commit that the state does not show, and an unknown error, decide nothing")
+  func undecided() async throws {
+    peer.decide("key-1", .refuses("access denied"))
+    await rig.expectStop(.unknownRefusal) { try await rig.gateway.deliver(rig.notice(1)) }
+    peer.decide("key-1", .takes)
+    #expect(try await rig.gateway.deliver(rig.notice(1)) == .done)
+    peer.with { $0.lie = .claimsCommit }
+    await rig.expectStop(.notCommitted) { try await rig.gateway.deliver(rig.notice(2)) }
+  }
+}

@@ -1,0 +1,155 @@
+import BuiltinContracts
+import Cryptography
+import ForeignChains
+import ForeignNodes
+import Foundation
+import GatewayKit
+import LedgerClient
+import LedgerModel
+import NetworkLayout
+import SwiftProtobuf
+import TestSupport
+import Testing
+import Wire
+
+extension EndToEnd {
+  /// A real node and router, joined by commands with Fabric and FISCO BCOS in memory.
+  @Suite("Foreign chains")
+  struct ForeignChainStories {
+    private static let blue = ["46060225", "9581498847"]
+    private static let other = ["46060125", "0719279514"]
+
+    @Test("Records come with evidence, postings go back once, and a lying gateway is found out")
+    func story() async throws {
+      try await ForeignWorld.with { world in
+        try await collected(world)
+        try await posted(world)
+        try await saved(world)
+        try await forwarded(world)
+        try await disputed(world)
+      }
+    }
+
+    private func collected(_ world: ForeignWorld) async throws {
+      let file = try ForeignWorld.fixture("invoices/0000-blue-46060225-9581498847.xml")
+      try world.fabric.record("I1", ForeignValue.fields(["file": .bytes(file)]).json)
+      let status = #"{"code": "46060225", "number": "9581498847", "prints": 2, "posted": "1.50"}"#
+      try world.fabric.record("S1", Array(status.utf8), event: "Changed")
+      try world.fisco.emit(
+        "Issued(bytes file)",
+        [.bytes(ForeignWorld.fixture("invoices/0003-blue-46060125-0719279514.xml"))])
+      let invoice = try await world.invoice(Self.blue) { $0.prints == 2 }
+      #expect(invoice.use.postedFen == 150 && invoice.facts.amountFen == 94_860)
+      _ = try await world.invoice(Self.other) { $0.hasEvidence }
+    }
+
+    /// No posting before the organisation has opened the invoice.
+    private func posted(_ world: ForeignWorld) async throws {
+      for (invoice, channel, signer) in [
+        (Self.blue, "fabric", "peer0.b (B)"), (Self.other, "fisco", "several nodes agree"),
+      ] {
+        let post =
+          ["invoice", "post"] + invoice + [
+            "--amount", "1.00", "--posting", "P1", "--channel", channel, "--to", "x", "--as",
+            "insurance",
+          ]
+        let early = try await world.run(post)
+        #expect(early.status == 1 && early.error.contains("invoice.not_verified"), "\(early)")
+        let shown = try await world.run(["invoice", "show"] + invoice + ["--as", "insurance"])
+        #expect(shown.status == 0 && shown.output.contains(signer), "\(shown)")
+        let late = try await world.run(post)
+        #expect(late.status == 0, "\(late)")
+        _ = try await world.invoice(invoice) { $0.postings.map(\.hasPassage) == [false] }
+      }
+      #expect(
+        world.fabric.with { $0.calls } == [["Post", "9581498847", "100"].map { Array($0.utf8) }])
+      #expect(world.fisco.with { $0.calls.count } == 1)
+    }
+
+    private func saved(_ world: ForeignWorld) async throws {
+      let file = world.folder.appending(path: "evidence")
+      let commands = [
+        ["invoice", "show"] + Self.blue,
+        ["packet", "open", "fabric:2", "--out", world.folder.appending(path: "status").path],
+      ]
+      for command in commands {
+        let opened = try await world.run(command + ["--as", "insurance", "--evidence", file.path])
+        try #require(opened.status == 0, "\(opened)")
+        let verify = [
+          "packet", "verify", file.path, "--destination", world.network.genesis.path, "--json",
+        ]
+        let verified = try await Programs.run(Programs.yilian, verify)
+        #expect(
+          try verified.json()["provenBy"]["signers"].all.map(\.text) == [
+            "peer0.a (A)", "peer0.b (B)",
+          ], "\(verified)")
+        var bytes = try Files.read(file)
+        bytes[bytes.count - 9] ^= 1
+        try Files.write(bytes, to: file)
+        #expect(try await Programs.run(Programs.yilian, verify).status == 1)
+      }
+    }
+
+    private func forwarded(_ world: ForeignWorld) async throws {
+      let settlement = try ForeignWorld.fixture("settlements/0000-4600202595814988470001.json")
+      try world.fisco.emit(
+        "Settled(string id, string total, bytes file)",
+        [.text("S7"), .text("12.30"), .bytes(settlement)])
+      let items = #"[{"code": "X1", "name": "阿莫西林", "grade": "A"}]"#
+      try world.fisco.emit("Listed(string name, string items)", [.text("YP"), .text(items)])
+      let item = try await world.waiting {
+        try await world.ledger.message(
+          PublicationItemState.self, of: PublicationContract.item("X1", of: "110000:YP")
+        ).message
+      }
+      #expect(item.terms.map(\.charge.name) == ["阿莫西林"])
+      let shown = try await world.run([
+        "settlement", "show", "110000:S7", "--as", "insurance", "--json",
+      ])
+      #expect(try shown.json()["provenBy"]["basis"].text == "nodes", "\(shown)")
+      let adopted = try await world.run(["publication", "adopt", "110000:YP", "--as", "insurance"])
+      #expect(adopted.status == 0, "\(adopted)")
+    }
+
+    /// The gateway member deposits true evidence beside an amount of its own.
+    private func disputed(_ world: ForeignWorld) async throws {
+      let parts = try ForeignSavedProof(serializedBytes: await world.evidence(of: Self.blue))
+      var share = InvoiceShare()
+      share.facts = try await world.invoice(Self.blue) { _ in true }.facts
+      (share.facts.number, share.facts.amountFen) = ("0000000001", 9_999_900)
+      try await world.deposit(share, evidence: parts.evidence.octets)
+      let forged = [Self.blue[0], "0000000001"]
+      let shown = try await world.run(["invoice", "show"] + forged + ["--as", "insurance"])
+      #expect(shown.status == 1 && shown.error.contains("foreign.other_facts"), "\(shown)")
+      let blamed = try await world.ledger.message(
+        RelayBlamedRouter.self, of: RelayContract.disputed("fabric", 3)
+      ).message
+      #expect(
+        [blamed?.router, blamed?.carrier, blamed?.cause] == [
+          "gateway", "insurance", "foreign.other_facts",
+        ])
+      #expect(try await world.run(["channel", "status", "fabric"]).output.contains("DISPUTED"))
+      let post = try await world.run(
+        ["invoice", "post"] + forged + [
+          "--amount", "1.00", "--posting", "P2", "--channel", "fabric", "--to", "x", "--as",
+          "insurance",
+        ])
+      #expect(post.error.contains("invoice.not_verified"), "\(post)")
+
+      // Neither the gateway nor a stranger speaks for readers.
+      let dispute = RelayDispute.with { ($0.channel, $0.sequence, $0.cause) = ("fabric", 1, "x") }
+      let confirm = InvoiceConfirmEvidence.with {
+        ($0.code, $0.number, $0.sequence) = (forged[0], forged[1], 3)
+      }
+      let calls = [
+        world.ledger.prepare("relay", "dispute", dispute).call,
+        world.ledger.prepare("confirmEvidence", confirm).call,
+      ]
+      let codes = try await world.ledger.submit(calls, by: world.identity("gateway")).map {
+        receipt in
+        if case .refused(let refused) = receipt.outcome { refused.code } else { "done" }
+      }
+      #expect(codes == ["relay.not_recipient", "record.not_reader"])
+    }
+  }
+}
