@@ -63,8 +63,8 @@ public enum RelayContract {
       update, send.withGrounds.askingDeciders.passingDocuments.uploadingShares,
       receive.reservingArrivals.passingOn, skip,
       acknowledge.holdingRefusedShares.answeringHeld,
-      timeOut.failingHeld, decide, lapse, blame, recognise, revoke, deposit.reservingDeposits, settle,
-      giveUp, open, dispute,
+      timeOut.failingHeld, decide, lapse, blame, recognise, revoke, deposit.reservingDeposits,
+      settle, giveUp, open, dispute,
     ], codes: codes + messageCodes,
     assets: assets,
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)

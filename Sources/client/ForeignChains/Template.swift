@@ -2,7 +2,7 @@ internal import Cryptography
 internal import Documents
 internal import Foundation
 
-// A template is JSON whose texts name fields of a record: docs/spec/38-foreign-chains.md, "Templates".
+// A template is JSON whose texts name fields of a record: docs/spec/38-foreign-chains.md.
 
 extension ForeignValue {
   private enum Filter: String, CaseIterable {

@@ -118,8 +118,8 @@ extension RemoteLedger {
     ofPacket sequence: UInt64, received channel: String, source: any CryptoSuite,
     by identity: Identity, timeMs: UInt64
   ) async throws(LedgerClientFault) -> [UInt8]? {
-    try await open(packet: sequence, received: channel, source: source, by: identity, timeMs: timeMs)?
-      .file
+    try await open(
+      packet: sequence, received: channel, source: source, by: identity, timeMs: timeMs)?.file
   }
 
   /// The same with the evidence, if the packet is a foreign chain's.

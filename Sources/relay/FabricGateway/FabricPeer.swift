@@ -72,11 +72,15 @@ package struct PeerConnection: FabricPeer {
       tls.certificateChain = [.file(path: certificate, format: .pem)]
       tls.privateKey = .file(path: key, format: .pem)
     }
+    // TLS takes no address as a server's name, and a target of DNS would send it as one.
+    let host = String(parts.2)
+    let target: any ResolvableTarget =
+      host.wholeMatch(of: #/[0-9.]+/#) == nil
+      ? .dns(host: host, port: port) : .ipv4(address: host, port: port)
     do {
       client = GRPCClient(
         transport: try HTTP2ClientTransport.Posix(
-          target: .dns(host: String(parts.2), port: port),
-          transportSecurity: parts.1.isEmpty ? .plaintext : tls, config: settings))
+          target: target, transportSecurity: parts.1.isEmpty ? .plaintext : tls, config: settings))
     } catch {
       throw .violation(reason: "trustRoots, tlsCertificate or tlsKey cannot be used: \(error)")
     }
@@ -116,7 +120,8 @@ package struct PeerConnection: FabricPeer {
       guard let own = reason.firstMatch(of: #/chaincode response [0-9]+, /#) else { continue }
       return ChaincodeError(String(reason[own.range.upperBound...]))
     }
-    let reason = String(([error.message] + details).joined(separator: ": ").prefix(400))
+    let cause = error.cause.map { ["\($0)"] } ?? []
+    let reason = String(([error.message] + details + cause).joined(separator: ": ").prefix(400))
     return switch error.code {
     case .deadlineExceeded, .cancelled: GatewayFault.timedOut
     case .resourceExhausted: GatewayFault.busy(retryAfter: nil)

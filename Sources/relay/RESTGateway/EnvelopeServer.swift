@@ -14,7 +14,7 @@ package struct EnvelopeServer: Sendable {
     self.keys = keys
   }
 
-  /// - Throws: `EnvelopeFault` or `ModelFault` for a wrong request, or the gateway's transient fault.
+  /// - Throws: `EnvelopeFault` or `ModelFault` for a wrong request, or a transient fault.
   package func answer(_ envelope: [UInt8], at operation: Operation) async throws -> [UInt8] {
     let opened = try SealedEnvelope(opening: envelope, with: keys)
     let request = try JSONForm.decode(

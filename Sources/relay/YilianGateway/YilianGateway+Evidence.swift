@@ -74,8 +74,8 @@ extension YilianGateway {
         guard calls.isEmpty else { break }
         throw GatewayFault.violation(
           reason: "\(error.code): \(document.id) waits with evidence that does not hold now "
-            + "(\(error.detail)): stop the router and delete this channel's outbox, to collect it again"
-        )
+            + "(\(error.detail)): stop the router and delete this channel's outbox, "
+            + "to collect it again")
       }
       calls.append(
         try packets.deposit(

@@ -54,7 +54,11 @@ extension JointDecision {
   ) async throws -> DecisionView? {
     let (before, answer) = try await ledger.terms(terms.id)
     var changes = registers.map { WireChange(.setRegister($0)) }
-    if terms != before { changes.append(WireChange(.setChannel(terms))) }
+    if terms != before {
+      // A foreign chain is known by its channel alone, so its ranges follow the terms.
+      let place = terms.trustRoot.isEmpty ? changes.count : 0
+      changes.insert(WireChange(.setChannel(terms)), at: place)
+    }
     guard !changes.isEmpty else { return nil }
     // How often it was decided on, so that each decision has a name of its own.
     let number = (answer.fact?.leaf.sequence).map { $0 + 2 } ?? 1

@@ -48,8 +48,8 @@ extension RemoteLedger {
       guard known?.chain != terms.remoteChain else { return nil }
       guard known.map({ $0.prefix.isEmpty && $0.chain.isEmpty }) ?? true else {
         throw Objection(
-          "ranges has \(range.kind) \(range.prefix)…, which a register gives to another chain or to "
-            + "this one: see 'yilian register list'")
+          "ranges has \(range.kind) \(range.prefix)…, which a register gives to another chain "
+            + "or to this one: see 'yilian register list'")
       }
       return WireRegister.with {
         ($0.kind, $0.prefix, $0.chain) = (range.kind, range.prefix, terms.remoteChain)

@@ -91,6 +91,11 @@ extension Desk {
       // A body can take an hour, in which its sender may be removed.
       let user = try admit(request, isActivity: false)
       try user.need(route.roles)
+      guard !route.isForPeople || !user.isProgram else {
+        throw Problem(
+          "desk.not_permitted", status: 403, field: "operator", value: user.name,
+          remedy: "a program has no password: renew its token with 'yilian-desk operator'")
+      }
       guard request.header("content-type")?.hasPrefix("multipart/") != true else {
         throw Problem.invalid(
           "content-type", "", remedy: "send the file itself as the body, not a form")

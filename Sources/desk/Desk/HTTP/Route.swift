@@ -43,6 +43,8 @@ struct Route: Sendable {
   var bodyBytes: Int?
   /// Whether the desk that listens answers it, and not the operator's post.
   var isOfBureau: Bool = false
+  /// Whether it is refused to programs.
+  var isForPeople: Bool = false
   let handler: @Sendable (Desk, Call) async throws -> WebResponse
 
   var ofBureau: Route {

@@ -58,7 +58,7 @@ extension Desk {
     Route(
       method: "POST", path: "/v1/password", name: "changePassword",
       summary: "Draws a new password for the person who gives the present one, and ends sessions.",
-      body: .fields(["password": .string]), answer: .shape(["password": .string])
+      body: .fields(["password": .string]), answer: .shape(["password": .string]), isForPeople: true
     ) { try await $0.changePassword($1) },
   ].map(\.ofBureau)
 
@@ -197,8 +197,7 @@ extension Desk {
   private func changePassword(_ call: Call) async throws -> WebResponse {
     let digest = DeskOperator.digest(of: try call.text("password"))
     let password = try await changeLogins { home, all in
-      guard var user = all.first(where: { $0.name == call.user.name && $0.digest == digest }),
-        !user.isProgram
+      guard var user = all.first(where: { $0.name == call.user.name && $0.digest == digest })
       else { throw Problem.invalid("password", "", remedy: "give your present password") }
       let password = user.drawSecret()
       try user.write(home: home)

@@ -139,10 +139,7 @@ extension Registry {
     }
     if record.namesHub {
       try checkHub(of: record, field)
-    } else if !record.chain.isEmpty,
-      record.chain.count != Digest.byteCount
-        || chains[TrustedChain.asset(record.chain.octets).key] == nil
-    {
+    } else if !record.chain.isEmpty, !isKnown(chain: record.chain.octets) {
       throw Refusal(
         .unknownSubject, field: "\(field).chain", value: record.chain.octets.prefix(40).hex)
     }
@@ -156,5 +153,12 @@ extension Registry {
     }
     registers = next
     return [RegistryWrite(asset: Registers.asset, value: next.wire.encoded)]
+  }
+
+  /// A chain that is trusted here, or the foreign chain of a channel that the same decision sets.
+  private func isKnown(chain id: [UInt8]) -> Bool {
+    guard id.count == Digest.byteCount else { return false }
+    return chains[TrustedChain.asset(id).key] != nil
+      || channels.values.contains { $0.remoteChain.octets == id && !$0.trustRoot.isEmpty }
   }
 }
