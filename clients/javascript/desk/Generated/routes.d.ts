@@ -80,7 +80,7 @@ export class Routes {
    * POST /v1/account/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  accountOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  accountOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -170,7 +170,7 @@ export class Routes {
    * POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  archiveOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  archiveOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its layout,
    * in micrometres.
@@ -297,7 +297,7 @@ export class Routes {
    * POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  budgetOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  budgetOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -434,7 +434,7 @@ export class Routes {
    * POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  claimOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  claimOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/claim/{key}/papers. Opens a claim and its invoices, and gives the payee and
    * today's calculation.
@@ -599,7 +599,7 @@ export class Routes {
    * POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  fundOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  fundOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt.
    */
@@ -729,6 +729,11 @@ export class Routes {
    */
   invoiceClaims(key: string): Promise<{ 'claims'?: Array<string> }>;
   /**
+   * POST /v1/invoice/{key}/confirmEvidence. Calls `invoice.confirmEvidence`, and answers with
+   * the proven receipt.
+   */
+  invoiceConfirmEvidence(key: string, fields: { 'sequence'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
    * POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
    * proven receipt.
    */
@@ -770,7 +775,7 @@ export class Routes {
    * POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  invoiceOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  invoiceOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt.
    */
@@ -888,7 +893,7 @@ export class Routes {
    * POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
    * CHANNEL:SEQUENCE.
    */
-  packetOpen(key: string, fields: { 'purpose'?: string }): Promise<{ 'businessKey'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'messageType'?: string; 'proof'?: string; 'sender'?: string; 'sourceChain'?: string }>;
+  packetOpen(key: string, fields: { 'purpose'?: string }): Promise<{ 'businessKey'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'messageType'?: string; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'sender'?: string; 'sourceChain'?: string }>;
   /**
    * GET /v1/packets/{key}/trail. Packet CHANNEL:SEQUENCE of one direction, with all that this
    * chain did to it, proven.
@@ -938,7 +943,7 @@ export class Routes {
    * POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  paymentOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  paymentOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -1001,7 +1006,7 @@ export class Routes {
    * POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  publicationOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  publicationOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/publication/{key}/publish. Publishes a document for everybody to read, or a new
    * version of it.
@@ -1143,7 +1148,7 @@ export class Routes {
    * POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  settlementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  settlementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
    * layout, in micrometres.
@@ -1261,7 +1266,7 @@ export class Routes {
    * POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  statementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'use'?: string }>;
+  statementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with the
    * proven receipt.
@@ -1410,7 +1415,9 @@ export type FundsSummary = { 'ordered'?: string; 'returned'?: string };
 export type FundsTally = { 'count'?: number; 'fen'?: number };
 export type FundsWarnings = { 'corrections'?: number; 'outOfRange'?: number; 'overBudget'?: Array<string>; 'overrides'?: number; 'suspended'?: number };
 export type InvoicesAsk = { 'checkCode'?: string; 'keeper'?: string; 'name'?: string; 'record'?: string };
+export type InvoicesConfirmEvidence = { 'code'?: string; 'number'?: string; 'sequence'?: number };
 export type InvoicesConfirmPayer = { 'record'?: string };
+export type InvoicesEvidence = { 'sequence'?: number; 'verifiedBy'?: Array<string> };
 export type InvoicesExchangePaper = { 'code'?: string; 'number'?: string; 'paperCode'?: string; 'paperNumber'?: string };
 export type InvoicesFacts = { 'amountFen'?: number; 'code'?: string; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'number'?: string; 'region'?: string; 'settled'?: InvoicesSettled; 'signed'?: InvoicesFactsSigned };
 export type InvoicesFactsSigned = 'NOT_CHECKED' | 'NOT_SIGNED' | 'NOT_CHECKABLE' | 'VERIFIED';
@@ -1436,7 +1443,7 @@ export type InvoicesReply = { 'name'?: string; 'verdict'?: InvoicesQuestionVerdi
 export type InvoicesReportPayment = { 'code'?: string; 'number'?: string; 'payment'?: InvoicesPayment; 'postingId'?: string };
 export type InvoicesSettled = { 'date'?: number; 'id'?: string; 'pooledFen'?: number; 'selfPaidFen'?: number };
 export type InvoicesSharedName = { 'settlements'?: Array<string>; 'spelling'?: string };
-export type InvoicesState = { 'copyLink'?: InvoicesLink; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'link'?: InvoicesLink; 'paper'?: InvoicesPaper; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
+export type InvoicesState = { 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'link'?: InvoicesLink; 'paper'?: InvoicesPaper; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
 export type InvoicesStateStatus = 'RECORDED' | 'REVERSED' | 'ANNULLED';
 export type InvoicesTurn = { 'chain'?: string; 'count'?: number; 'lockedMs'?: number; 'unit'?: string };
 export type InvoicesUnlock = { 'code'?: string; 'number'?: string };
@@ -1481,9 +1488,10 @@ export type RecordsSubjects = { 'by'?: string; 'elements'?: string; 'subjects'?:
 export type RecordsTotals = { 'fen'?: Array<number>; 'records'?: number };
 export type RecordsWrappedKey = { 'keyId'?: string; 'recipient'?: string; 'wrapped'?: string };
 export type RelayAcknowledgement = { 'failure'?: RelayFailure; 'height'?: number; 'open'?: boolean; 'result'?: string };
+export type RelayDepositor = { 'gateway'?: string; 'trustRoot'?: string };
 export type RelayFailure = 'FAILURE_NONE' | 'FAILURE_TIMED_OUT' | 'FAILURE_MESSAGE_TYPE' | 'FAILURE_BODY' | 'FAILURE_UNKNOWN_RECIPIENT' | 'FAILURE_BUSINESS_KEY' | 'FAILURE_OTHER_PACKET' | 'FAILURE_CONTENT' | 'FAILURE_REFUSED' | 'FAILURE_UNDECIDED' | 'FAILURE_EFFECT';
 export type RelayPacket = { 'body'?: string; 'businessKey'?: string; 'channel'?: string; 'commitment'?: string; 'destinationChain'?: string; 'messageType'?: string; 'organisation'?: string; 'policy'?: string; 'purpose'?: string; 'recipient'?: string; 'schema'?: number; 'schemaVersion'?: number; 'sender'?: string; 'sentMs'?: number; 'sequence'?: number; 'sourceChain'?: string; 'timeoutMs'?: number; 'told'?: string; 'version'?: number };
-export type RelayReceivedPacket = { 'outcome'?: RelayAcknowledgement; 'packet'?: RelayPacket; 'records'?: Array<RelayReencryption>; 'sealed'?: RelaySealed };
+export type RelayReceivedPacket = { 'depositor'?: RelayDepositor; 'outcome'?: RelayAcknowledgement; 'packet'?: RelayPacket; 'records'?: Array<RelayReencryption>; 'sealed'?: RelaySealed };
 export type RelayReencryption = { 'body'?: string; 'signature'?: string };
 export type RelaySealed = { 'attachment'?: string; 'keys'?: Array<RecordsWrappedKey> };
 export type RelaySentPacket = { 'givenUp'?: Array<string>; 'outcome'?: RelayAcknowledgement; 'packet'?: RelayPacket; 'sealed'?: RelaySealed; 'state'?: RelaySentPacketState };
