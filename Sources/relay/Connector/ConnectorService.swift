@@ -110,7 +110,12 @@ package struct ConnectorService: Service {
       case ("GET", "v1/outgoing", 3): answer = try await plain.status(of: name)
       case ("POST", "v1/incoming", 3): try await plain.answer(body, to: name)
       case ("GET", "v1/incoming", 2):
-        let last = UInt64(request.query.trimmingPrefix("after=")) ?? 0
+        let after = request.query.isEmpty ? "0" : request.query.trimmingPrefix("after=")
+        guard let last = UInt64(after) else {
+          throw Problem(
+            "connector.invalid", status: 400, field: "after", value: String(after),
+            remedy: "use the number of an incoming document")
+        }
         answer = .fields(["documents": .list(try await plain.waiting(after: last).map(\.json))])
       default:
         throw Self.unknown(

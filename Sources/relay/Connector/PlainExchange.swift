@@ -70,6 +70,8 @@ struct PlainExchange: Sendable {
       try await mailbox.answer(number, result.isEmpty ? .done : .answered(result))
     case ("refused", let code??) where result.isEmpty:
       try await mailbox.answer(number, .refused(code))
+    case ("refused", .some(nil)):
+      throw Self.invalid("code", plain["code"], "use a-z, 0-9, '.', '_' and '-'")
     default:
       throw Self.invalid(
         "status", plain["status"],
@@ -138,7 +140,7 @@ struct PlainExchange: Sendable {
       throw invalid("request", .text("\(json.count) bytes"), "send one object in JSON and UTF-8")
     }
     if let unknown = fields.keys.sorted().first(where: { !names.contains($0) }) {
-      throw invalid(unknown, nil, "the fields are \(names.joined(separator: ", "))")
+      throw invalid(unknown, fields[unknown], "the fields are \(names.joined(separator: ", "))")
     }
     return .fields(fields)
   }

@@ -196,6 +196,26 @@ struct RecordedFabricTests {
       blocks.inspection.blocks.dropFirst().allSatisfy { $0.signers.map(\.certified) == [true] })
     let shares = blocks.mapped.filter { $0.type == "invoice.share" }
     #expect(shares.first?.query == ["ReadInvoice", "46060225:9581498847"])
-    #expect(shares.first?.body?["facts"]?["amountFen"] == .text("94860"))
+    #expect(shares.map { $0.body?["facts"]?["amountFen"] } == [.text("94860"), .text("80160")])
+  }
+
+  @Test("A trust root that collects nothing of a file proves none of its signers")
+  func otherChaincode() throws {
+    let file = try Data(contentsOf: recordedFolder.appending(path: "fabric.blockfile")).octets
+    let text = String(decoding: try Recording.read().root.encoded, as: UTF8.self)
+    let other = text.replacing(#""invoices""#, with: #""vouchers""#)
+    let root = try JSONDecoder().decode(TrustRoot.self, from: Data(other.utf8))
+    let faults = try ForeignBlocks(file, receipt: nil, root: root).inspection.faults
+    #expect(faults.count == 1 && faults[0].contains("foreign.trust_root"))
+  }
+
+  @Test(
+    "A node's error and an empty receipt are named",
+    arguments: [(#"{"error": {"message": "gone"}}"#, "{}", "gone"), ("{}", "", "the receipt")])
+  func unreadable(block: String, receipt: String, reason: String) {
+    let fault = #expect(throws: ForeignFault.self) {
+      try ForeignBlocks(Array(block.utf8), receipt: Array(receipt.utf8), root: nil)
+    }
+    #expect(fault?.detail.contains(reason) == true)
   }
 }

@@ -39,9 +39,20 @@ package struct ForeignBlocks {
       for block in blocks {
         noting(block.head.number) { (all) throws(ForeignFault) in try all.map(block, root) }
       }
+      if mapped.isEmpty, inspection.valid, let last = blocks.last {
+        let detail = "it collects no event of these blocks, so no signer was compared with it"
+        inspection.note(ForeignFault(.trustRoot, detail), in: last.head.number)
+      }
       return
     }
     let read = receipt.map { ForeignValue(json: $0)?.result ?? .null }
+    guard read != .null else {
+      throw ForeignFault(.malformed, "the receipt is empty or not whole JSON")
+    }
+    if let error = block["error"] ?? read?["error"] {
+      let text = String(decoding: error.json, as: UTF8.self)
+      throw ForeignFault(.malformed, "the node answered with the error \(text)")
+    }
     inspection = try Inspection(fisco: block, receipt: read)
     guard let root else { return }
     let header = try ForeignHeader(json: block)
@@ -62,7 +73,14 @@ package struct ForeignBlocks {
       var shown = Mapped(
         block: number, type: rule.type,
         query: hint.query.map { String(decoding: $0, as: UTF8.self) })
-      for written in hint.transaction.writes(in: fabric.chaincode) where shown.body == nil {
+      // Of several values, only one under a key that the query names can be its answer.
+      let writes = hint.transaction.writes(in: fabric.chaincode)
+      let asked = writes.filter { write in
+        writes.count == 1
+          || hint.query.count > 1
+            && hint.query.dropFirst().allSatisfy { write.key.octets.firstRange(of: $0) != nil }
+      }
+      for written in asked where shown.body == nil {
         let fields = ForeignValue(json: written.value.octets) ?? .bytes(written.value.octets)
         let event = ProvenEvent(supposing: fields, for: rule, in: number)
         (shown.body, shown.fileBytes) = (try? preview(event, root)) ?? (nil, nil)
