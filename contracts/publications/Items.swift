@@ -79,12 +79,14 @@ extension PublicationItemState {
   }
 
   /// Refuses terms that `set` would not have made.
-  func checkTerms(_ field: String) throws(Refusal) {
+  func checkTerms(_ field: String, rules: UInt64) throws(Refusal) {
+    // A foreign chain's versions name a block and a place in it.
+    let highest = rules > 1 ? UInt64.max / 2 : UInt64(Records.Limit.version)
     let areInOrder = zip(terms, terms.dropFirst()).allSatisfy {
       $0.untilDate != 0 && $0.untilDate < $1.fromDate
     }
     guard areInOrder, terms.count <= PublicationContract.Limit.terms,
-      version <= Records.Limit.version
+      version <= highest
     else { throw Refusal(Records.malformed, field: field, value: "\(terms.count) terms") }
     for term in terms { try term.check(field) }
   }

@@ -35,9 +35,9 @@ package struct ProvenEvent: Sendable {
   package let time: Int
   package let grade: ForeignGrade
 
-  /// Blocks below 2³², and 2³² places in each.
+  /// Blocks below 2³¹, and 2³² places in each.
   static func version(block: UInt64, place: UInt64) throws(ForeignFault) -> UInt64 {
-    guard block <= UInt32.max, place <= UInt32.max else {
+    guard block <= Int32.max, place <= UInt32.max else {
       throw ForeignFault(.malformed, "the record is at place \(place) of block \(block)")
     }
     return block << 32 | place

@@ -125,7 +125,7 @@ package struct PeerConnection: FabricPeer {
     return switch error.code {
     case .deadlineExceeded, .cancelled: GatewayFault.timedOut
     case .resourceExhausted: GatewayFault.busy(retryAfter: nil)
-    case .invalidArgument, .permissionDenied, .unauthenticated, .unimplemented:
+    case .invalidArgument, .permissionDenied, .unauthenticated:
       GatewayFault.violation(reason: reason)
     default: GatewayFault.unreachable(reason: reason)
     }

@@ -30,7 +30,7 @@ struct TrustRootTests {
     #expect(refusal(.setChannel(terms)) == "contract.malformed_arguments")
   }
 
-  @Test("A range goes to a foreign chain only in the decision that sets its trust root")
+  @Test("A foreign chain gets its first range in the decision that sets its trust root")
   func ranges() throws {
     try chain.decide([WireChange(.setSettings(.with { $0.rulesVersion = 2 }))])
     let range = WireRegister.with {
@@ -42,5 +42,10 @@ struct TrustRootTests {
     #expect(refusal(.setChannel(unproven), .setRegister(range)) == "governance.unknown")
     try chain.decide([WireChange(.setChannel(terms)), WireChange(.setRegister(range))])
     #expect(try chain.value(of: Registers.asset, as: WireRegisters.self)?.registers == [range])
+    var acknowledged = range
+    acknowledged.place = "fabric"
+    try chain.decide([WireChange(.setRegister(acknowledged))])
+    let decided = try chain.value(of: Registers.asset, as: WireRegisters.self)
+    #expect(decided?.registers == [acknowledged])
   }
 }

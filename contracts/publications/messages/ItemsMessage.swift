@@ -67,7 +67,7 @@ enum ItemsMessage: PlainMessage {
     }
     var totals = before ?? RecordTotals()
     for (code, var item) in zip(body.codes, items) {
-      try item.checkTerms("packet.told")
+      try item.checkTerms("packet.told", rules: scope.rules)
       (item.publication, item.code) = (body.record, code)
       let asset = PublicationContract.item(code, of: body.record)
       let known = scope.value(of: asset, as: PublicationItemState.self)

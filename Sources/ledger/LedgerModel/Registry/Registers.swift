@@ -155,10 +155,12 @@ extension Registry {
     return [RegistryWrite(asset: Registers.asset, value: next.wire.encoded)]
   }
 
-  /// A chain that is trusted here, or the foreign chain of a channel that the same decision sets.
+  /// A chain that is trusted here, or a foreign one: that of a channel which the same decision
+  /// sets, or of a range that was accepted so.
   private func isKnown(chain id: [UInt8]) -> Bool {
     guard id.count == Digest.byteCount else { return false }
     return chains[TrustedChain.asset(id).key] != nil
       || channels.values.contains { $0.remoteChain.octets == id && !$0.trustRoot.isEmpty }
+      || registers.records.contains { $0.chain.octets == id && !$0.namesHub }
   }
 }
