@@ -7,6 +7,8 @@ internal import NetworkLayout
 internal import Wire
 internal import Wording
 
+extension BenchRecord: ExpressibleByArgument {}
+
 /// Loads a node with signed records and reports what it did, with the conditions.
 struct BenchCommand: LedgerCommand {
   static let configuration = CommandConfiguration(
@@ -43,8 +45,15 @@ struct BenchCommand: LedgerCommand {
   @Option(help: "Clients that send batches at once.")
   var batchClients = 3
 
-  @Option(help: "Bytes of the file sealed in each record.")
-  var payload = 1_024
+  @Option(help: "A real record is larger, every second payer is known, and receipts are proven.")
+  var record: BenchRecord = .light
+
+  @Option(
+    name: .customLong("payload"),
+    help: "Bytes of the file sealed in each record. (default: 1024, and 3700 in a real one)")
+  var givenPayload: Int?
+
+  private var payload: Int { givenPayload ?? record.fileBytes }
 
   @Option(help: "Instead, offer single records at --rate for this many seconds.")
   var soak: Int?
@@ -76,6 +85,9 @@ struct BenchCommand: LedgerCommand {
       throw ValidationError(
         "--ladder needs --limit-ms from 1, at least as many --singles as users, and no --soak.")
     }
+    guard record == .light || !ladder && soak == nil else {
+      throw ValidationError("--record is real: leave out --ladder and --soak.")
+    }
     guard shared >= 0, streamed >= 0, 1...8_192 ~= window else {
       throw ValidationError("Use --shared and --streamed from 0, --window 1 to 8192.")
     }
@@ -101,46 +113,43 @@ struct BenchCommand: LedgerCommand {
     if ladder { return try await climbLadder(on: ledger) }
     let identity = try connection.identity(default: "finance")
     let workload = try await BenchWorkload(
-      ledger: ledger, identity: identity, payload: payload)
+      ledger: ledger, identity: identity, kind: record, payload: payload)
     if let soak {
       return try await self.soak(ledger, workload, seconds: soak)
     }
-    var report = try await BenchReport(ledger: ledger, payload: payload, batchSize: batchSize)
+    var report = try await BenchReport(
+      ledger: ledger, record: record, payload: payload, batchSize: batchSize)
     Terminal.error("measuring bare signature verification …")
     let bare = try await BareVerify(suite: ledger.suite).rates()
     report.bareVerifyRate = bare.usual
     report.openSSLVerifyRate = bare.openSSL
+    func load(clients: Int) -> BenchRun {
+      BenchRun(
+        ledger: ledger, clients: clients, url: ledger.connection.url, proves: record == .real)
+    }
     for count in clientCounts {
       let records = count == 1 ? min(singles, 1_000) : singles
       let transactions = try await workload.transactions(records, callsEach: 1)
       Terminal.error("\(count) clients, \(records) single signed records …")
-      report.singles.append(
-        try await BenchRun(ledger: ledger, clients: count, url: ledger.connection.url)
-          .run(transactions, callsEach: 1))
+      report.singles.append(try await load(clients: count).run(transactions, callsEach: 1))
     }
     if shared > 0 {
       let transactions = try await workload.transactions(shared, callsEach: 1)
       Terminal.error("\(Self.gatewayClients) clients, \(shared) single signed records …")
-      report.shared = try await BenchRun(
-        ledger: ledger, clients: Self.gatewayClients, url: ledger.connection.url
-      ).run(
+      report.shared = try await load(clients: Self.gatewayClients).run(
         transactions, callsEach: 1,
         inOneRequest: min(Limits.transactionsPerRequest, 2_000_000 / payload))
     }
     if streamed > 0 {
       let transactions = try await workload.transactions(streamed, callsEach: 1)
       Terminal.error("\(window) clients, \(streamed) single signed records …")
-      report.streamed = try await BenchRun(
-        ledger: ledger, clients: window, url: ledger.connection.url
-      ).stream(transactions)
+      report.streamed = try await load(clients: window).stream(transactions)
     }
     if batched > 0 {
       let transactions = try await workload.transactions(
         max(1, batched / batchSize), callsEach: batchSize)
       Terminal.error("\(batchClients) clients, \(transactions.count) batches of \(batchSize) …")
-      report.batches = try await BenchRun(
-        ledger: ledger, clients: batchClients, url: ledger.connection.url
-      ).run(transactions, callsEach: batchSize)
+      report.batches = try await load(clients: batchClients).run(transactions, callsEach: batchSize)
     }
     report.after = try await ledger.connection.status()
     let text = report.markdown

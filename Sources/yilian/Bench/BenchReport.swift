@@ -5,6 +5,7 @@ internal import Wire
 
 /// The report: conditions first, then results; every figure is of this run.
 struct BenchReport {
+  let record: BenchRecord
   let payload: Int
   let batchSize: Int
   let before: WireStatusResponse
@@ -17,7 +18,8 @@ struct BenchReport {
   var batches: BenchResult?
   var after = WireStatusResponse()
 
-  init(ledger: RemoteLedger, payload: Int, batchSize: Int) async throws {
+  init(ledger: RemoteLedger, record: BenchRecord, payload: Int, batchSize: Int) async throws {
+    self.record = record
     self.payload = payload
     self.batchSize = batchSize
     before = try await ledger.connection.status()
@@ -65,6 +67,8 @@ struct BenchReport {
       [
         "record", "blue invoice, \(payload) byte file sealed client-side, key wrapped to its owner",
       ],
+      ["payers", record == .real ? "every second one has an earlier invoice" : "all new"],
+      ["receipts", record == .real ? "each proven, within the measured time" : "not proven"],
       ["batch", "\(batchSize) records under one signature"],
       [
         "validators",

@@ -1,5 +1,7 @@
+internal import Cryptography
 internal import Foundation
 internal import LedgerClient
+internal import LedgerModel
 internal import SwiftProtobuf
 internal import Synchronization
 internal import Wire
@@ -36,19 +38,27 @@ struct BenchRun {
   let ledger: RemoteLedger
   let clients: Int
   let url: String
+  /// Whether a client proves its receipts before it goes on, as the client library does.
+  var proves = false
 
   /// What a client saw: milliseconds to each answer, and how many records were refused.
   private typealias Part = (latencies: [Double], refused: Int)
 
-  /// Each client has a connection of its own.
+  /// Each client has a connection of its own. Those that prove share the library's connections.
   func run(
     _ transactions: [[UInt8]], callsEach: Int, inOneRequest: Int = 1
   ) async throws -> BenchResult {
     let load: BenchResult.Load = callsEach > 1 ? .batches : inOneRequest > 1 ? .shared : .single
     let taken = Counter()
     var result = try await measure(load, records: transactions.count * callsEach) {
-      try await onThreads { [url] in
-        try Self.client(url, transactions, taken, inOneRequest: inOneRequest)
+      guard proves else {
+        return try await onThreads { [url] in
+          try Self.client(url, transactions, taken, inOneRequest: inOneRequest)
+        }
+      }
+      return try await inTasks(transactions, inOneRequest: inOneRequest) { [ledger] next in
+        guard next.count > 1 else { return [try await ledger.connection.submit(next[0])] }
+        return try await ledger.connection.submit(each: next).map(Self.executed)
       }
     }
     result.inOneRequest = inOneRequest
@@ -57,14 +67,11 @@ struct BenchRun {
 
   /// All clients share one stream.
   func stream(_ transactions: [[UInt8]]) async throws -> BenchResult {
-    let (stream, taken) = (try await NodeStream(to: ledger.connection), Counter())
+    let stream = try await NodeStream(to: ledger.connection)
     defer { stream.close() }
     return try await measure(.streamed, records: transactions.count) {
-      try await withThrowingTaskGroup(of: Part.self) { tasks in
-        for _ in 0..<clients {
-          tasks.addTask { try await Self.client(stream, transactions, taken) }
-        }
-        return try await tasks.reduce(into: []) { $0.append($1) }
+      try await inTasks(transactions, inOneRequest: 1) { next in
+        [try Self.executed(await stream.submit(next[0]))]
       }
     }
   }
@@ -128,17 +135,37 @@ struct BenchRun {
     }
   }
 
-  private static func client(
-    _ stream: NodeStream, _ transactions: [[UInt8]], _ taken: Counter
-  ) async throws -> Part {
-    var part: Part = ([], 0)
-    while let next = transactions.dropFirst(taken.next()).first {
-      let start = ContinuousClock.now
-      let receipts = try executed(await stream.submit(next)).receipts
-      part.latencies.append((ContinuousClock.now - start).seconds * 1_000)
-      part.refused += receipts.count { !$0.refusal.code.isEmpty }
+  /// Runs each client as a task that sends through `submit`.
+  private func inTasks(
+    _ transactions: [[UInt8]], inOneRequest: Int,
+    _ submit: @escaping @Sendable ([[UInt8]]) async throws -> [WireSubmitResponse]
+  ) async throws -> [Part] {
+    let taken = Counter()
+    return try await withThrowingTaskGroup(of: Part.self) { tasks in
+      for _ in 0..<clients {
+        tasks.addTask {
+          var part: Part = ([], 0)
+          while true {
+            let next = transactions.dropFirst(taken.next() * inOneRequest).prefix(inOneRequest)
+            guard !next.isEmpty else { return part }
+            let start = ContinuousClock.now
+            for response in try await submit(Array(next)) {
+              part.refused += try await refused(in: response)
+            }
+            part.latencies.append((ContinuousClock.now - start).seconds * 1_000)
+          }
+        }
+      }
+      return try await tasks.reduce(into: []) { $0.append($1) }
     }
-    return part
+  }
+
+  private func refused(in response: WireSubmitResponse) async throws -> Int {
+    guard proves else { return response.receipts.count { !$0.refusal.code.isEmpty } }
+    guard let id = Digest(response.transactionID.octets) else {
+      throw Failure.refused("the node answered without the id of a transaction")
+    }
+    return try await ledger.receipts(of: id).count { !$0.isDone }
   }
 
   private static func submit(

@@ -160,6 +160,17 @@ extension EndToEnd {
       #expect(!FileManager.default.fileExists(atPath: path("no.audit")))
     }
 
+    @Test("Each load of the benchmark records real invoices and proves their receipts")
+    func realRecords() async throws {
+      let loads = "--singles 4 --clients 2 --shared 6 --streamed 5 --batched 8 --batch-size 4"
+      let bench = ["bench", "--record", "real"] + loads.components(separatedBy: " ")
+      let outcome = try await network.run(bench)
+      let records = outcome.output.matches(of: #/\n\| \d+ \| (\d+) \| 0 \|/#).map { Int($0.1) }
+      #expect(records == [4, 6, 5, 8] && outcome.output.contains("3700 byte file"), "\(outcome)")
+      let soak = try await network.run(bench + ["--soak", "1"])
+      #expect(soak.status == 2 && soak.error.contains("--record is real"), "\(soak)")
+    }
+
     @Test("A ladder reports each step, updates real accounts, and needs the role for it")
     func ladder() async throws {
       try await done(

@@ -7,19 +7,31 @@ internal import Synchronization
 internal import Wire
 internal import Wording
 
+/// What a benchmark's record is like.
+enum BenchRecord: String, CaseIterable {
+  /// The least work for a node: a small file, a new payer, and no proof of its receipt.
+  case light
+  /// As in an import: a national invoice's size, every second payer known, each receipt proven.
+  case real
+
+  var fileBytes: Int { self == .real ? 3_700 : 1_024 }
+}
+
 /// Makes blue invoices as an importer would: sealed, wrapped to their owner, signed.
 struct BenchWorkload: Sendable {
   private let ledger: RemoteLedger
   private let identity: Identity
   private let owner: Member
+  private let kind: BenchRecord
   private let payload: Int
   private let validUntil: UInt64
   /// Sets this run's invoice numbers apart from other runs'.
   private let run = randomBytes(5).hex
 
-  init(ledger: RemoteLedger, identity: Identity, payload: Int) async throws {
+  init(ledger: RemoteLedger, identity: Identity, kind: BenchRecord, payload: Int) async throws {
     self.ledger = ledger
     self.identity = identity
+    self.kind = kind
     self.payload = payload
     owner = try await ledger.member(identity.member)
     validUntil = try await ledger.connection.status().height + 500_000
@@ -69,6 +81,13 @@ struct BenchWorkload: Sendable {
     ).encoded()
   }
 
+  /// A real record with an odd number has the payer of an earlier one with an even number.
+  private func payerTag(of number: Int) -> [UInt8] {
+    guard kind == .real else { return randomBytes(32) }
+    let payer = number.isMultiple(of: 2) ? number / 2 : Int.random(in: 0...number / 2)
+    return ledger.suite.hash(.attachment, Array("\(run) \(payer)".utf8)).bytes
+  }
+
   private func record() throws -> (Transaction.Call, [UInt8]) {
     var put = InvoicePutBlue()
     put.facts.code = "BENCH\(run)"
@@ -81,7 +100,7 @@ struct BenchWorkload: Sendable {
     put.facts.institution = "H46010000012"
     put.facts.region = owner.region.code.isEmpty ? "460000" : owner.region.code
     var payer = RecordSubject()
-    payer.tag = randomBytes(32).data
+    payer.tag = payerTag(of: number).data
     put.subjects.subjects = [payer]
     put.subjects.elements = randomBytes(32).data
     put.owner = owner.id
