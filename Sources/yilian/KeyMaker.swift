@@ -8,6 +8,7 @@ internal import Workflows
 struct KeyMaker {
   let suiteID: SuiteID
   let passphrase: SecretBytes
+  var strength: PassphraseStrength = .interactive
 
   func node(
     _ configuration: NodeConfiguration, home: URL
@@ -40,7 +41,8 @@ struct KeyMaker {
     let signing = try suite.generateSigningKey()
     let sealing = try suite.generateSealingKey()
     let text = try KeyFile.encode(
-      name: name, suite: suiteID, signing: signing, sealing: sealing, passphrase: passphrase)
+      name: name, suite: suiteID, signing: signing, sealing: sealing, passphrase: passphrase,
+      strength: strength)
     try Files.create(key: Array(text.utf8), at: file)
     return (signing, sealing)
   }

@@ -11,6 +11,8 @@ public struct PassphraseStrength: Hashable, Sendable {
   public static let interactive = PassphraseStrength(checked: 2, 67_108_864)
   /// For keys that are seldom unlocked: 4 passes over 1 GiB, some seconds.
   public static let sensitive = PassphraseStrength(checked: 4, 1_073_741_824)
+  /// Only for a passphrase of 128 random bits or more, which no number of guesses finds.
+  package static let unguessable = PassphraseStrength(checked: 1, 8_192)
 
   /// Passes over the memory.
   public let operations: Int

@@ -102,7 +102,9 @@ struct ChainsCreation {
       }
     }
     let passphrase = try Files.read(chain.passphrase).filter { $0 != 0x0a }
-    let keys = KeyMaker(suiteID: mechanism, passphrase: SecretBytes(copying: passphrase))
+    // The chain's creation has just drawn that passphrase.
+    let keys = KeyMaker(
+      suiteID: mechanism, passphrase: SecretBytes(copying: passphrase), strength: .unguessable)
     _ = try keys.pair(router.name, to: home.appending(path: configuration.key))
     try configuration.write(home: home)
   }

@@ -182,7 +182,9 @@ struct NetworkCreation {
     let suiteID = try checked()
     let passphrase = randomBytes(24).hex
     try Files.write(Array((passphrase + "\n").utf8), to: file, isSecret: true)
-    return KeyMaker(suiteID: suiteID, passphrase: SecretBytes(copying: Array(passphrase.utf8)))
+    return KeyMaker(
+      suiteID: suiteID, passphrase: SecretBytes(copying: Array(passphrase.utf8)),
+      strength: .unguessable)
   }
 
   /// Links are accepted this many ports above the client API.

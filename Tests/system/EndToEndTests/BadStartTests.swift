@@ -81,6 +81,12 @@ extension EndToEnd {
         #expect(try keys.map { try Files.read($0) } == before)
         let changed = try await change(from: old)
         #expect(changed.status == 0, "\(changed)")
+        // Only a passphrase that the network drew itself goes without work.
+        #expect(try Files.passphrase(in: old).count == 48)
+        for (key, drawn) in zip(keys, before) {
+          #expect(String(decoding: drawn, as: UTF8.self).contains("memory-bytes: 8192\n"))
+          #expect(try String(contentsOf: key, encoding: .utf8).contains("memory-bytes: 67108864\n"))
+        }
         let late = try await Programs.run(Programs.node, ["run", "--home", network.home.path])
         #expect(late.status == 1, "\(late)")
         try Files.write(try Files.read(new), to: old, isSecret: true)
