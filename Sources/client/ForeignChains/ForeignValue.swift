@@ -14,8 +14,10 @@ package indirect enum ForeignValue: Hashable, Sendable {
 
   private static let depthMax: Int = 32
 
+  /// `nil` also if an object has a name twice: programs differ on which of the values counts.
   package init?(json bytes: [UInt8]) {
-    guard Self.isShallow(bytes), let value = try? JSONDecoder().decode(Self.self, from: Data(bytes))
+    guard let names = Self.countNames(bytes),
+      let value = try? JSONDecoder().decode(Self.self, from: Data(bytes)), value.nameCount == names
     else { return nil }
     self = value
   }
@@ -56,17 +58,27 @@ package indirect enum ForeignValue: Hashable, Sendable {
   /// The bytes of a text in hexadecimal, with or without `0x`.
   package var hexadecimal: [UInt8]? { text.flatMap { [UInt8](hex: $0.withoutHexMark) } }
 
-  /// The decoder would recurse 512 levels deep, on a thread with a small stack.
-  private static func isShallow(_ bytes: [UInt8]) -> Bool {
-    var (depth, isText, index) = (0, false, 0)
+  private var nameCount: Int {
+    switch self {
+    case .fields(let fields): fields.values.reduce(fields.count) { $0 + $1.nameCount }
+    case .list(let list): list.reduce(0) { $0 + $1.nameCount }
+    default: 0
+    }
+  }
+
+  /// The names of all objects; `nil` if they lie too deep. The decoder would recurse 512 levels
+  /// deep, on a thread with a small stack.
+  private static func countNames(_ bytes: [UInt8]) -> Int? {
+    var (depth, names, isText, index) = (0, 0, false, 0)
     while index < bytes.count, depth <= depthMax {
       let byte = bytes[index]
       index += isText && byte == 0x5c ? 2 : 1
       if byte == 0x22 { isText.toggle() }
       if !isText, byte | 0x20 == 0x7b { depth += 1 }
       if !isText, byte | 0x20 == 0x7d { depth -= 1 }
+      if !isText, byte == 0x3a { names += 1 }
     }
-    return depth <= depthMax
+    return depth <= depthMax ? names : nil
   }
 }
 

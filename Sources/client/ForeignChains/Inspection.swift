@@ -45,7 +45,7 @@ package struct Inspection: Encodable, Sendable {
   package private(set) var valid: Bool = true
 
   package mutating func note(_ fault: ForeignFault, in block: UInt64) {
-    faults.append("block \(block): \(fault.code): \(fault.detail)")
+    faults.append("block \(block): \(fault)")
     valid = false
   }
 

@@ -137,7 +137,8 @@ struct PlainExchange: Sendable {
 
   private static func object(_ json: [UInt8], with names: [String]) throws -> ForeignValue {
     guard case .fields(let fields) = ForeignValue(json: json) else {
-      throw invalid("request", .text("\(json.count) bytes"), "send one object in JSON and UTF-8")
+      let remedy = "send one object in JSON and UTF-8, with no name twice"
+      throw invalid("request", .text("\(json.count) bytes"), remedy)
     }
     if let unknown = fields.keys.sorted().first(where: { !names.contains($0) }) {
       throw invalid(unknown, fields[unknown], "the fields are \(names.joined(separator: ", "))")

@@ -42,8 +42,13 @@ extension KeyCommand {
       let texts = try [signing, sealing].map {
         String(decoding: try Files.read(URL(filePath: $0)), as: UTF8.self)
       }
-      try KeyCommand.write(
-        PublicIdentity(name: name, signingPEM: texts[0], sealingPEM: texts[1]), to: out)
+      let keys: PublicIdentity
+      do {
+        keys = try PublicIdentity(name: name, signingPEM: texts[0], sealingPEM: texts[1])
+      } catch {
+        throw Failure.refused("\(signing), \(sealing): \(error)")
+      }
+      try KeyCommand.write(keys, to: out)
     }
   }
 

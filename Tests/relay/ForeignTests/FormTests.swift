@@ -52,6 +52,16 @@ struct FormTests {
       receipt.hash(.sm).hex == "6deb959aa76d7250c4f26f702d6d96c816f9047179cc8acddbe4d13129298ff9")
   }
 
+  @Test(
+    "JSON with a name twice in one object is refused",
+    arguments: [
+      (#"{"fen": 1, "fen": 2}"#, false), (#"[{"a": {"fen": 1, "f\u0065n": 1}}]"#, false),
+      (#"{"fen": {"fen": 1}, "a:\"": [{"fen": ":"}, {"fen": 2}]}"#, true),
+    ])
+  func namesTwice(_ text: String, _ isRead: Bool) {
+    #expect((ForeignValue(json: Array(text.utf8)) != nil) == isRead)
+  }
+
   @Test("Each leaf's proof leads to the root, and no other leaf's does", arguments: 1...9)
   func trees(_ count: Int) {
     let leaves = (0..<count).map { sha256([UInt8($0)]) }

@@ -28,7 +28,9 @@ package struct ForeignBlocks {
   package init(_ file: [UInt8], receipt: [UInt8]?, root: TrustRoot?) throws(ForeignFault) {
     guard let block = ForeignValue(json: file)?.result else {
       let isJSON = file.drop { $0 <= 0x20 }.starts(with: "{".utf8) && file.allSatisfy { $0 >= 9 }
-      guard !isJSON, !file.isEmpty else { throw ForeignFault(.malformed, "it is not whole JSON") }
+      guard !isJSON, !file.isEmpty else {
+        throw ForeignFault(.malformed, "it is not whole JSON, or has a name twice")
+      }
       guard receipt == nil, root?.fisco == nil else {
         throw ForeignFault(
           .malformed, "the receipt or trust root is of FISCO BCOS, the file is not")
@@ -47,7 +49,7 @@ package struct ForeignBlocks {
     }
     let read = receipt.map { ForeignValue(json: $0)?.result ?? .null }
     guard read != .null else {
-      throw ForeignFault(.malformed, "the receipt is empty or not whole JSON")
+      throw ForeignFault(.malformed, "the receipt is empty or not whole JSON, or has a name twice")
     }
     if let error = block["error"] ?? read?["error"] {
       let text = String(decoding: error.json, as: UTF8.self)

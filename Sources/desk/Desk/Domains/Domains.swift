@@ -40,7 +40,9 @@ extension Kind {
     case InvoiceContract.name:
       (kind.importer, kind.hasLayout) = (.invoices, true)
       // These are about questions to a keeper, not about an invoice.
-      kind.steps = steps.filter { !["ask", "reply"].contains($0.method.name) }.map(\.crossing)
+      // Only opening an invoice checks its evidence, so only that confirms it.
+      let withoutRoute = ["ask", "reply", "confirmEvidence"]
+      kind.steps = steps.filter { !withoutRoute.contains($0.method.name) }.map(\.crossing)
         .map(\.tellingGrants)
       kind.furtherRoutes = [Desk.invoiceClaimsRoute]
     case AuthorisationContract.name:

@@ -193,6 +193,7 @@ export const invoice = {
     share: ['共享至他链', 'Share', 'Shared with another chain'],
     matchPayer: ['按手机号匹配交款人', 'Match the payer', 'Payer matched by phone'],
     confirmPayer: ['确认交款人', 'Confirm the payer', 'Payer confirmed'],
+    confirmEvidence: ['已核验来源链的证据', "Its origin's evidence checked"],
     pass: ['转交开票链', 'Passed on to the origin'],
     replace: ['由来源链的票据取代', "Replaced by its origin's"],
     transferPostings: ['向来源链移交入账', 'Send postings to the origin'],
