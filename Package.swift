@@ -162,15 +162,25 @@ let node = area(
         .product(name: "HTTPTypes", package: "swift-http-types"),
       ]),
     .target(
+      name: "Buckets",
+      dependencies: [
+        "OutboundHTTP", "Clocks", "NetworkLayout", "LedgerStore", "LedgerModel", "RocksStorage",
+        "Storage", "Cryptography",
+        .product(name: "AsyncHTTPClient", package: "async-http-client"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+      ]),
+    .target(
       name: "Backup",
       dependencies: [
+        "Buckets", "Clocks",
         "NodeCore", "Execution", "BuiltinContracts", "LedgerStore", "LedgerModel", "Merkle",
         "RocksStorage", "Storage", "Listening", "NetworkLayout", "Wire", "Cryptography",
       ]),
     .target(
       name: "NodeAssembly",
       dependencies: [
-        "Clocks", "HTTPServer", "CMalloc",
+        "Buckets", "Clocks", "HTTPServer", "CMalloc",
         "RocksStorage", "Storage", "LedgerStore", "BuiltinContracts",
         "Execution", "TransactionPool", "Consensus", "NodeCore", "Listening", "Transport",
         "NodeAPI", "LedgerModel", "NetworkLayout", "Telemetry", "Wire",
@@ -556,6 +566,11 @@ let nodeTests = area(
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
+      ]),
+    .testTarget(
+      name: "BucketsTests",
+      dependencies: [
+        "Buckets", "TestLedger", "LedgerStore", "LedgerModel", "Storage", "Wire", "Cryptography",
       ]),
     .testTarget(
       name: "BackupTests",

@@ -25,6 +25,9 @@ extension NodeCommand {
     @Option(help: "Number of the newest blocks whose content stays in the data directory.")
     var keepBlocks = 100_000
 
+    @Option(help: "A bucket file: contents go to that object store, and the folder finds them.")
+    var bucket: String?
+
     func run() async throws {
       do {
         let folder = URL(filePath: home, directoryHint: .isDirectory)
@@ -45,11 +48,18 @@ extension NodeCommand {
         guard keepBlocks >= fewest else {
           throw Failure.usage("--keep-blocks is \(keepBlocks): use \(fewest) or more")
         }
-        configuration.archive = NodeConfiguration.Archive(folder: path, keepBlocks: keepBlocks)
+        let file = bucket.map { URL(filePath: $0).absoluteURL.standardizedFileURL }
+        let location = try file.map { try NodeHome(folder).checkArchive(inBucket: $0) }
+        var archive = NodeConfiguration.Archive(folder: path, keepBlocks: keepBlocks)
+        archive.bucket = file?.path ?? configuration.archive?.bucket
+        configuration.archive = archive
         try configuration.write(home: folder)
         Terminal.print(
           "\(configuration.name) keeps the content of all but its newest \(keepBlocks) blocks in "
             + "\(path)")
+        if let location {
+          Terminal.print("contents go on to \(location), which cannot be read without that folder")
+        }
         Terminal.print(
           HomeProcess(home: folder).any.map {
             "it is running (process \($0)): restart it for this to take effect"

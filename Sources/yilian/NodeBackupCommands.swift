@@ -21,6 +21,9 @@ extension NodeCommand {
     @Option(help: "The backup's folder; its parent must exist.")
     var to: String
 
+    @Option(help: "A bucket file, if the backup's folder is in an object store.")
+    var bucket: String?
+
     @Option(help: "The backup key, as 'yilian key create' created it.")
     var key: String
 
@@ -32,9 +35,9 @@ extension NodeCommand {
     func run() throws {
       let node = try NodeHome(URL(filePath: home, directoryHint: .isDirectory))
       let recipient = try KeyFile.readPublic(at: key).sealing
-      if new { try node.begin(BackupFolder(to), key: recipient) }
-      let (before, after) = try node.backUp(
-        to: BackupFolder(to), key: recipient, progress: showProgress)
+      let backup = try BackupFolder(to, bucketFile: bucket)
+      if new { try node.begin(backup, key: recipient) }
+      let (before, after) = try node.backUp(to: backup, key: recipient, progress: showProgress)
       Terminal.progress("")
       if json { return try Terminal.json(after) }
       Terminal.print("added \(after.bytes - before.bytes) bytes to \(to)")
@@ -131,6 +134,9 @@ struct BackupSource: ParsableArguments {
   @Option(help: "The backup's folder.")
   var from: String
 
+  @Option(help: "A bucket file, if the backup's folder is in an object store.")
+  var bucket: String?
+
   @Option(help: "The backup key, as 'yilian key create' created it.")
   var key: String
 
@@ -143,7 +149,9 @@ struct BackupSource: ParsableArguments {
 
   @Flag(help: .json) var json = false
 
-  var backup: BackupFolder { BackupFolder(from, firstFiles: files) }
+  var backup: BackupFolder {
+    get throws { try BackupFolder(from, bucketFile: bucket, firstFiles: files) }
+  }
 
   func sealingKey() throws -> PrivateKey {
     try KeyFile.open(key, passphraseFile: passphraseFile).sealing

@@ -104,6 +104,14 @@ groups:
           summary: "{{ $labels.instance }} has damaged data that peers have not repaired"
           summary_zh: "{{ $labels.instance }} 的数据已损坏，且未能从对等节点修复"
 
+      - alert: YilianBucketFails
+        expr: increase(yilian_bucket_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the bucket of its archive"
+          summary_zh: "{{ $labels.instance }} 无法使用其归档的存储桶"
+
       - alert: YilianClockWrong
         expr: abs(yilian_clock_behind_seconds) > 2
         for: 2m

@@ -20,6 +20,7 @@ LIBRARIES = """Sources/ledger/LedgerModel Sources/ledger/LightVerifier
     Sources/node/NodeCore/Overview.swift Sources/node/NodeCore/Joining.swift
     Sources/node/NodeCore/Abstention.swift Sources/node/NodeCore/NodeCore+Inspection.swift
     Sources/foundation/Cryptography Sources/runtime/NetworkLayout Sources/foundation/Listening
+    Sources/node/Buckets
     Sources/node/Backup Sources/desk Sources/documents/Layout Sources/runtime/HTTPServer""".split()
 # Sources that also name parts of files and values in phrases.
 DOMAINS = ["contracts", "Sources/documents/Documents"]

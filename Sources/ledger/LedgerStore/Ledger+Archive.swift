@@ -88,6 +88,8 @@ extension Ledger {
     let open = MerkleLog.firstOpenLeaf(size: executed.logSize)
     let part = try archivedPart() ?? ArchivedPart(height: 0, logSize: 0)
     var (height, start) = (max(part.height, heldFrom - 1), max(part.logSize, recordsHeldFrom))
+    // One move for all blocks of a step: small ones then share a sync, or an object of a bucket.
+    var entries: [(table: Table, key: [UInt8])] = []
     while moved.bytes < bytes, moved.blocks < Self.blocksMovedAtOnce,
       height + blocks < executed.height
     {
@@ -95,15 +97,21 @@ extension Ledger {
       guard size <= open, let content = try content(of: height + 1, logFrom: start, to: size)
       else { break }
       (height, start) = (height + 1, size)
-      var note = WriteBatch()
-      note.put(Tables.meta, Meta.archived, ArchivedPart(height: height, logSize: size).encoded)
-      do {
-        moved.bytes += try store.move(
-          content, upTo: [Tables.log: size.bigEndianBytes], noting: note)
-        moved.blocks += 1
-      } catch {
-        throw .storage(error)
+      entries += content
+      moved.blocks += 1
+      for (table, key) in content {
+        do { moved.bytes += try store.recent.get(table, key)?.count ?? 0 } catch {
+          throw .storage(error)
+        }
       }
+    }
+    guard moved.blocks > 0 else { return moved }
+    var note = WriteBatch()
+    note.put(Tables.meta, Meta.archived, ArchivedPart(height: height, logSize: start).encoded)
+    do {
+      moved.bytes = try store.move(entries, upTo: [Tables.log: start.bigEndianBytes], noting: note)
+    } catch {
+      throw .storage(error)
     }
     return moved
   }

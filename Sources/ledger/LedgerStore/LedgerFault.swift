@@ -26,6 +26,11 @@ public enum LedgerFault: Error, Hashable, Sendable {
   case notHeld(what: String, from: UInt64)
   /// Content was moved to an archive, and the one that is there has none of it.
   case noArchive
+
+  /// Whether a read failed because the archive's object store is away, which is no damage.
+  package var isArchiveAway: Bool {
+    if case .storage(.cannotOpen) = self { true } else { false }
+  }
 }
 
 extension LedgerFault: CustomStringConvertible {

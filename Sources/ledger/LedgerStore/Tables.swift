@@ -43,7 +43,9 @@ public enum Tables {
   static let journal = Table("journal")
 
   /// Tables whose old entries can lie in an archive: what blocks order, and what came of it.
-  public static let archived = [batches, attachments, log]
+  public static let archived = contents + [log]
+  /// The archived tables that are read only by digest, and that no proof needs.
+  package static let contents: [Table] = [batches, attachments]
 
   /// Every table, as a store wants them when it is opened.
   public static let all = [

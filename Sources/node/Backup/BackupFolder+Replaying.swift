@@ -3,7 +3,6 @@ public import Execution
 internal import Foundation
 public import LedgerModel
 internal import LedgerStore
-internal import NetworkLayout
 internal import NodeCore
 public import Storage
 internal import Wire
@@ -23,19 +22,18 @@ extension BackupFolder {
   ) throws(BackupFault) -> Index {
     try BackupFault.catching(in: url) {
       let index = try firstFiles == nil ? index(of: genesis, key: key.publicKey) : nil
-      guard let files = firstFiles ?? index?.files, files > 0 else {
-        throw BackupFault.refused(reason: "\(url.path) holds no block yet")
+      guard let count = firstFiles ?? index?.files, count > 0 else {
+        throw BackupFault.refused(reason: "\(location) holds no block yet")
       }
-      guard try index == nil || Files.read(genesisFile) == genesis.document else {
-        throw BackupFault.damaged(
-          file: genesisFile.path, reason: "it is not the genesis document of this chain")
+      guard try index == nil || files.read(Self.genesisName) == genesis.document else {
+        throw damage(in: Self.genesisName, reason: "it is not the genesis document of this chain")
       }
       let ledger = try Ledger(
         store: store, genesis: genesis, genesisState: BlockExecutor.genesisState(genesis))
       var found = Index(of: genesis, key: key.publicKey)
-      for number in 1...files {
-        var replay = Replay(ledger: ledger, executor: executor, file: file(number))
-        var frames = try FrameReader(file(number), number: number, of: genesis, with: key)
+      for number in 1...count {
+        var frames = try FrameReader(files, number: number, of: genesis, with: key)
+        var replay = Replay(ledger: ledger, executor: executor, file: frames.file)
         while let frame = try frames.next() {
           try replay.take(frame)
           progress(ledger.executed.height)
@@ -43,12 +41,11 @@ extension BackupFolder {
         guard let tip = ledger.tip, tip.finalization != nil, replay.hasBlock else {
           throw replay.damage(reason: "it does not end with a block that has a certificate")
         }
-        found.add(fileOf: try frames.byteCount, upTo: tip.header)
+        found.add(fileOf: frames.byteCount, upTo: tip.header)
       }
       found.firstHeight = ledger.heldFrom
       guard index == nil || found == index else {
-        throw BackupFault.damaged(
-          file: indexFile.path, reason: "it does not describe the blocks in the files")
+        throw damage(in: Self.indexName, reason: "it does not describe the blocks in the files")
       }
       try ledger.beginForgetting()
       return found
@@ -60,16 +57,16 @@ extension BackupFolder {
 private struct Replay {
   let ledger: Ledger
   let executor: BlockExecutor
-  let file: URL
+  let file: String
   private(set) var hasBlock = false
   /// The state whose parts are being read.
   private var snapshot: Snapshot?
 
-  init(ledger: Ledger, executor: BlockExecutor, file: URL) {
+  init(ledger: Ledger, executor: BlockExecutor, file: String) {
     (self.ledger, self.executor, self.file) = (ledger, executor, file)
   }
 
-  func damage(reason: String) -> BackupFault { .damaged(file: file.path, reason: reason) }
+  func damage(reason: String) -> BackupFault { .damaged(file: file, reason: reason) }
 
   mutating func take(_ frame: Frame) throws {
     switch (frame.kind, snapshot) {

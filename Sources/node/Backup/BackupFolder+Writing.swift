@@ -22,20 +22,14 @@ extension BackupFolder {
           reason: "the backup key is of suite \(key.suite.name): create one with 'yilian key "
             + "create --suite \(genesis.suite.id.name)'")
       }
-      if !FileManager.default.fileExists(atPath: url.path) {
-        try FileManager.default.createDirectory(
-          at: url, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
-      }
-      try FolderLock.holding(url) { _ in
-        let harmless = ["lost+found", Files.unfinished(indexFile).lastPathComponent]
-        guard
-          try FileManager.default.contentsOfDirectory(atPath: url.path)
-            .allSatisfy(harmless.contains)
-        else {
+      try files.create()
+      try files.exclusively {
+        let unfinished = Files.unfinished(url.appending(path: Self.indexName)).lastPathComponent
+        guard try files.sizes().keys.allSatisfy(["lost+found", unfinished].contains) else {
           throw BackupFault.refused(
-            reason: "\(url.path) is not empty: name a new folder, or leave out --new")
+            reason: "\(location) is not empty: name a new folder, or leave out --new")
         }
-        try Files.replace(key: try Index(of: genesis, key: key).encoded(), at: indexFile)
+        try files.replace(Self.indexName, with: try Index(of: genesis, key: key).encoded())
       }
     }
   }
@@ -53,13 +47,13 @@ extension BackupFolder {
     progress: (UInt64) -> Void = { _ in }
   ) throws(BackupFault) -> (before: Index, after: Index) {
     try BackupFault.catching(in: url) {
-      guard FileManager.default.fileExists(atPath: indexFile.path) else {
+      guard try files.sizes()[Self.indexName] != nil else {
         throw BackupFault.refused(
-          reason: "\(url.path) has no backup.json: mount its disk, or begin a backup with --new")
+          reason: "\(location) has no backup.json: mount its disk, or begin a backup with --new")
       }
-      return try FolderLock.holding(url) { _ in
+      return try files.exclusively {
         let before = try index(of: ledger.genesis, key: key)
-        if before.files == 0 { try Files.replace(key: ledger.genesis.document, at: genesisFile) }
+        if before.files == 0 { try files.replace(Self.genesisName, with: ledger.genesis.document) }
         var run = Run(
           folder: self, ledger: ledger, key: key, fileBytes: fileBytes, index: before)
         try run.addAll(progress)
@@ -82,7 +76,7 @@ private struct Run {
     var parent = try newestBlock()
     while index.height < last {
       let number = index.files + 1
-      var file = try FrameWriter(folder.file(number), number: number, of: ledger.genesis, to: key)
+      var file = try FrameWriter(folder.files, number: number, of: ledger.genesis, to: key)
       if index.files == 0, ledger.heldFrom > 1 {
         parent = try writeState(to: &file)
         index.firstHeight = (parent?.height ?? 0) + 1
@@ -96,7 +90,7 @@ private struct Run {
       } while block.finalization == nil || block.header.height < last && file.byteCount < fileBytes
       try file.finish()
       index.add(fileOf: file.byteCount, upTo: block.header)
-      try Files.replace(key: try index.encoded(), at: folder.indexFile)
+      try folder.files.replace(BackupFolder.indexName, with: try index.encoded())
     }
   }
 

@@ -1,3 +1,4 @@
+internal import Buckets
 internal import Cryptography
 public import Foundation
 internal import LedgerModel
@@ -33,6 +34,9 @@ public struct BackupFolder: Sendable {
 
   /// The folder.
   public let url: URL
+  let files: any BackupFiles
+  /// The folder's path or URL.
+  var location: String { files.location }
 
   /// How many files a replay reads, whatever the index says; `nil` to follow the index.
   let firstFiles: Int?
@@ -42,51 +46,74 @@ public struct BackupFolder: Sendable {
   ///   at least one, and no index.
   public init(_ path: String, firstFiles: Int? = nil) {
     url = URL(filePath: path, directoryHint: .isDirectory)
+    files = DiskFiles(url: url)
     self.firstFiles = firstFiles
   }
 
-  var indexFile: URL { url.appending(path: "backup.json") }
-  var genesisFile: URL { url.appending(path: "genesis.json") }
+  /// Names a folder in the bucket of a bucket file, or on this machine if there is no such file.
+  public init(_ path: String, bucketFile: String?, firstFiles: Int? = nil) throws(BackupFault) {
+    url = URL(filePath: path, directoryHint: .isDirectory)
+    self.firstFiles = firstFiles
+    guard let bucketFile else {
+      guard !path.contains("://") else {
+        throw .refused(reason: "\(path) is no folder: for an object store, use --bucket")
+      }
+      files = DiskFiles(url: url)
+      return
+    }
+    let name = path.hasSuffix("/") ? String(path.dropLast()) : path
+    guard Bucket.isName(name) else {
+      throw .refused(
+        reason: "the folder in the bucket is '\(path)': use a name such as backups/node-0, of "
+          + "Latin letters, digits, dots and dashes")
+    }
+    do { files = BucketFiles(name, in: try Bucket(file: URL(filePath: bucketFile))) } catch {
+      throw .layout(error)
+    }
+  }
 
-  func file(_ number: Int) -> URL {
+  static let indexName: String = "backup.json"
+  static let genesisName: String = "genesis.json"
+
+  static func name(ofFile number: Int) -> String {
     let digits = "\(number)"
-    return url.appending(
-      path: String(repeating: "0", count: max(0, 8 - digits.count)) + digits + ".blocks")
+    return String(repeating: "0", count: max(0, 8 - digits.count)) + digits + ".blocks"
+  }
+
+  func damage(in name: String, reason: String) -> BackupFault {
+    .damaged(file: files.location(of: name), reason: reason)
   }
 
   /// Reads the index, and refuses a backup of another chain or key, or with a missing file.
   func index(of genesis: Genesis, key: PublicKey) throws -> Index {
-    let bytes = try Files.read(indexFile)
+    let bytes = try files.read(Self.indexName)
     guard let index = try? JSONDecoder().decode(Index.self, from: Data(bytes)), index.format == 1,
       index.files >= 0, try index.encoded() == bytes
     else {
-      throw BackupFault.damaged(
-        file: indexFile.path, reason: "it is not written as this program writes it")
+      throw damage(in: Self.indexName, reason: "it is not written as this program writes it")
     }
     guard index.chain == genesis.chainID.hex else {
       throw BackupFault.refused(
-        reason: "\(url.path) is a backup of chain \(index.chain), not of \(genesis.chainID.hex)")
+        reason: "\(location) is a backup of chain \(index.chain), not of \(genesis.chainID.hex)")
     }
     guard index.key == key.encoded.hex else {
       throw BackupFault.refused(
-        reason: "\(url.path) is encrypted for another key: use the key file whose sealing key is "
+        reason: "\(location) is encrypted for another key: use the key file whose sealing key is "
           + "\(index.key)")
     }
+    let sizes = try files.sizes()
     // A run that is killed leaves one file beyond the index, and never two.
-    guard !FileManager.default.fileExists(atPath: file(min(index.files, .max - 2) + 2).path) else {
-      throw BackupFault.damaged(file: indexFile.path, reason: "it is older than the other files")
+    guard sizes[Self.name(ofFile: min(index.files, .max - 2) + 2)] == nil else {
+      throw damage(in: Self.indexName, reason: "it is older than the other files")
     }
     var found: UInt64 = 0
-    for number in (0..<index.files).lazy.map({ $0 + 1 }) {
-      let facts = try? FileManager.default.attributesOfItem(atPath: file(number).path)
-      guard let size = facts?[.size] as? NSNumber else {
-        throw BackupFault.damaged(file: file(number).path, reason: "the file is missing")
-      }
-      found += size.uint64Value
+    for name in (0..<index.files).lazy.map({ Self.name(ofFile: $0 + 1) }) {
+      guard let size = sizes[name] else { throw damage(in: name, reason: "the file is missing") }
+      found += size
     }
     guard found == index.bytes else {
       throw BackupFault.damaged(
-        file: url.path, reason: "its files have \(found) bytes, and \(index.bytes) were written")
+        file: location, reason: "its files have \(found) bytes, and \(index.bytes) were written")
     }
     return index
   }

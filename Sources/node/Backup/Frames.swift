@@ -1,7 +1,5 @@
 internal import Cryptography
-internal import Foundation
 internal import LedgerModel
-internal import NetworkLayout
 internal import NodeCore
 
 /// One piece of a backup's file, encrypted by itself (K2).
@@ -47,17 +45,17 @@ private struct FrameCipher {
 struct FrameWriter {
   /// Bytes of the file so far.
   private(set) var byteCount: UInt64
-  private let handle: FileHandle
+  private let sink: FileSink
   private var cipher: FrameCipher
 
   /// Replaces what an interrupted run left under this number.
-  init(_ file: URL, number: Int, of genesis: Genesis, to recipient: PublicKey) throws {
+  init(_ files: any BackupFiles, number: Int, of genesis: Genesis, to recipient: PublicKey) throws {
     let suite = genesis.suite
     let key = SecretBytes(randomByteCount: suite.symmetricKeyByteCount)
     let head = FrameCipher.title(genesis, number: number) + (try suite.wrap(key, to: recipient))
-    try Files.replace(key: head, at: file)
-    handle = try FileHandle(forWritingTo: file)
-    byteCount = try handle.seekToEnd()
+    sink = try files.sink(BackupFolder.name(ofFile: number))
+    try sink.append(head)
+    byteCount = UInt64(head.count)
     cipher = FrameCipher(suite: suite, key: key, head: head)
   }
 
@@ -65,74 +63,73 @@ struct FrameWriter {
     let (plain, nonce, head) = ([kind.rawValue] + payload, cipher.nextNonce(), cipher.head)
     let sealed = try cipher.suite.seal(
       plain.span, key: cipher.key, nonce: nonce, authenticating: head.span)
-    try handle.write(contentsOf: Data(UInt32(sealed.count).bigEndianBytes + sealed))
+    try sink.append(UInt32(sealed.count).bigEndianBytes + sealed)
     byteCount += 4 + UInt64(sealed.count)
   }
 
   /// Ends the file, and returns once it survives a power loss.
   mutating func finish() throws {
     try write(.end, [])
-    try handle.synchronize()
-    try handle.close()
+    try sink.finish()
   }
 }
 
 /// Reads one file of a backup, and accepts no byte that was not written.
 struct FrameReader {
-  private let file: URL
-  private let handle: FileHandle
+  let file: String
+  private let source: (Int) throws -> [UInt8]
   private var cipher: FrameCipher
 
   /// Bytes that were read so far.
-  var byteCount: UInt64 { get throws { try handle.offset() } }
+  private(set) var byteCount: UInt64
 
-  init(_ file: URL, number: Int, of genesis: Genesis, with key: PrivateKey) throws {
-    self.file = file
-    do { handle = try FileHandle(forReadingFrom: file) } catch {
-      throw LayoutFault.unreadable(path: file.path, reason: error.localizedDescription)
-    }
+  init(_ files: any BackupFiles, number: Int, of genesis: Genesis, with key: PrivateKey) throws {
+    let name = BackupFolder.name(ofFile: number)
+    file = files.location(of: name)
+    source = try files.source(name)
     let suite = genesis.suite
     let title = FrameCipher.title(genesis, number: number)
     let wrappedCount = suite.symmetricKeyByteCount + suite.wrapOverheadByteCount
-    let head = try Self.read(title.count + wrappedCount, from: handle, file)
+    let head = try Self.read(title.count + wrappedCount, from: source, file)
+    byteCount = UInt64(head.count)
     guard head.starts(with: title) else {
       throw BackupFault.damaged(
-        file: file.path, reason: "it is not file \(number) of a backup of this chain")
+        file: file, reason: "it is not file \(number) of a backup of this chain")
     }
     do throws(CryptographyFault) {
       let secret = try suite.unwrap(Array(head.suffix(wrappedCount)), with: key)
       cipher = FrameCipher(suite: suite, key: secret, head: head)
     } catch {
-      throw BackupFault.damaged(file: file.path, reason: "\(error)")
+      throw BackupFault.damaged(file: file, reason: "\(error)")
     }
   }
 
   /// The next frame; `nil` at the end of the file.
   mutating func next() throws -> Frame? {
-    let (start, nonce, head) = (try byteCount, cipher.nextNonce(), cipher.head)
-    let count = Int(UInt32(bigEndian: try Self.read(4, from: handle, file)) ?? 0)
-    let sealed = count <= Frame.sealedBytesMax ? try Self.read(count, from: handle, file) : []
+    let (start, nonce, head) = (byteCount, cipher.nextNonce(), cipher.head)
+    let count = Int(UInt32(bigEndian: try Self.read(4, from: source, file)) ?? 0)
+    let sealed = count <= Frame.sealedBytesMax ? try Self.read(count, from: source, file) : []
+    byteCount += 4 + UInt64(sealed.count)
     let plain = try? cipher.suite.open(
       sealed.span, key: cipher.key, nonce: nonce, authenticating: head.span
     ).copyBytes()
     guard let plain, let kind = plain.first.flatMap(Frame.Kind.init(rawValue:)) else {
-      throw BackupFault.damaged(file: file.path, reason: "the frame at byte \(start) was altered")
+      throw BackupFault.damaged(file: file, reason: "the frame at byte \(start) was altered")
     }
     guard kind == .end else { return Frame(kind: kind, payload: Array(plain.dropFirst())) }
-    guard plain.count == 1, try byteCount == handle.seekToEnd() else {
-      throw BackupFault.damaged(file: file.path, reason: "it has bytes after its end")
+    guard plain.count == 1, try source(1).isEmpty else {
+      throw BackupFault.damaged(file: file, reason: "it has bytes after its end")
     }
     return nil
   }
 
-  private static func read(_ count: Int, from handle: FileHandle, _ file: URL) throws -> [UInt8] {
-    let bytes: Data
-    do { bytes = try handle.read(upToCount: count) ?? Data() } catch {
-      throw LayoutFault.unreadable(path: file.path, reason: error.localizedDescription)
-    }
+  private static func read(
+    _ count: Int, from source: (Int) throws -> [UInt8], _ file: String
+  ) throws -> [UInt8] {
+    let bytes = try source(count)
     guard bytes.count == count else {
-      throw BackupFault.damaged(file: file.path, reason: "it ends too early")
+      throw BackupFault.damaged(file: file, reason: "it ends too early")
     }
-    return [UInt8](bytes)
+    return bytes
   }
 }

@@ -1,3 +1,4 @@
+internal import Buckets
 internal import BuiltinContracts
 public import Cryptography
 internal import Execution
@@ -20,6 +21,7 @@ public struct NodeHome: Sendable {
   private let url: URL
   private let data: URL
   private let archive: URL?
+  private let bucketFile: URL?
 
   /// Reads `node.json` and the genesis document, and refuses a data directory of another format.
   public init(_ url: URL) throws(BackupFault) {
@@ -27,11 +29,12 @@ public struct NodeHome: Sendable {
       URL(filePath: path, relativeTo: url).absoluteURL.resolvingSymlinksInPath()
     }
     self.url = url
-    (genesis, data, archive) = try BackupFault.catching(in: url) {
+    (genesis, data, archive, bucketFile) = try BackupFault.catching(in: url) {
       let configuration = try NodeConfiguration(home: url)
       return (
         try Genesis(document: try Files.read(file(configuration.genesis))),
-        file(configuration.data), configuration.archive.map { file($0.folder) }
+        file(configuration.data), configuration.archive.map { file($0.folder) },
+        configuration.archive?.bucket.map(file)
       )
     }
     try Self.checkFormat(of: data)
@@ -43,6 +46,27 @@ public struct NodeHome: Sendable {
       try StoreFormat.check(tables: RocksStore.tableNames(at: data.path)) {
         try RocksStore(reading: data.path, tables: $0)
       }
+    }
+  }
+
+  /// Refuses a bucket that the archive cannot use, or that lacks what the archive has moved so far.
+  /// - Returns: The bucket's URL.
+  public func checkArchive(inBucket file: URL) throws(BackupFault) -> String {
+    try BackupFault.catching(in: url) {
+      let bucket = try Bucket(file: file)
+      // Without the right to list, a store reports a lost object as forbidden.
+      _ = try bucket.sizes(under: "archive/probe")
+      if let archive, RocksStore.isPresent(at: archive.path) {
+        do throws(StorageFault) {
+          try ArchiveFolder(path: archive.path, bucket: bucket, genesis: genesis, isReadOnly: true)
+            .inBucket?.checkOnePack()
+        } catch .corrupt(let reason) {
+          throw BackupFault.refused(
+            reason: "the archive is not in this bucket (\(reason)): copy its objects there first")
+        }
+      }
+      try BucketArchive.probe(bucket, genesis: genesis)
+      return bucket.location(of: "archive")
     }
   }
 
@@ -88,8 +112,10 @@ public struct NodeHome: Sendable {
     // The archive is opened later, so it has all that had left the other store by then (L12).
     if let archive, try ArchivedPart.noted(in: recent) != nil {
       guard RocksStore.isPresent(at: archive.path) else { throw LedgerFault.noArchive }
-      store = try ArchivingStore(
-        recent: recent, archive: RocksStore(reading: archive.path, tables: Tables.archived))
+      let old = try ArchiveFolder(
+        path: archive.path, bucket: try bucketFile.map { try Bucket(file: $0) }, genesis: genesis,
+        isReadOnly: true)
+      store = try ArchivingStore(recent: recent, archive: old.store)
     }
     return try ledger(store)
   }

@@ -259,6 +259,11 @@ extension Problem {
       self.init(
         "ledger.not_held", status: 503, field: "request", value: what,
         remedy: "this node holds the ledger from height \(height) on: ask another node")
+    case _ where fault.isArchiveAway:
+      self.init(
+        "node.archive_away", status: 503, field: "archive", value: "",
+        remedy: "this content is in an object store that is away or busy: ask again later, or "
+          + "ask another node", retryAfter: 5)
     default:
       self.init(
         "node.storage", status: 503, field: "storage", value: "",

@@ -1,3 +1,4 @@
+internal import Buckets
 internal import Foundation
 internal import LedgerStore
 internal import Logging
@@ -7,6 +8,7 @@ internal import RocksStorage
 struct Archivist: Sendable {
   let ledger: Ledger
   let store: RocksStore
+  let bucket: Bucket?
   let keepBlocks: UInt64
   let logger: Logger
 
@@ -20,6 +22,15 @@ struct Archivist: Sendable {
 
   /// Runs until its task is cancelled.
   func run() async {
+    await withTaskCancellationHandler {
+      await moveAll()
+    } onCancel: {
+      // A node that stops does not wait for a slow bucket.
+      Task { await bucket?.close() }
+    }
+  }
+
+  private func moveAll() async {
     var movedBytes = 0
     while !Task.isCancelled {
       let start = ContinuousClock.now

@@ -1,3 +1,4 @@
+internal import Buckets
 internal import HTTPServer
 internal import LedgerModel
 internal import NodeCore
@@ -96,6 +97,9 @@ extension LedgerService {
       status.diskFreeBytes)
     page.gauge("yilian_held_from_height", "Oldest block whose content is here.", status.heldFrom)
     page.gauge("yilian_archived_height", "Newest block in the archive.", status.archivedTo)
+    page.counter(
+      "yilian_bucket_failures_total", "Failed reads and writes of the archive's bucket.",
+      inBucket?.failures.count ?? 0)
     let (overview, counts) = (watch.overview, watch.counts)
     page.gauge(
       "yilian_damaged", "1 while stored data is known to be damaged.",

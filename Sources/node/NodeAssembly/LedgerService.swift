@@ -1,3 +1,4 @@
+internal import Buckets
 internal import BuiltinContracts
 internal import Cryptography
 internal import HTTPServer
@@ -23,6 +24,7 @@ struct LedgerService: NodeService {
 
   let ledger: Ledger
   let store: RocksStore
+  let inBucket: BucketArchive?
   let admission: Admission
   let submissions: Submissions
   let mailbox: Mailbox<OrderingDriver.Message>

@@ -1,3 +1,4 @@
+internal import Buckets
 internal import BuiltinContracts
 internal import Consensus
 internal import Cryptography
@@ -113,7 +114,10 @@ public final class Node: Service {
         failure.report(error)
         mailbox.send(.stop)
       })
-    let workers = NIOThreadPool(numberOfThreads: ProcessInfo.processInfo.activeProcessorCount)
+    // However slow a bucket is, a worker for each core stays free.
+    let workers = NIOThreadPool(
+      numberOfThreads: ProcessInfo.processInfo.activeProcessorCount
+        + (parts.bucket == nil ? 0 : BucketArchive.readsAtOnce))
     self.workers = workers
     let checkers = NIOThreadPool(numberOfThreads: ProcessInfo.processInfo.activeProcessorCount)
     self.checkers = checkers
@@ -182,7 +186,8 @@ public final class Node: Service {
         })
     }
     let service = LedgerService(
-      ledger: ledger, store: parts.store, admission: admission, submissions: submissions,
+      ledger: ledger, store: parts.store, inBucket: parts.archive?.inBucket, admission: admission,
+      submissions: submissions,
       mailbox: mailbox, watch: watch, proven: proven, logged: logged, workers: workers,
       stages: stages, links: links, proposedRules: proposedRules, allowed: allowed,
       isRegistered: isRegistered,
@@ -208,7 +213,8 @@ public final class Node: Service {
     store = parts.store
     archivist = parts.configuration.archive.map { archive in
       Archivist(
-        ledger: ledger, store: parts.store, keepBlocks: UInt64(archive.keepBlocks), logger: logger)
+        ledger: ledger, store: parts.store, bucket: parts.bucket,
+        keepBlocks: UInt64(archive.keepBlocks), logger: logger)
     }
     self.submissions = submissions
     self.mailbox = mailbox
@@ -221,6 +227,7 @@ public final class Node: Service {
   public static func check(home: URL) throws(NodeFault) {
     let (configuration, genesis, _, _) = try NodeParts.read(home)
     _ = try Reloadable(home: home, suite: genesis.suite)
+    _ = try NodeParts.bucket(configuration, home: home)
     try NodeParts.checkFormat(configuration, home: home)
   }
 

@@ -1,3 +1,4 @@
+internal import Buckets
 internal import BuiltinContracts
 internal import Cryptography
 internal import Execution
@@ -18,6 +19,8 @@ struct NodeParts {
   let genesis: Genesis
   let executor: BlockExecutor
   let store: RocksStore
+  let bucket: Bucket?
+  let archive: ArchiveFolder?
   let ledger: Ledger
   let key: PrivateKey
   /// Whom to dial, with the keys that the operator names.
@@ -37,6 +40,7 @@ struct NodeParts {
       throw [NodeFault.api(reason), .links(reason), .operators(reason)][at]
     }
     try Self.checkFormat(configuration, home: home)
+    bucket = try Self.bucket(configuration, home: home)
     do {
       store = try RocksStore(
         path: Self.file(configuration.data, in: home).path, tables: Tables.all, options: .ledger)
@@ -46,8 +50,12 @@ struct NodeParts {
     Self.logTornTails(of: store, to: logger)
     let neverVoted = NeverVoted(home: home)
     do throws(LedgerFault) {
+      let whole: any KeyValueStore
+      (whole, archive) = try Self.archiving(
+        store, configuration, bucket: bucket, genesis: genesis, home: home)
+      if let archive { Self.logTornTails(of: archive.folder, to: logger) }
       ledger = try Ledger(
-        store: try Self.archiving(store, configuration, home: home, logger: logger),
+        store: whole,
         genesis: genesis, genesisState: BlockExecutor.genesisState(genesis), opensDamaged: true)
       // Put there by hand, the file is an operator's word.
       try ledger.keepVotes(
@@ -99,19 +107,25 @@ struct NodeParts {
     }
   }
 
+  /// The bucket of the node's archive, if it has one. Nothing is sent to it.
+  static func bucket(_ configuration: NodeConfiguration, home: URL) throws(NodeFault) -> Bucket? {
+    guard let path = configuration.archive?.bucket else { return nil }
+    do { return try Bucket(file: file(path, in: home)) } catch { throw .layout(error) }
+  }
+
   /// The store with its archive, if the node has one.
   private static func archiving(
-    _ store: RocksStore, _ configuration: NodeConfiguration, home: URL, logger: Logger
-  ) throws(LedgerFault) -> any KeyValueStore {
-    guard let archive = configuration.archive else { return store }
+    _ store: RocksStore, _ configuration: NodeConfiguration, bucket: Bucket?, genesis: Genesis,
+    home: URL
+  ) throws(LedgerFault) -> (any KeyValueStore, ArchiveFolder?) {
+    guard let archive = configuration.archive else { return (store, nil) }
     let folder = file(archive.folder, in: home).path
     let part: ArchivedPart?
     do { part = try ArchivedPart.noted(in: store) } catch { throw .storage(error) }
     do throws(StorageFault) {
       if part == nil || RocksStore.isPresent(at: folder) {
-        let old = try RocksStore(path: folder, tables: Tables.archived, options: .archive)
-        logTornTails(of: old, to: logger)
-        return try ArchivingStore(recent: store, archive: old)
+        let old = try ArchiveFolder(path: folder, bucket: bucket, genesis: genesis)
+        return (try ArchivingStore(recent: store, archive: old.store), old)
       }
     } catch {
       guard case .corrupt(let reason) = error else { throw .storage(error) }

@@ -228,14 +228,14 @@ final class OrderingDriver {
       guard state == .active else { return }
       var byteCount = 0
       defer { mailbox.send(.event(.served(byteCount, to: peer))) }
-      do {
+      do throws(LedgerFault) {
         try body(ledger) { message, bytesLeftOut in
           let encoded = message.encoded
           byteCount += encoded.count + bytesLeftOut
           links?.send(kind: message.kind.rawValue, encoded, to: PeerKey(peer.key))
         }
       } catch {
-        mailbox.send(.readFailed(reason: "\(error)"))
+        if !error.isArchiveAway { mailbox.send(.readFailed(reason: "\(error)")) }
       }
     }
   }

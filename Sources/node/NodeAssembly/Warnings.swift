@@ -1,9 +1,12 @@
+internal import Buckets
 internal import HTTPServer
+internal import LedgerStore
 internal import Logging
 internal import NodeCore
+internal import Storage
 
 /// Logs what needs an operator soon, for those who have no monitor: a certificate that expires,
-/// peers of another version, and a wrong clock.
+/// peers of another version, a wrong clock, and a bucket that fails.
 struct Warnings {
   private static let interval = Duration.seconds(5)
 
@@ -11,6 +14,7 @@ struct Warnings {
   private var expiry: ExpiryWarning
   private var warnedVersions: [String] = []
   private var warnedOfClock = false
+  private var bucketFailures: Int = 0
 
   init(logger: Logger) {
     self.logger = logger
@@ -24,6 +28,7 @@ struct Warnings {
       warnings.update(certificateDaysLeft: service.certificateDaysLeft)
       warnings.update(otherVersions: service.otherVersions)
       warnings.update(clockBehindMs: service.watch.overview?.clockBehindMs ?? 0)
+      if let failures = service.inBucket?.failures { warnings.update(bucket: failures) }
     } while (try? await Task.sleep(for: interval)) != nil
   }
 
@@ -39,6 +44,14 @@ struct Warnings {
     logger.warning(
       "this node's clock differs from the validators': check its time service (NTP)",
       metadata: ["behind in ms": "\(clockBehindMs)"])
+  }
+
+  mutating func update(bucket failures: (count: Int, last: StorageFault?)) {
+    guard failures.count > bucketFailures, let last = failures.last else { return }
+    bucketFailures = failures.count
+    logger.warning(
+      "the archive's bucket failed",
+      metadata: ["failures": "\(failures.count)", "reason": "\(LedgerFault.storage(last))"])
   }
 
   mutating func update(otherVersions: [String]) {

@@ -21,6 +21,8 @@ public struct Inspection: Sendable {
   public enum Finding: Sendable {
     /// Nothing is damaged down to this height.
     case sound(downTo: UInt64)
+    /// The archive's object store is away, so the same blocks must be looked at later.
+    case postponed
     case damaged(height: UInt64, LedgerFault)
     case repaired(height: UInt64)
     /// What is stored, or what this peer sent, is not the block.
@@ -42,7 +44,7 @@ public struct Inspection: Sendable {
       for height in heights.reversed() {
         if height < heights.upperBound, !goesOn() { return .sound(downTo: height + 1) }
         if let damage = ledger.damage(in: height...height).first {
-          return .damaged(height: height, damage.fault)
+          return damage.fault.isArchiveAway ? .postponed : .damaged(height: height, damage.fault)
         }
       }
       return .sound(downTo: heights.lowerBound)

@@ -20,6 +20,8 @@ struct InspectionState {
   private(set) var endedMs: UInt64
   var step = Step.resting(untilMs: 0)
   var peers = CatchUp()
+  /// When to read the damaged block again if no peer has it: a bucket may recover.
+  var rereadMs: UInt64?
   /// What no block mends, newest last.
   var beyondRepair: [(height: UInt64, fault: LedgerFault)] = []
   /// Whether a read has failed that this search may not explain.
@@ -94,6 +96,8 @@ extension NodeCore {
         from: height, peers: peers, nowMs: now.steadyMs, timeoutMs: Bound.catchUpTimeoutMs)
       {
         send(.catchUpRequest(from: height), to: [peer])
+      } else if inspection.peers.request == nil, now.steadyMs >= inspection.rereadMs ?? .max {
+        run(.repair(height: height))
       }
     }
   }
@@ -117,6 +121,7 @@ extension NodeCore {
     case .sound(let height):
       let tookMs = now.steadyMs - min(now.steadyMs, sinceMs)
       try pass(height, restMs: tookMs * Bound.looksRest)
+    case .postponed: inspection.step = .resting(untilMs: now.steadyMs + Bound.archiveRestMs)
     case .damaged(let height, let fault):
       inspection.height = height
       actions.append(.note(.damaged(height: height, fault)))
@@ -131,6 +136,10 @@ extension NodeCore {
         if !fault.isInnocent {
           actions.append(.note(.refused(peer, reason: "repair: \(fault)")))
         }
+      } else if case .block(.storage) = fault {
+        inspection.rereadMs = now.steadyMs + Bound.archiveRestMs
+      } else {
+        inspection.rereadMs = nil
       }
       inspection.step = .asking(height: height)
     case .beyondRepair(let height, let fault):

@@ -102,6 +102,8 @@ extension NodeCore {
     public static let blocksPerLook: UInt64 = 16
     /// How many times as long as a look took the search then rests: it takes a quarter of one core.
     public static let looksRest: UInt64 = 3
+    /// The search waits this long before it reads again from a store that failed.
+    static let archiveRestMs: UInt64 = 60_000
     /// Blocks between two notes of how far the search has come.
     public static let blocksPerProgress: UInt64 = 8_192
     /// The newest blocks, which are looked at after every start.

@@ -68,6 +68,8 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
     public var folder: String
     /// The newest blocks, whose content stays with the rest.
     public var keepBlocks: Int
+    /// A bucket file, if batches and contents go to an object store.
+    public var bucket: String?
 
     /// Fewer would be read from the archive by every start.
     public static let keepBlocksMin = 100

@@ -70,6 +70,17 @@ package final class WebClient: Sendable {
     }
   }
 
+  /// Sends a request once, and blocks the thread until it has the whole answer. Pins do not count.
+  /// - Parameter most: The bytes that the answer's body may have.
+  package func wait(
+    for request: HTTPClient.Request, most: Int, timeout: Duration
+  ) throws -> HTTPClient.Response {
+    try byName.execute(
+      request: request, delegate: ResponseAccumulator(request: request, maxBodySize: most),
+      deadline: .now() + TimeAmount(timeout)
+    ).wait()
+  }
+
   /// Ends all connections; requests in progress fail.
   package func close() async {
     guard isOwner else { return }

@@ -74,7 +74,7 @@ final class Rig {
 
   /// The frames of the first file.
   func frames() throws -> [Frame] {
-    var reader = try FrameReader(backup.file(1), number: 1, of: chain.world.genesis, with: key)
+    var reader = try FrameReader(backup.files, number: 1, of: chain.world.genesis, with: key)
     var frames: [Frame] = []
     while let frame = try reader.next() { frames.append(frame) }
     return frames
@@ -85,10 +85,17 @@ final class Rig {
     var index = try JSONDecoder().decode(
       BackupFolder.Index.self, from: Data(contentsOf: backup.indexFile))
     var writer = try FrameWriter(
-      backup.file(1), number: 1, of: chain.world.genesis, to: key.publicKey)
+      backup.files, number: 1, of: chain.world.genesis, to: key.publicKey)
     for frame in frames { try writer.write(frame.kind, frame.payload) }
     try writer.finish()
     index.bytes = writer.byteCount
     try Files.write(try index.encoded(), to: backup.indexFile)
   }
+}
+
+extension BackupFolder {
+  var indexFile: URL { url.appending(path: "backup.json") }
+  var genesisFile: URL { url.appending(path: "genesis.json") }
+
+  func file(_ number: Int) -> URL { url.appending(path: Self.name(ofFile: number)) }
 }
