@@ -48,6 +48,13 @@ extension NodeCommand {
         guard keepBlocks >= fewest else {
           throw Failure.usage("--keep-blocks is \(keepBlocks): use \(fewest) or more")
         }
+        // The node would go on writing to its present bucket, and split the archive.
+        if bucket != nil, configuration.archive?.bucket != nil,
+          let pid = HomeProcess(home: folder).any
+        {
+          throw Failure.refused(
+            "\(home) is running (process \(pid)): stop it first, with 'kill \(pid)'")
+        }
         let file = bucket.map { URL(filePath: $0).absoluteURL.standardizedFileURL }
         let location = try file.map { try NodeHome(folder).checkArchive(inBucket: $0) }
         var archive = NodeConfiguration.Archive(folder: path, keepBlocks: keepBlocks)

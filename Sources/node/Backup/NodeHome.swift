@@ -57,12 +57,12 @@ public struct NodeHome: Sendable {
       // Without the right to list, a store reports a lost object as forbidden.
       _ = try bucket.sizes(under: "archive/probe")
       if let archive, RocksStore.isPresent(at: archive.path) {
-        do throws(StorageFault) {
-          try ArchiveFolder(path: archive.path, bucket: bucket, genesis: genesis, isReadOnly: true)
-            .inBucket?.checkOnePack()
-        } catch .corrupt(let reason) {
+        let old = try ArchiveFolder(
+          path: archive.path, bucket: bucket, genesis: genesis, isReadOnly: true)
+        if let missing = try old.inBucket?.missingObjects(), let first = missing.first {
           throw BackupFault.refused(
-            reason: "the archive is not in this bucket (\(reason)): copy its objects there first")
+            reason: "the bucket lacks \(missing.count) of the archive's objects, such as "
+              + "\(first): copy its objects there first")
         }
       }
       try BucketArchive.probe(bucket, genesis: genesis)

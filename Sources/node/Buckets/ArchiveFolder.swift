@@ -15,21 +15,27 @@ package struct ArchiveFolder: Sendable {
     path: String, bucket: Bucket?, genesis: Genesis, isReadOnly: Bool = false
   ) throws(StorageFault) {
     // A folder without a bucket keeps the tables that release 0.2.0 gave it.
-    let hasRows =
+    let hasTable =
       bucket != nil && !isReadOnly
       || RocksStore.tableNames(at: path).contains(BucketArchive.packed.name)
-    let tables = hasRows ? BucketArchive.tables : Tables.archived
+    let tables = hasTable ? BucketArchive.tables : Tables.archived
     if isReadOnly {
       folder = try RocksStore(reading: path, tables: tables)
     } else {
       folder = try RocksStore(path: path, tables: tables, options: .archive)
     }
-    if hasRows, let bucket {
+    if hasTable, let bucket {
       inBucket = BucketArchive(folder: folder, objects: bucket, genesis: genesis)
       return
     }
     inBucket = nil
-    guard hasRows, try BucketArchive.anyEntry(in: folder) != nil else { return }
+    guard hasTable else { return }
+    var isEmpty = true
+    try folder.scan(BucketArchive.packed, in: KeyRange(), reversed: false) { _, _ in
+      isEmpty = false
+      return false
+    }
+    guard !isEmpty else { return }
     throw .cannotOpen(
       path: path,
       reason: "its contents are in a bucket: name the bucket file as archive.bucket in node.json")

@@ -3,6 +3,7 @@ package import Clocks
 package import Foundation
 internal import NIOCore
 internal import NIOHTTP1
+internal import NIOSSL
 package import NetworkLayout
 internal import OutboundHTTP
 package import Storage
@@ -16,6 +17,8 @@ package protocol ObjectStore: Sendable {
   func get(_ name: String, most: Int) throws(StorageFault) -> [UInt8]?
   /// Creates or replaces an object, wholly or not at all.
   func put(_ name: String, _ bytes: [UInt8]) throws(StorageFault)
+  /// The sizes of the objects whose names begin with a prefix, by the rest of their names.
+  func sizes(under prefix: String) throws(StorageFault) -> [String: UInt64]
 }
 
 /// A bucket of an S3-compatible object store. Each request is sent once, and has a deadline.
@@ -38,7 +41,9 @@ package final class Bucket: ObjectStore {
     var trust = ServerTrust.external
     if let roots = settings.trustRoots {
       let path = URL(filePath: roots, relativeTo: file.absoluteURL.deletingLastPathComponent()).path
-      do { trust = try .only(path) } catch { throw .unreadable(path: path, reason: error.reason) }
+      do { trust = try .only(path) } catch {
+        throw .unreadable(path: path, reason: "trustRoots must name a PEM file with certificates")
+      }
     }
     self.address = address
     self.clock = clock
@@ -89,7 +94,6 @@ package final class Bucket: ObjectStore {
     try send(request("DELETE", name)).expect(200, 204)
   }
 
-  /// The sizes of the objects whose names begin with a prefix, by the rest of their names.
   package func sizes(under prefix: String) throws(StorageFault) -> [String: UInt64] {
     var sizes: [String: UInt64] = [:]
     var request = request("GET", "", query: ["list-type": "2", "prefix": prefix])
@@ -132,10 +136,16 @@ package final class Bucket: ObjectStore {
         location: origin + request.path, status: response.status.code,
         tag: response.headers.first(name: "etag"),
         body: response.body.map { Array(buffer: $0) } ?? [])
+    } catch NIOSSLError.handshakeFailed, is NIOSSLExtraError {
+      throw .cannotOpen(
+        path: origin + request.path,
+        reason: "TLS failed: the store's certificate must name the host in url, and come from an "
+          + "authority of the system or of trustRoots")
     } catch {
       guard WebClient.isTimeout(error) else {
         throw .cannotOpen(
-          path: origin + request.path, reason: "the object store gave no answer: \(error)")
+          path: origin + request.path,
+          reason: "the object store gave no answer (\(error)): check url, and that it runs")
       }
       throw .cannotOpen(
         path: origin + request.path,

@@ -50,18 +50,23 @@ package final class BucketArchive: KeyValueStore {
     _ = try Self(folder: MemoryStore(), objects: objects, genesis: genesis).upload(Pack.head)
   }
 
-  /// Reads one of the packs, if there are any, to show that this is the bucket that has them.
-  package func checkOnePack() throws(StorageFault) {
-    if let entry = try Self.anyEntry(in: folder) { _ = try download(entry) }
-  }
-
-  static func anyEntry(in folder: any KeyValueStore) throws(StorageFault) -> Pack.Entry? {
-    var entry: Pack.Entry?
-    try folder.scan(packed, in: KeyRange(), reversed: false) { _, row in
-      entry = Pack.Entry(decoding: row)
-      return entry == nil
+  /// The names of this archive's objects that the store does not list with their size.
+  package func missingObjects() throws(StorageFault) -> [String] {
+    var packs: [Digest: Int] = [:]
+    try folder.scan(Self.packed, in: KeyRange(), reversed: false) { _, row in
+      if let entry = Pack.Entry(decoding: row) { packs[entry.digest] = entry.packBytes }
+      return true
     }
-    return entry
+    let wanted = packs.map { (name: Pack(digest: $0, suite: suite).name, size: $1 + Pack.tagBytes) }
+    var missing: [String] = []
+    // By the first two digits of their names, which keeps each listing short.
+    for (digits, group) in Dictionary(grouping: wanted, by: { $0.name.prefix(2) }) {
+      let sizes = try objects.sizes(under: prefix + digits)
+      for (name, size) in group where sizes[String(name.dropFirst(2))] != UInt64(size) {
+        missing.append(prefix + name)
+      }
+    }
+    return missing.sorted()
   }
 
   // MARK: Reading

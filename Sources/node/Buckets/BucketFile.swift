@@ -33,7 +33,9 @@ struct BucketFile: Codable {
 
   /// Why the file cannot be used; `nil` if it can.
   private var why: String? {
-    guard !url.contains("@") else { return "url has a login: put it into accessKey and secretKey" }
+    guard !url.contains("@"), !url.contains("?") else {
+      return "url has a login or a query: put the key into accessKey and secretKey"
+    }
     guard address != nil else {
       return "url is '\(url)': use https://HOST/BUCKET or https://BUCKET.HOST, in lower case"
     }

@@ -1,4 +1,3 @@
-internal import Buckets
 internal import Foundation
 internal import LedgerStore
 internal import Logging
@@ -8,7 +7,6 @@ internal import RocksStorage
 struct Archivist: Sendable {
   let ledger: Ledger
   let store: RocksStore
-  let bucket: Bucket?
   let keepBlocks: UInt64
   let logger: Logger
 
@@ -22,15 +20,6 @@ struct Archivist: Sendable {
 
   /// Runs until its task is cancelled.
   func run() async {
-    await withTaskCancellationHandler {
-      await moveAll()
-    } onCancel: {
-      // A node that stops does not wait for a slow bucket.
-      Task { await bucket?.close() }
-    }
-  }
-
-  private func moveAll() async {
     var movedBytes = 0
     while !Task.isCancelled {
       let start = ContinuousClock.now

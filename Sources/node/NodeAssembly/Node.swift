@@ -54,6 +54,7 @@ public final class Node: Service {
   private let failure: Failure
   /// Set if old blocks are moved to an archive.
   private let archivist: Archivist?
+  private let bucket: Bucket?
   private let logger: Logger
 
   /// Opens the home of a node and checks its ledger.
@@ -211,10 +212,10 @@ public final class Node: Service {
     addresses = NodeParts.addresses(parts.configuration)
     self.ledger = ledger
     store = parts.store
+    bucket = parts.bucket
     archivist = parts.configuration.archive.map { archive in
       Archivist(
-        ledger: ledger, store: parts.store, bucket: parts.bucket,
-        keepBlocks: UInt64(archive.keepBlocks), logger: logger)
+        ledger: ledger, store: parts.store, keepBlocks: UInt64(archive.keepBlocks), logger: logger)
     }
     self.submissions = submissions
     self.mailbox = mailbox
@@ -276,8 +277,10 @@ public final class Node: Service {
             try await group.next()
           }
         }
-      } onGracefulShutdown: { [submissions] in
+      } onGracefulShutdown: { [submissions, bucket] in
         submissions.close(.stopping)
+        // Readers and the archivist may be waiting for it, and the node waits for them.
+        if let bucket { Task { await bucket.close() } }
       }
     } catch {
       serving = error

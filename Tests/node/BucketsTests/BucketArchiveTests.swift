@@ -28,6 +28,12 @@ private final class MemoryObjects: ObjectStore {
 
   func put(_ name: String, _ bytes: [UInt8]) { state.withLock { $0.objects[name] = bytes } }
 
+  func sizes(under prefix: String) -> [String: UInt64] {
+    let found = objects.filter { $0.key.hasPrefix(prefix) }
+    return Dictionary(
+      uniqueKeysWithValues: found.map { (String($0.dropFirst(prefix.count)), UInt64($1.count)) })
+  }
+
   func get(_ name: String, most: Int) throws(StorageFault) -> [UInt8]? {
     state.withLock { $0.reads += 1 }
     switch state.withLock({ $0.trouble }) {
@@ -111,6 +117,18 @@ private struct BucketArchiveTests {
     #expect(try ledger.proveTrail(Notes.asset("note"), at: anchor).trail.events.count >= 12)
     try ledger.repair(package, records: nil)
     #expect(try ledger.package(at: 2)?.batches == package.batches)
+  }
+
+  @Test("A copy that lacks any object, or the end of one, is found out")
+  func partialCopy() throws {
+    #expect(try archiveAll() == 12)
+    let archive = BucketArchive(folder: folder, objects: bucket, genesis: chain.world.genesis)
+    for (name, object) in bucket.objects {
+      for copy in [nil, Array(object.dropLast()), object] {
+        bucket.state.withLock { $0.objects[name] = copy }
+        #expect(try archive.missingObjects() == (copy == object ? [] : [name]))
+      }
+    }
   }
 
   @Test("What a folder got before it had a bucket is still served")

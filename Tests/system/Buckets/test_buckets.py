@@ -125,7 +125,14 @@ class Buckets(Case):
         self.assert_opens()
 
         other = self.store.bucket_file(self.folder / "other.json", "other")
+        self.refused("stop it first", *self.archive, "--bucket", other)
+        self.node.kill()
         self.refused("copy its objects there first", *self.archive, "--bucket", other)
+        for name in self.store.names("archive/"):
+            self.store.curl("PUT", f"other/{name}", self.store.curl("GET", f"ledger/{name}"))
+        yilian(*self.archive, "--bucket", other)
+        self.start()
+        self.assert_opens()
         self.node.kill()
         self.node.configure(archive={"folder": str(self.folder / "old"), "keepBlocks": 100})
         done = attempt(PROGRAMS / "yilian-node", "run", "--home", self.node.home)
