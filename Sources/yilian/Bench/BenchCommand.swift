@@ -50,7 +50,7 @@ struct BenchCommand: LedgerCommand {
 
   @Option(
     name: .customLong("payload"),
-    help: "Bytes of the file sealed in each record. (default: 1024, and 3700 in a real one)")
+    help: "Bytes of the file sealed in each record; 3700 with --record real. (default: 1024)")
   var givenPayload: Int?
 
   private var payload: Int { givenPayload ?? record.fileBytes }
