@@ -94,6 +94,10 @@ struct AlteredByteTests {
       #expect(found.blocks[0].hash == honest.inspection.blocks[0].hash)
       #expect(found.receipt?.hash == honest.inspection.receipt?.hash)
     }
+    guard case .fields(var emptied) = block else { throw ForeignFault(.malformed, "no block") }
+    emptied["transactions"] = .list([])
+    let hidden = try ForeignBlocks(ForeignValue.fields(emptied).json, receipt: nil, root: nil)
+    #expect(hidden.inspection.faults.map { $0.contains("txsRoot") } == [true])
     mutations(of: block.json) { check($0, receipt.json) }
     mutations(of: receipt.json) { check(block.json, $0) }
   }

@@ -25,6 +25,8 @@ extension EndToEnd {
         try await collected(world)
         try await posted(world)
         try await saved(world)
+        try await sealed(world)
+        try await atDesk(world)
         try await forwarded(world)
         try await disputed(world)
       }
@@ -88,6 +90,47 @@ extension EndToEnd {
         try Files.write(bytes, to: file)
         #expect(try await Programs.run(Programs.yilian, verify).status == 1)
       }
+    }
+
+    /// Evidence has the invoice and its endorsers. The node's log has only the public number.
+    private func sealed(_ world: ForeignWorld) async throws {
+      let files = try FileManager.default.contentsOfDirectory(
+        at: world.network.home(0).appending(path: "data"), includingPropertiesForKeys: nil)
+      let log = try files.filter { $0.pathExtension == "log" }.reduce(Data()) {
+        try $0 + Data(contentsOf: $1)
+      }
+      let saved = try ForeignSavedProof(serializedBytes: await world.evidence(of: Self.blue))
+      let file = try ForeignWorld.fixture("invoices/0000-blue-46060225-9581498847.xml")
+      let piece = Data(file.prefix(300))
+      #expect(Data(saved.evidence.octets).range(of: piece.base64EncodedData()) != nil)
+      #expect(log.range(of: Data(Self.blue[1].utf8)) != nil)
+      #expect(log.range(of: piece) == nil && log.range(of: piece.base64EncodedData()) == nil)
+    }
+
+    private func atDesk(_ world: ForeignWorld) async throws {
+      let program = Programs.yilian.deletingLastPathComponent().appending(path: "yilian-desk")
+      let (network, port) = (world.network, try freePort())
+      let home = ["--home", world.folder.appending(path: "desk").path]
+      let create = [
+        "create", "--port", "\(port)", "--node", world.ledger.connection.url, "--genesis",
+        network.genesis.path, "--key", network.key(of: "insurance").path, "--passphrase-file",
+        network.passphrase.path,
+      ]
+      let created = try await Programs.run(program, create + home)
+      try #require(created.status == 0, "\(created)")
+      let add = ["operator", "add", "system", "--program", "--roles", "opener"]
+      let token = try await Programs.run(program, add + home).output.filter(\.isHexDigit)
+      let desk = try ChildProcess(program, ["run"] + home, log: world.folder.appending(path: "log"))
+      defer { desk.send(SIGKILL) }
+      let open = [
+        "-sS", "--noproxy", "*", "--retry", "60", "--retry-delay", "1", "--retry-connrefused", "-f",
+        "-H", "Authorization: Bearer \(token)", "-d", #"{"purpose": "审核"}"#,
+        "http://127.0.0.1:\(port)/v1/invoice/\(Self.blue.joined(separator: ":"))/open",
+      ]
+      let opened = try await Programs.run(URL(filePath: "/usr/bin/curl"), open)
+      try #require(opened.status == 0, "\(opened)")
+      let signers = try opened.json()["provenBy"]["signers"].all.map(\.text)
+      #expect(signers == ["peer0.a (A)", "peer0.b (B)"])
     }
 
     private func forwarded(_ world: ForeignWorld) async throws {

@@ -15,7 +15,10 @@ extension Inspection {
     var block = Block(number: header.number, hash: header.hash(suite).hex)
     expect(block.hash == stated.hex, in: block.number, else: "its hash is not \(stated.hex)")
     block.signers = sealers(of: header, suite)
-    block.transactions = try transactions(json["transactions"]?.elements ?? [], of: header, suite)
+    // A node that is asked for the header alone gives no list.
+    if let all = json["transactions"]?.elements {
+      block.transactions = try transactions(all, of: header, suite)
+    }
     blocks = [block]
     if let receipt { try prove(receipt, in: header, suite) }
   }
@@ -60,7 +63,7 @@ extension Inspection {
         else: "the hash of transaction \(index) is not \(stated.hex)")
     }
     expect(
-      all.isEmpty || FISCOTree(hashes, suite).root == header.transactionsRoot.octets,
+      FISCOTree(hashes, suite).root == header.transactionsRoot.octets,
       in: header.number, else: "txsRoot is not the root of its transactions")
     return hashes.map { Transaction(id: $0.hex) }
   }
