@@ -3,12 +3,11 @@
 import json
 import os
 import pathlib
-import random
 import signal
-import socket
 import subprocess
 import tempfile
 
+import ports
 from world import ROOT, Desk, eventually, run
 
 
@@ -37,14 +36,7 @@ def member(whole, chain_name, name):
 
 def base_port():
     """Free for nodes, routers, desks, patients and links, and apart from other stories."""
-    while True:
-        base = random.randrange(2_100, 8_500)
-        try:
-            for offset in (first + step for first in (0, 500, 750, 1000) for step in range(24)):
-                socket.create_server(("127.0.0.1", base + offset)).close()
-            return base
-        except OSError:
-            continue
+    return ports.draw((0, 500, 750, 1000), 24)
 
 
 class Nation:

@@ -3,12 +3,13 @@
 import hashlib
 import http.server
 import json
-import random
 import threading
 import time
 
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+
+import ports
 
 TERMS = ("account", "grantee", "purpose", "authorisation", "application")
 
@@ -78,13 +79,8 @@ class Provider:
             def log_message(self, *_):
                 pass
 
-        while True:
-            try:
-                address = ("127.0.0.1", random.randrange(22_000, 30_000))
-                self.server = http.server.ThreadingHTTPServer(address, Handler)
-                break
-            except OSError:
-                continue
+        address = ("127.0.0.1", ports.draw())
+        self.server = http.server.ThreadingHTTPServer(address, Handler)
         self.url = f"http://127.0.0.1:{address[1]}"
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
 

@@ -5,10 +5,8 @@ import contextlib
 import json
 import os
 import pathlib
-import random
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
 import time
@@ -16,6 +14,7 @@ import urllib.error
 import urllib.request
 
 import examples
+import ports
 from yilian import Verifier
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
@@ -42,14 +41,7 @@ def eventually(condition):
 
 
 def base_port():
-    while True:
-        base = random.randrange(10_000, 20_000)
-        try:
-            for offset in (0, 500, 501, 502, 1000):
-                socket.create_server(("127.0.0.1", base + offset)).close()
-            return base
-        except OSError:
-            continue
+    return ports.draw((0, 500, 1000), 16)
 
 
 @contextlib.contextmanager

@@ -4,11 +4,12 @@ import functools
 import json
 import os
 import random
-import socket
 import subprocess
 import time
 from pathlib import Path
 from urllib.request import ProxyHandler, Request, build_opener
+
+import ports
 
 PROGRAMS = Path(os.environ["WORKBENCH_PROGRAMS"])
 FOLDER = Path(os.environ["WORKBENCH_FOLDER"])
@@ -30,20 +31,9 @@ def yilian(*arguments, home=HOME):
     return run(PROGRAMS / "yilian", *arguments, "--dir", home)
 
 
-def is_free(port):
-    with socket.socket() as probe:
-        try:
-            probe.bind(("127.0.0.1", port))
-        except OSError:
-            return False
-    return True
-
-
 def free_base():
     # Desks listen 500 above the nodes, and links 1,000 above.
-    offsets = [group + index for group in (0, 500, 1000) for index in range(4)]
-    bases = random.sample(range(15000, 15490, 10), 49)
-    return next(base for base in bases if all(is_free(base + offset) for offset in offsets))
+    return ports.draw((0, 500, 1000), 8)
 
 
 @functools.cache

@@ -13,7 +13,7 @@ struct ListeningAddressTests {
   /// port that it connects to would be connected with itself.
   private static func listener() async throws -> any Channel {
     for _ in 0..<100 {
-      let port = Int.random(in: 20_000..<31_000)
+      let port = Int.random(in: 21_500..<22_000)
       let listener = try? await ServerBootstrap(group: group).bind(host: "127.0.0.1", port: port)
         .get()
       if let listener { return listener }

@@ -1,5 +1,9 @@
 import Foundation
 import Glibc
+import Synchronization
+
+/// The ports of the newest draws. They may be free only because their programs have not started.
+private let promised = Mutex<[Set<Int>]>([])
 
 /// A TCP port of the loopback interface that nobody listens on, as are those at these offsets.
 ///
@@ -10,7 +14,12 @@ func freePort(offsets: [Int] = [0]) throws -> Int {
   let lowest = ProcessInfo.processInfo.environment["YILIAN_FIRST_PORT"].flatMap(Int.init) ?? 22_000
   for _ in 0..<1_000 {
     let first = Int.random(in: lowest..<lowest + 3_000)
-    if offsets.allSatisfy({ isFree(first + $0) }) { return first }
+    let ports = Set(offsets.map { first + $0 })
+    guard promised.withLock({ $0.allSatisfy { $0.isDisjoint(with: ports) } }),
+      ports.allSatisfy(isFree)
+    else { continue }
+    promised.withLock { $0 = $0.suffix(5) + [ports] }
+    return first
   }
   throw NoPort()
 }

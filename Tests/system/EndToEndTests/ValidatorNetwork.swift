@@ -70,8 +70,9 @@ final class ValidatorNetwork: Sendable {
   }
 
   /// A free port, and those that a network's nodes and routers take: for clients, and for links.
+  /// A test has three ports for its own servers, from 100 above it.
   static func basePort() throws -> Int {
-    try freePort(offsets: (0..<16).flatMap { [$0, 1_000 + $0] })
+    try freePort(offsets: (0..<16).flatMap { [$0, 1_000 + $0] } + [100, 101, 102])
   }
 
   /// Gives each node the addresses of its namespace.

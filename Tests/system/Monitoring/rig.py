@@ -2,10 +2,8 @@
 import json
 import os
 import pathlib
-import random
 import re
 import signal
-import socket
 import subprocess
 import tempfile
 import time
@@ -13,6 +11,8 @@ import unittest
 import urllib.error
 import urllib.parse
 import urllib.request
+
+import ports
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PROGRAMS = pathlib.Path(os.environ["YILIAN_PROGRAMS"]).resolve()
@@ -59,15 +59,7 @@ def eventually(condition, state=lambda: ""):
 
 
 def base_port():
-    while True:
-        base = random.randrange(10_000, 20_000)
-        try:
-            for block in (0, OPERATORS, PROMETHEUS, 1000):
-                for offset in range(10):
-                    socket.create_server(("127.0.0.1", base + block + offset)).close()
-            return base
-        except OSError:
-            continue
+    return ports.draw((0, OPERATORS, PROMETHEUS, 1000), 10)
 
 
 class Program:
