@@ -117,6 +117,13 @@ class Applications(unittest.TestCase):
         self.assertEqual(progress(self.nation, "YD-100", "assessed")["grantedFen"], 60_640)
         self.assertFalse(self.holds(self.national, unasked) or self.holds(self.beijing, unasked))
 
+        def found(number):
+            answer = self.beijing.done("/v1/claim?textIn=application", yilian_text=number)
+            return [one["value"]["facts"]["application"] for one in answer["records"]]
+
+        self.assertEqual(eventually(lambda: found("YD-100")), ["YD-100"])
+        self.assertEqual(found("YD-10"), [])
+
         again = self.national.done(SEND, verifying(body))
         self.assertEqual((again["already"], again["claim"]), (True, name))
         other = verifying(body | {"invoices": [unasked]})

@@ -64,6 +64,11 @@ class Posts(unittest.TestCase):
         # Nor does a new staff number make another person.
         renumber = {"operator": "A1", "staff": "B9"}
         self.assertEqual(self.admin.refusal("/v1/staff", renumber), (400, "request.invalid"))
+        # Nor does the same number in lower case.
+        login = "operator add typo --staff a1 --post insurance-review --roles reviewer,publisher"
+        password = run("yilian-desk", *login.split(), "--home", self.desk.home)
+        typo = eventually(lambda: self.log_in("typo", password))
+        self.assertEqual(typo.refusal(approve, {}), (409, "desk.same_person"))
         other.done(approve, {})
         events = other.done("/v1/publication/460000:R1/trail")["events"]
         self.assertEqual([one["actor"] for one in events], ["insurance", "insurance-review"])

@@ -1,11 +1,14 @@
 """A bureau's day on the shipped network: one desk, several people, no command line."""
 
 import json
+import os
 import re
+import signal
 
 from playwright.sync_api import expect
 
 import network
+import ports
 from clerk import PHONE, WIDE, Story
 from network import FIXTURES
 
@@ -24,9 +27,7 @@ def address(member):
 
 def free_base():
     """For nodes and routers, desks, the patients' pages, and links."""
-    offsets = [group + index for group in (0, 500, 750, 1000) for index in range(12)]
-    bases = range(17000, 17200, 20)
-    return next(base for base in bases if all(network.is_free(base + one) for one in offsets))
+    return ports.draw((0, 500, 750, 1000), 24)
 
 
 def start():
@@ -106,6 +107,22 @@ class Bureau(Story):
         handler.page.goto(claim)
         handler.sees("46.31 元，银行已支付")
         handler.inspect("claim-paid")
+        self.lose_the_only_node(handler)
+
+    def lose_the_only_node(self, clerk):
+        for page in [page for context in self.browser.contexts for page in context.pages]:
+            if page != clerk.page:
+                page.close()
+        os.kill(int((BUREAU / "node-0/node.pid").read_text()), signal.SIGKILL)
+
+        def is_named():
+            clerk.page.reload()
+            return "node-0" in clerk.page.locator("main.login").inner_text()
+
+        network.eventually(is_named)
+        clerk.sees("再启动节点")
+        clerk.page.close()
+        clerk.was_answered(503)
 
     def appoint(self):
         """One person gets two posts, once a second manager agrees."""

@@ -2280,24 +2280,6 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/invoice/{key}/confirmEvidence. Calls `invoice.confirmEvidence`, and answers with
-   * the proven receipt.
-   */
-  public JsonObject invoiceConfirmEvidence(String key, Map<String, ?> fields)
-      throws NotProven, Refused, Unanswered {
-    return invoiceConfirmEvidence(key, fields, Map.of(), null);
-  }
-
-  /**
-   * POST /v1/invoice/{key}/confirmEvidence. Calls `invoice.confirmEvidence`, and answers with
-   * the proven receipt.
-   */
-  public JsonObject invoiceConfirmEvidence(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
-      throws NotProven, Refused, Unanswered {
-    return caller.json("POST", "invoice/{key}/confirmEvidence", key, fields, parameters, Caller.once(idempotencyKey));
-  }
-
-  /**
    * POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
    * proven receipt.
    */

@@ -4,7 +4,7 @@ import { hex } from './verifier/src/bytes.js';
 import { glossary, t, yuan } from './words.js';
 
 /** The desk's declaration (`GET /v1/desk`), filled at login. */
-export const desk = { schemas: {} };
+export const desk = { schemas: {}, organisations: {} };
 
 /** A refusal, with `status`, `code`, `field`, `value` and `remedy`. */
 export class Problem extends Error {

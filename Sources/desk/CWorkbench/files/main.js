@@ -7,7 +7,7 @@ import { applyPreferences, drawFrame, watchFrame } from './frame.js';
 import { listenToKeys } from './keys.js';
 import { blockPage } from './Pages/block.js';
 import { findPage } from './Pages/find.js';
-import { healthPage } from './Pages/health.js';
+import { healthPage, nextStep, readHealth } from './Pages/health.js';
 import { helpPage } from './Pages/help.js';
 import { importsPage } from './Pages/imports.js';
 import { jobPage } from './Pages/job.js';
@@ -55,10 +55,16 @@ async function enter() {
   await arrive();
 }
 
+/** No page works without the chain, but the desk still knows which nodes are silent. */
+async function showFailure(error) {
+  const { absent = [] } = error.code === 'desk.no_node' ? await readHealth() : {};
+  fill($('#frame'), h('main.login', failure(error), absent.map(nextStep)));
+}
+
 Object.assign(glossary, ...Object.values(domains).map(({ words }) => words));
 applyPreferences();
 // A page that the browser keeps for its back button would outlive the login.
 addEventListener('pagehide', () => fill(document.body));
 addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 if (!sessionStorage.token) showLogin(enter);
-else enter().catch((error) => fill($('#frame'), h('main.login', failure(error))));
+else enter().catch(showFailure);

@@ -36,16 +36,22 @@ const PURPOSES = new Map([
   ['reimbursement', '报销'], ['information', '通知'], ['identity', '身份互认'], ['bench', '性能测试'],
   ['status', '同步状态'],
   ['read', '查阅'], ['carry', '跨链转交'], ['incident', '排查故障'], ['account show', '查看账户'],
-  ['to have it shared again', '请求重新共享'],
+  ['to have it shared again', '请求重新共享'], ['conformance check', '接口符合性检查'],
+  ['fund generate', '生成拨付批次'], ['fund payees', '查看收款明细'], ['fund review', '审核拨付批次'],
+  ['fund recheck', '复核拨付批次'], ['fund approve', '审批拨付批次'], ['fund order', '下达拨付指令'],
+  ['fund receive', '银行接收拨付指令'], ['fund report', '登记银行回盘'], ['packet open', '查看跨链报文'],
+  ['settlement reconcile', '结算对账'], ['account listed', '查询名单'], ['invoice refuse', '拒收票据'],
+  ['invoice attribute', '补归属'], ['invoice authenticate', '查验票据'],
 ]);
 
 /** The Chinese for a program's purpose; nothing for one that a person wrote. */
 export function purposeWord(purpose) {
   const [, about, number] = /^(application|answer to request) (\S+)$/.exec(purpose) ?? [];
   if (number) return [about === 'application' ? '办理报销申请' : '答复索取', number];
-  const imported = glossary[/^(\w+) import$/.exec(purpose)?.[1]]?.[0];
-  if (imported) return [`导入${imported}`];
-  return PURPOSES.has(purpose) ? [PURPOSES.get(purpose)] : null;
+  if (PURPOSES.has(purpose)) return [PURPOSES.get(purpose)];
+  const [, kind, verb] = /^(\w+) (import|show|adopt)$/.exec(purpose) ?? [];
+  const noun = glossary[kind]?.[0];
+  return noun ? [{ import: '导入', show: '查看', adopt: '收录' }[verb] + noun] : null;
 }
 
 /** A name in words: from the schema's label or the glossary, or else spelled out. */

@@ -28,13 +28,15 @@ extension Kind {
     textColumns.filter(["institution", "institutionName", "title"].contains)
   }
 
-  private var textPlaces: [String] { ["number", "beginning"] + nameColumns }
+  private var textPlaces: [String] {
+    ["number", "beginning"] + nameColumns + textColumns.filter { $0 == "application" }
+  }
 
   /// A typed text may name a person, so it comes as a header also when it is meant for facts.
   var textInParameter: JSON {
     .choice(textPlaces) + [
       "description":
-        "Takes the text as a record's number without its place, its beginning, or a part of a name."
+        "The text is a bare number, its beginning, an application's number, or a part of a name."
     ]
   }
 
@@ -85,6 +87,7 @@ extension Kind {
     case ("beginning", true):
       [filter("number", .atLeast, text), filter("number", .atMost, text + "\u{10FFFF}")]
     case ("beginning", false): [filter(key, .contains, ":\(text)")]
+    case ("application", _): [filter(place, .equal, text)]
     default: [filter(place, .contains, text)]
     }
   }

@@ -45,9 +45,11 @@ extension Desk {
       return
     }
     // Steps have messages of many types. Each has the operator as a text after its length.
-    let person = [UInt8(call.user.person.utf8.count)] + call.user.person.utf8
-    let other = events.first {
-      $0.actor != post.identity.member && !$0.isAccess && $0.details.contains(person)
+    // A staff number that was typed in another case is the same person's.
+    let person = [UInt8(call.user.person.utf8.count)] + call.user.person.lowercased().utf8
+    let other = events.first { event in
+      event.actor != post.identity.member && !event.isAccess
+        && event.details.map { 0x41...0x5a ~= $0 ? $0 | 0x20 : $0 }.contains(person)
     }
     guard let other else { return }
     throw Problem(

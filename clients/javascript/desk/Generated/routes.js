@@ -636,10 +636,6 @@ export class Routes {
     return this.#caller.json('GET', 'invoice/{key}/claims', { key });
   }
 
-  invoiceConfirmEvidence(key, fields, parameters, idempotencyKey) {
-    return this.#caller.json('POST', 'invoice/{key}/confirmEvidence', { key, fields, parameters, idempotencyKey, once: true });
-  }
-
   invoiceConfirmPayer(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'invoice/{key}/confirmPayer', { key, fields, parameters, idempotencyKey, once: true });
   }

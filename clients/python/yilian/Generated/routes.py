@@ -753,11 +753,6 @@ class Routes:
         not ended. Not proven."""
         return self._caller.json("GET", "invoice/{key}/claims", key=key)
 
-    def invoice_confirm_evidence(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
-        """POST /v1/invoice/{key}/confirmEvidence. Calls `invoice.confirmEvidence`, and answers
-        with the proven receipt."""
-        return self._caller.json("POST", "invoice/{key}/confirmEvidence", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
-
     def invoice_confirm_payer(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
         proven receipt."""

@@ -73,9 +73,13 @@ function searchesOf(kind, text, typed) {
   const ofName = (name) => ({
     query: { text: typed, textIn: name }, fits: ({ value }) => value.facts[name].includes(typed),
   });
+  // A record that was made from an application has another number than the applicant knows.
+  const isAppliedFor = ({ value }) => value.facts.application === text;
+  const applied = { query: { text, textIn: 'application' }, fits: isAppliedFor, opens: () => true };
   const isPlain = /^[\w.-]{1,50}$/.test(text);
   return [
     ...isPlain ? [...new Set([text, text.toUpperCase()])].map(ofNumber) : [],
+    kind.filters.includes('application') && applied,
     // Any other number is on the ledger as its digest.
     !isPlain && /\d/.test(text) && { query: { text: typed, textIn: 'number' } },
     ...text.length > 1 && /\p{L}/u.test(text) ? namesOf(kind).map(ofName) : [],

@@ -35,7 +35,7 @@ function absence(validator) {
     ` has not answered since ${silentLonger ? 'at least ' : ''}${since}`)];
 }
 
-function nextStep(validator) {
+export function nextStep(validator) {
   const { organisation: of, contact, silentSinceMs } = validator;
   const whom = of ? organisation(of) : t('它的管理员', 'its administrator');
   return message('wait', h('strong', absence(validator), t('。', '.')),
@@ -54,6 +54,7 @@ export async function readHealth() {
     return {
       tone: 'bad', brief: t('连不上节点', 'No node answers'),
       sentence: t('连不上节点，现在不能办理。', 'No node answers; nothing can be recorded now.'),
+      absent: (network.validators ?? []).filter(({ silentSinceMs }) => silentSinceMs),
     };
   }
   const missing = (best.peers ?? []).filter((peer) => peer.name && (!peer.is_linked
@@ -128,7 +129,7 @@ export async function healthPage({ every }) {
   const top = heading({
     title: health.sentence, below: health.detail, tone: tone === 'bad' ? tone : '',
   });
-  if (!best) return top;
+  if (!best) return [top, absent.map(nextStep)];
   const up = network.nodes.filter(({ status }) => status);
   const figure = (value, label, isLow) =>
     h(isLow ? 'li.wait' : 'li', h('b', value), h('small', label));
