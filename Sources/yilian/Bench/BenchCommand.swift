@@ -48,12 +48,10 @@ struct BenchCommand: LedgerCommand {
   @Option(help: "A real record is larger, every second payer is known, and receipts are proven.")
   var record: BenchRecord = .light
 
-  @Option(
-    name: .customLong("payload"),
-    help: "Bytes of the file sealed in each record; 3700 with --record real. (default: 1024)")
-  var givenPayload: Int?
+  @Option(name: .customLong("payload"), help: "Bytes of the file sealed in each light record.")
+  var lightPayload = BenchRecord.light.fileBytes
 
-  private var payload: Int { givenPayload ?? record.fileBytes }
+  private var payload: Int { record == .light ? lightPayload : record.fileBytes }
 
   @Option(help: "Instead, offer single records at --rate for this many seconds.")
   var soak: Int?
@@ -85,8 +83,9 @@ struct BenchCommand: LedgerCommand {
       throw ValidationError(
         "--ladder needs --limit-ms from 1, at least as many --singles as users, and no --soak.")
     }
-    guard record == .light || !ladder && soak == nil else {
-      throw ValidationError("--record is real: leave out --ladder and --soak.")
+    let isUsual = !ladder && soak == nil && lightPayload == BenchRecord.light.fileBytes
+    guard record == .light || isUsual else {
+      throw ValidationError("--record is real: leave out --payload, --ladder and --soak.")
     }
     guard shared >= 0, streamed >= 0, 1...8_192 ~= window else {
       throw ValidationError("Use --shared and --streamed from 0, --window 1 to 8192.")
