@@ -69,8 +69,12 @@ class Story(unittest.TestCase):
         driver = cls.enterClassContext(sync_playwright())
         cls.browser = driver.chromium.launch(executable_path=shutil.which("chromium"))
 
-    def clerk(self, member, language="en", width=WIDE):
+    def clerk(self, member, language="en", width=WIDE, stays=True):
+        """A clerk who `stays` moves the mouse, or a long wait for others would cover the screen."""
         clerk = Clerk(self.browser, member, language, width)
+        if stays:
+            clerk.page.add_init_script(
+                "setInterval(() => dispatchEvent(new Event('pointermove')), 10_000)")
         self.addCleanup(clerk.page.close)
         self.addCleanup(lambda: self.assertFalse(clerk.errors))
         return clerk

@@ -246,6 +246,7 @@ class Stories(Story):
 
         # A true answer, replayed ten minutes later.
         clerk.page.clock.set_system_time(time.time() + 600)
+        clerk.page.mouse.move(1, 1)  # Or those ten minutes would cover the screen.
         answer_with(true)
         expect(clerk.page.locator("main")).to_contain_text("may have changed. Pay nothing on it")
 
@@ -628,7 +629,7 @@ class Stories(Story):
         clerk.sees("Log in to the desk")
 
     def test_strangers_see_nothing_and_a_left_screen_is_covered(self):
-        clerk = self.clerk("finance", "zh")
+        clerk = self.clerk("finance", "zh", stays=False)
         clerk.page.clock.install()
         clerk.page.goto(f"/invoice/{INVOICE}")
         clerk.fills(operator="admin", password="wrong")
