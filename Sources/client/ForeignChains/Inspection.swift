@@ -1,4 +1,4 @@
-/// What recomputing the hashes and signatures of foreign blocks has found.
+/// The result of recomputing the hashes and signatures of foreign blocks.
 package struct Inspection: Encodable, Sendable {
   package struct Signer: Encodable, Sendable {
     /// The name in its certificate, or its key.

@@ -3,7 +3,7 @@ internal import Wire
 
 /// By whom a foreign chain's record is proven.
 public struct ForeignGrade: Hashable, Sendable, Encodable {
-  /// What stands between a lying node and a forged record.
+  /// The check that keeps a lying node from forging a record.
   public enum Basis: String, Sendable, Encodable {
     /// Fabric: peers signed the record as the committed state.
     case endorsed

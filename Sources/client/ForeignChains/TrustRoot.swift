@@ -1,7 +1,7 @@
 package import Cryptography
 internal import Foundation
 
-/// What a joint decision trusts of a foreign chain, and how its records become documents.
+/// A foreign chain's jointly trusted signers, and the mapping of its records to documents.
 /// - Source: docs/spec/38-foreign-chains.md, "The trust root".
 package struct TrustRoot: Codable, Hashable, Sendable {
   /// Names that the foreign chain records.

@@ -17,7 +17,7 @@ public struct OpenedRecord: Sendable {
   public let bundle: WireProofBundle
   /// The main one first.
   public let files: [File]
-  /// Of a foreign chain's record: the evidence from which its file was taken.
+  /// The evidence from which a foreign chain's file was taken.
   public var foreign: ForeignProof?
 }
 

@@ -96,7 +96,7 @@ extension ForeignReceipt {
 }
 
 extension ForeignValue {
-  /// What a node answered, with or without the frame of JSON-RPC.
+  /// A node's answer, with or without the frame of JSON-RPC.
   package var result: ForeignValue { self["result"] ?? self }
 
   func words(_ name: String) throws(ForeignFault) -> String { try read(name) { $0.text } }

@@ -2,7 +2,7 @@ internal import Cryptography
 internal import Foundation
 internal import Wire
 
-/// What is trusted of a FISCO BCOS 3 chain.
+/// The trust root of a FISCO BCOS 3 chain.
 package struct FISCORoot: Codable, Hashable, Sendable {
   package struct Sealer: Codable, Hashable, Sendable {
     /// Its node id, in hexadecimal.

@@ -2,7 +2,7 @@ internal import Cryptography
 internal import Foundation
 internal import Wire
 
-/// What is trusted of a Fabric channel.
+/// The trust root of a Fabric channel.
 package struct FabricRoot: Codable, Hashable, Sendable {
   package struct Organisation: Codable, Hashable, Sendable {
     /// Its MSP id.

@@ -6,7 +6,7 @@ internal import Foundation
 internal import SwiftProtobuf
 internal import Wire
 
-/// What a trust root's mapping makes of evidence. The router and every reader derive the same.
+/// The record that a mapping makes of evidence. The router and every reader derive the same.
 package struct ForeignRecord: Sendable {
   package let packet: RelayPacket
   /// The file that the mapping names, or else the foreign record in JSON.
