@@ -64,6 +64,14 @@ enum Terminal {
     }
   }
 
+  /// Writes the lines that some work prints in one piece.
+  static func together(_ work: () -> Void) {
+    let output = HeldOutput()
+    $held.withValue(output, operation: work)
+    let lines = output.lines.withLock { $0 }
+    if !lines.isEmpty { write(lines.joined(separator: "\n")) }
+  }
+
   private final class HeldOutput: Sendable {
     let lines: Mutex<[String]> = Mutex([])
   }

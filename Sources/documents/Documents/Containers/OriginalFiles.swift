@@ -56,6 +56,9 @@ public final class OriginalFiles {
       throw .tooLarge(bytes: file.bytesCount, limit: Self.bytesMax)
     }
     guard let entry = file.entry else {
+      // Foundation is much slower, but reads a file whose size has changed, and words failures.
+      let bytes = Self.beginning(of: file.path, count: file.bytesCount + 1)
+      if !bytes.isEmpty, bytes.count == file.bytesCount { return bytes }
       do {
         return Array(try Data(contentsOf: URL(filePath: file.path)))
       } catch {
@@ -105,12 +108,12 @@ public final class OriginalFiles {
     }
   }
 
-  private static func beginning(of path: String) -> [UInt8] {
+  private static func beginning(of path: String, count most: Int = 1_024) -> [UInt8] {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return [] }
     defer { close(descriptor) }
-    return [UInt8](unsafeUninitializedCapacity: 1_024) { bytes, count in
-      count = max(0, Glibc.read(descriptor, bytes.baseAddress, 1_024))
+    return [UInt8](unsafeUninitializedCapacity: most) { bytes, count in
+      count = max(0, Glibc.read(descriptor, bytes.baseAddress, most))
     }
   }
 }

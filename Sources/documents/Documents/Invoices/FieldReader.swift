@@ -66,6 +66,7 @@ struct FieldReader {
     for (other, scope) in copies where Self.differ(scope, inside, dialect, places) {
       throw .severalInvoices(places: [number, other].map { document.path(of: $0) })
     }
+    taken.reserveCapacity(Document.usualNames)
     self.dialect = dialect
     self.places = places
     values = ValueReader(document, today: today)
@@ -187,8 +188,11 @@ struct FieldReader {
     _ field: Dialect.ItemField, of row: Row
   ) throws(DocumentFault) -> Int? {
     for place in row.list.fields[field] ?? [] {
-      let nodes = (row.node..<row.end).filter { places.isNode($0, at: place) }
-      if let node = try only(nodes, named: field.rawValue) {
+      var found: Int?
+      for node in row.node..<row.end where places.isNode(node, at: place) {
+        try consider(node, &found, named: field.rawValue)
+      }
+      if let node = found {
         taken.append((row.taken(field), node))
         return node
       }
@@ -199,30 +203,27 @@ struct FieldReader {
   // Steps.
 
   private func headNode(at place: Place, named name: String) throws(DocumentFault) -> Int? {
-    try only(places.nodes(at: place).lazy.filter { isHead[$0] }, named: name)
-  }
-
-  /// The node of a field, which may be repeated with the same text.
-  private func only(
-    _ nodes: some Sequence<Int>, named name: String
-  ) throws(DocumentFault) -> Int? {
-    var found: Int?
-    for node in nodes {
-      let text = document.text(of: node)
-      // An element of the right name without a text says nothing; one with others inside is a
-      // fault that the reader of its value reports.
-      guard !text.isEmpty || document.nodes[node].hasElements else { continue }
-      if let found {
-        let first = document.text(of: found)
-        guard first == text else {
-          throw .contradictory(
-            name, (values.path(of: found), first), (values.path(of: node), text))
-        }
-      } else {
-        found = node
-      }
+    var (last, found): (Int?, Int?) = (nil, nil)
+    while let node = places.node(at: place, after: last) {
+      if isHead[node] { try consider(node, &found, named: name) }
+      last = node
     }
     return found
+  }
+
+  /// Takes the first node of a field, which may be repeated with the same text.
+  private func consider(
+    _ node: Int, _ found: inout Int?, named name: String
+  ) throws(DocumentFault) {
+    let text = document.text(of: node)
+    // An element of the right name without a text says nothing; one with others inside is a
+    // fault that the reader of its value reports.
+    guard !text.isEmpty || document.nodes[node].hasElements else { return }
+    guard let earlier = found else { return found = node }
+    let first = document.text(of: earlier)
+    guard first == text else {
+      throw .contradictory(name, (values.path(of: earlier), first), (values.path(of: node), text))
+    }
   }
 
   /// The nodes at one of the places, in the order of the text.

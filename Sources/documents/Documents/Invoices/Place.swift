@@ -13,14 +13,13 @@ struct Place: Sendable {
 /// The names in the places of a dialect. Most occur in many places; a document is asked for each
 /// once.
 struct PlaceNames: Sendable {
-  /// In lower case.
-  fileprivate private(set) var texts: [String] = []
+  fileprivate private(set) var texts: [NameTable.Sought] = []
   private var numbers: [String: Int] = [:]
 
   fileprivate mutating func number(of name: String) -> Int {
     let name = Document.folded(name)
     if let known = numbers[name] { return known }
-    texts.append(name)
+    texts.append(NameTable.Sought(name))
     numbers[name] = texts.count - 1
     return texts.count - 1
   }
@@ -34,13 +33,22 @@ struct PlaceFinder {
 
   init(_ document: Document, _ names: PlaceNames) {
     self.document = document
-    keys = names.texts.map { document.key(folded: $0) }
+    keys = names.texts.map { document.key($0) }
   }
 
   /// Every node at a place, in the order of the text.
   func nodes(at place: Place) -> [Int] {
-    guard let name = place.names.last, let key = keys[name] else { return [] }
-    return document.nodes(of: key).filter { isNode($0, at: place) }
+    var nodes: [Int] = []
+    while let node = node(at: place, after: nodes.last) { nodes.append(node) }
+    return nodes
+  }
+
+  /// The next of these nodes; the first for `nil`.
+  func node(at place: Place, after node: Int?) -> Int? {
+    guard let name = place.names.last, let key = keys[name] else { return nil }
+    var next = document.node(of: key, after: node)
+    while let node = next, !isNode(node, at: place) { next = document.node(of: key, after: node) }
+    return next
   }
 
   func isNode(_ node: Int, at place: Place) -> Bool {

@@ -25,15 +25,14 @@ struct Document {
   /// The name of an element or attribute.
   struct Name {
     /// As written, without prefix.
-    fileprivate let text: String
+    fileprivate let spelling: Range<Int>
     fileprivate let key: Int
   }
 
   /// Parents before children, in the order of the text; attributes are the first children, and
   /// their names begin with `@`. Never empty: the root is first.
   private(set) var nodes: [Node] = []
-  /// The key of each name in lower case.
-  private var keys: [String: Int] = [:]
+  fileprivate private(set) var names: NameTable = NameTable()
   /// For each key its first and last node.
   private var ends: [(first: Int, last: Int)?] = []
 
@@ -42,7 +41,6 @@ struct Document {
 
   fileprivate init() {
     nodes.reserveCapacity(Self.usualNames)
-    keys.reserveCapacity(Self.usualNames)
     ends.reserveCapacity(Self.usualNames)
   }
 
@@ -56,6 +54,8 @@ struct Document {
     case UInt8(ascii: "{"), UInt8(ascii: "["):
       try JSONReader.read(text, into: &builder)
     case UInt8(ascii: "<"):
+      if PlainXMLReader.read(text, into: &builder) { break }
+      builder = DocumentBuilder(limits: limits)
       try XMLReader.read(text, limits: limits, into: &builder)
     case nil:
       throw .truncated(bytes: text.count)
@@ -69,16 +69,15 @@ struct Document {
   // Names and texts.
 
   /// The name without prefix, as written; with `@` before it for an attribute.
-  func name(of node: Int) -> String { nodes[node].name.text }
+  func name(of node: Int) -> String { names.text(nodes[node].name.spelling) }
 
   /// The text without white space around it.
   func text(of node: Int) -> String { nodes[node].text.withoutSpaceAround }
 
   /// What `Node.key` is for elements of this name; `nil` if there are none.
-  func key(_ name: String) -> Int? { key(folded: Self.folded(name)) }
+  func key(_ name: String) -> Int? { key(NameTable.Sought(name)) }
 
-  /// The same for a name in lower case.
-  func key(folded name: String) -> Int? { keys[name] }
+  func key(_ name: NameTable.Sought) -> Int? { names.key(name) }
 
   /// Element names from below a node, joined by `/`; `[2]` counts a row of the same name.
   /// - Parameter top: A node above; `nil` for the root, whose name the path then has too.
@@ -99,6 +98,11 @@ struct Document {
   }
 
   // Where to go.
+
+  /// The next node of a name in the order of the text; the first for `nil`.
+  func node(of key: Int, after node: Int?) -> Int? {
+    if let node { nodes[node].namesake } else { ends[key]?.first }
+  }
 
   /// All nodes of a name, in the order of the text.
   /// - Parameter key: As `key(_:)` gives it.
@@ -169,18 +173,16 @@ struct Document {
     if nodes[node].text.isEmpty { nodes[node].text = text } else { nodes[node].text += text }
   }
 
-  fileprivate mutating func name(_ text: String) -> Name {
-    let folded = Self.folded(text)
-    if let known = keys[folded] { return Name(text: text, key: known) }
-    keys[folded] = ends.count
-    ends.append(nil)
-    return Name(text: text, key: ends.count - 1)
+  fileprivate mutating func name(_ text: Span<UInt8>) -> Name {
+    let (spelling, key) = names.add(text)
+    if key == ends.count { ends.append(nil) }
+    return Name(spelling: spelling, key: key)
   }
 }
 
 /// Puts a document together from what a reader finds, within the limits.
 struct DocumentBuilder {
-  fileprivate var document = Document()
+  private(set) var document = Document()
   private var open: [Int] = []
   private let limits: DocumentLimits
 
@@ -190,16 +192,22 @@ struct DocumentBuilder {
 
   /// Makes a name ready to be used for many elements.
   mutating func name(_ text: String) throws(DocumentFault) -> Document.Name {
-    guard text.utf8.count <= limits.nameBytes else {
-      throw .nameTooLong(text, limit: limits.nameBytes)
+    try name(text.utf8Span.span)
+  }
+
+  mutating func name(_ text: Span<UInt8>) throws(DocumentFault) -> Document.Name {
+    let name = document.name(text)
+    guard text.count <= limits.nameBytes else {
+      throw .nameTooLong(document.names.text(name.spelling), limit: limits.nameBytes)
     }
-    return document.name(text)
+    return name
   }
 
   mutating func start(_ name: Document.Name) throws(DocumentFault) {
     guard open.count < limits.depth else {
       // The elements of a list of JSON have no name.
-      throw .tooDeep(element: name.text.isEmpty ? "[" : name.text, limit: limits.depth)
+      let text = document.names.text(name.spelling)
+      throw .tooDeep(element: text.isEmpty ? "[" : text, limit: limits.depth)
     }
     open.append(try append(name, isElement: true))
   }

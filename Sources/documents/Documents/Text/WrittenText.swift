@@ -8,7 +8,8 @@ extension String {
     guard let start = scalars.firstIndex(where: { !$0.isSpaceAround }),
       let end = scalars.lastIndex(where: { !$0.isSpaceAround })
     else { return "" }
-    return String(scalars[start...end])
+    let isWhole = start == startIndex && scalars.index(after: end) == endIndex
+    return isWhole ? self : String(scalars[start...end])
   }
 
   /// With ordinary letters, digits and signs for the wide ones of East Asian keyboards.

@@ -54,7 +54,7 @@ struct ImportInvoices: AsyncParsableCommand {
       defer { Terminal.progress("") }
       try await recorder.record(files) { done in
         Terminal.progress("")
-        if !json { done.forEach { $0.show() } }
+        if !json { Terminal.together { done.forEach { $0.show() } } }
         rows += done
         Terminal.progress(progress(rows.count, of: files.count, after: .now - start))
       }
@@ -94,7 +94,7 @@ struct ImportInvoices: AsyncParsableCommand {
 
 extension ImportRow {
   fileprivate func show() {
-    let name = Terminal.pad(URL(filePath: file).lastPathComponent, to: 40)
+    let name = Terminal.pad(String(file.split(separator: "/").last ?? ""), to: 40)
     let count: Words =
       notes.count == 1 ? "(1 note: see --json)" : "(\(notes.count) notes: see --json)"
     let notes: Words = notes.isEmpty ? "" : "  \(count)"
