@@ -25,7 +25,8 @@ let foundation = area(
       dependencies: [
         "SM2Curve", "CSM3Lanes", "COpenSSL", "CGcrypt", "CSodium", "CP11Kit", "CGFShare",
       ]),
-    .target(name: "Storage"),
+    .target(name: "CChecksum", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
+    .target(name: "Storage", dependencies: ["CChecksum"]),
     .target(name: "RocksStorage", dependencies: ["Storage", "CRocksDB"]),
     .target(
       name: "Wire", dependencies: [.product(name: "SwiftProtobuf", package: "swift-protobuf")],
@@ -57,9 +58,10 @@ let ledger = area(
         "Wire", "Cryptography", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .target(name: "Merkle", dependencies: ["Cryptography"]),
+    .target(name: "PagedIndex", dependencies: ["Storage", "Cryptography"]),
     .target(
       name: "LedgerStore",
-      dependencies: ["LedgerModel", "Merkle", "Storage", "Wire", "Cryptography"]),
+      dependencies: ["LedgerModel", "Merkle", "PagedIndex", "Storage", "Wire", "Cryptography"]),
     .target(
       name: "LightVerifier", dependencies: ["LedgerModel", "Merkle", "Wire", "Cryptography"]),
   ])
@@ -423,6 +425,12 @@ let testSupport = area(
       ]),
     .executableTarget(
       name: "yilian-simulate", dependencies: ["Simulator", "NodeCore", "Consensus"]),
+    .executableTarget(
+      name: "yilian-replay",
+      dependencies: [
+        "TestLedger", "TestSupport", "NodeCore", "Execution", "BuiltinContracts", "LedgerStore",
+        "LedgerModel", "RocksStorage", "Storage", "CMalloc", "Wire", "Cryptography",
+      ]),
     .target(
       name: "SM2Oracle", dependencies: ["SM2Curve", "Cryptography", "COpenSSL"]),
     .executableTarget(name: "sm2-probe", dependencies: ["SM2Curve"]),
@@ -482,9 +490,14 @@ let ledgerTests = area(
   [
     .testTarget(name: "MerkleTests", dependencies: ["TestSupport", "Merkle", "Cryptography"]),
     .testTarget(
+      name: "PagedIndexTests",
+      dependencies: [
+        "TestSupport", "PagedIndex", "Merkle", "Storage", "CChecksum", "Cryptography",
+      ]),
+    .testTarget(
       name: "LedgerStoreTests",
       dependencies: [
-        "TestSupport",
+        "TestSupport", "Simulator",
         "TestLedger", "LedgerStore", "LightVerifier", "LedgerModel", "Merkle", "Storage",
         "RocksStorage", "Wire", "Cryptography",
       ]),
@@ -535,7 +548,7 @@ let nodeTests = area(
     .testTarget(
       name: "NodeCoreTests",
       dependencies: [
-        "TestSupport",
+        "TestSupport", "Simulator",
         "NodeCore", "FuzzEntries", "TestLedger", "BuiltinContracts", "Execution", "Consensus",
         "LedgerStore", "LightVerifier", "LedgerModel", "RocksStorage", "Storage", "Wire",
         "Cryptography", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
@@ -747,6 +760,10 @@ func area(_ folder: String, _ targets: [Target]) -> [Target] {
     ]
     if target.type == .regular, !unsafeAllowed.contains(target.name) {
       target.swiftSettings?.append(.strictMemorySafety())
+    }
+    // Generated views borrow the bytes of their messages.
+    if target.name == "BuiltinContracts" {
+      target.swiftSettings?.append(.enableExperimentalFeature("Lifetimes"))
     }
     // Unoptimised, this arithmetic is far slower than OpenSSL, and tests check many signatures.
     if target.name == "SM2Curve" {

@@ -76,6 +76,8 @@ public struct Method: Sendable {
   var decode: @Sendable ([UInt8]) throws(Refusal) -> DecodedCall
   /// The version of the rules that it runs under. As declared, the first one that has this form.
   var rules: UInt64 = 1
+  /// A faster way for its usual calls, if they come in bulk.
+  package internal(set) var bulk: BulkForm?
   /// Its forms in earlier versions, the oldest first.
   var earlier: [Method] = []
 

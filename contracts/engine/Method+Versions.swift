@@ -33,6 +33,7 @@ extension Method {
   ) -> Method {
     precondition(arguments == type, "\(name) takes another type")
     var method = since(version, replacing: self)
+    method.bulk = nil
     method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
       let former = try decode(bytes)
       guard let call = try? Arguments(strict: bytes, limit: Limits.argumentBytes) else {
@@ -55,6 +56,7 @@ extension Method {
     in version: UInt64, by usesFields: @escaping @Sendable (Arguments) -> Bool
   ) -> Method {
     var former = self
+    former.bulk = nil
     former.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
       if let call = try? Arguments(strict: bytes, limit: Limits.argumentBytes), usesFields(call) {
         throw Refusal(

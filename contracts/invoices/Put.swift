@@ -9,7 +9,8 @@ extension InvoiceContract {
   static let putBlue = Method(
     "putBlue", roles: [issuer], arguments: InvoicePutBlue.self,
     touches: assets(ofBlue:),
-    perform: { (call, scope) throws(Refusal) in try scope.putBlue(call) })
+    perform: { (call, scope) throws(Refusal) in try scope.putBlue(call) }
+  ).with(bulk: BulkPutBlue.form(reserving: false))
 
   /// I31, Z7. The invoice takes its name in all spellings, and meets its settlement. This is a form
   /// of its own, as an amendment would decode each call twice.
@@ -27,7 +28,7 @@ extension InvoiceContract {
       try scope.takeName(call.facts.name)
       try scope.reserve(for: call.facts, formerly: annulled?.link.settlement ?? "")
     }
-  ).since(2, replacing: putBlue)
+  ).with(bulk: BulkPutBlue.form(reserving: true)).since(2, replacing: putBlue)
 
   @Sendable private static func assets(ofBlue call: InvoicePutBlue) -> [AssetID] {
     [invoices.asset(call.facts.name), Member.asset(call.owner)]
@@ -150,7 +151,7 @@ extension CallScope {
 
   /// An organisation that speaks for institutions issues for no other's. A finance platform speaks
   /// for none, and records for all.
-  private func checkInstitution(_ code: String) throws(Refusal) {
+  func checkInstitution(_ code: String) throws(Refusal) {
     let (kind, registers) = ("institution", standing.registers)
     guard registers.register(kind, for: code) != nil,
       registers.records.contains(where: {

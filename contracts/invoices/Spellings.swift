@@ -5,7 +5,7 @@ internal import Wire
 
 extension InvoiceContract {
   /// Digits of a national invoice number.
-  private static let numberDigits: Int = 10
+  static let numberDigits: Int = 10
 
   /// The callers that read these assets may ask for them, so that they can rehearse.
   static let names: AssetKind = {

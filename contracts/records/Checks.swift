@@ -30,16 +30,7 @@ extension String {
   }
 
   fileprivate func isElement(atMost bytes: Int) -> Bool {
-    1...bytes ~= utf8.count
-      && utf8.allSatisfy { byte in
-        switch byte {
-        case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-          UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "-"), UInt8(ascii: "_"),
-          UInt8(ascii: "."):
-          true
-        default: false
-        }
-      }
+    1...bytes ~= utf8.count && utf8.allSatisfy(\.isOfElement)
   }
 
   /// `PLACE:NUMBER`.
@@ -78,6 +69,19 @@ extension String {
   func checkPlace(_ field: String) throws(Refusal) {
     guard utf8.count == 6, utf8.allSatisfy({ 0x30...0x39 ~= $0 }) else {
       throw Refusal(Records.malformed, field: field, value: self)
+    }
+  }
+}
+
+extension UInt8 {
+  /// Whether a code, number or id may have this byte.
+  var isOfElement: Bool {
+    switch self {
+    case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
+      UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "-"), UInt8(ascii: "_"),
+      UInt8(ascii: "."):
+      true
+    default: false
     }
   }
 }
@@ -132,7 +136,7 @@ extension UInt32 {
       : year * 10_000 + (month - 1) * 100 + Self.days(of: month - 1, in: year)
   }
 
-  private var isCalendarDate: Bool {
+  var isCalendarDate: Bool {
     let (year, month, day) = (self / 10_000, self / 100 % 100, self % 100)
     guard 1_900...9_999 ~= year, 1...12 ~= month else { return false }
     return 1...Self.days(of: month, in: year) ~= day
@@ -178,8 +182,10 @@ extension RecordSubjects {
 
 extension Int64 {
   /// Fen: no amount of the field comes near ten billion yuan, and sums cannot overflow.
+  var isAmount: Bool { magnitude <= Records.Limit.amountFen.magnitude }
+
   func checkAmount(_ field: String) throws(Refusal) {
-    guard magnitude <= Records.Limit.amountFen.magnitude else {
+    guard isAmount else {
       throw Refusal(Records.malformed, field: field, value: "\(self)")
     }
   }

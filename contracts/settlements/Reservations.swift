@@ -7,7 +7,7 @@ extension SettlementContract {
   /// Institutions whose settlements wait for one invoice. Further ones are held back.
   static let waitingMax: Int = 4
 
-  private static let numbers: String = "settlement.number"
+  static let numbers: String = "settlement.number"
   private static let heldLists: String = "settlement.held"
 
   static let reservationAssets: [AssetKind] = [

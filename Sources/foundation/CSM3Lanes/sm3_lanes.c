@@ -60,9 +60,9 @@ AVX2 static inline Words rotated(Words x, int bits) { return x << bits | x >> (3
 AVX2 static inline Words p0(Words x) { return x ^ rotated(x ^ rotated(x, 8), 9); }
 AVX2 static inline Words p1(Words x) { return x ^ rotated(x ^ rotated(x, 8), 15); }
 
-/// Reads four big-endian words at `offset` of every block, so that block i fills lane i.
-AVX2 static inline void load(Words w[4], const uint8_t *blocks[LANES], int offset) {
-  const __m128i swap = _mm_setr_epi8(3, 2, 1, 0, 7, 6, 5, 4, 11, 10, 9, 8, 15, 14, 13, 12);
+/// Reads four words at `offset` of every block, so that block i fills lane i. `swap` puts their
+/// bytes in order.
+AVX2 static inline void load(Words w[4], const uint8_t *blocks[LANES], int offset, __m128i swap) {
   __m256i rows[4];
   for (int i = 0; i < 4; i++) {
     const void *low = blocks[i] + offset, *high = blocks[i + 4] + offset;
@@ -78,11 +78,9 @@ AVX2 static inline void load(Words w[4], const uint8_t *blocks[LANES], int offse
   w[3] = (Words)_mm256_unpackhi_epi64(back01, back23);
 }
 
-/// Compresses one block into each lane of `v`. Section 5.3, with its names.
-AVX2 static void compress(Words v[8], const uint8_t *blocks[LANES]) {
-  Words w[68];
-#pragma clang loop unroll(full)
-  for (int j = 0; j < 16; j += 4) load(w + j, blocks, 4 * j);
+/// Compresses the block in the first 16 words of `w` into each lane of `v`. Section 5.3, with its
+/// names.
+AVX2 __attribute__((noinline)) static void sm3_compress(Words *restrict v, Words *restrict w) {
   Words a = v[0], b = v[1], c = v[2], d = v[3], e = v[4], f = v[5], g = v[6], h = v[7];
 #pragma clang loop unroll(full)
   for (int j = 0; j < 64; j++) {
@@ -138,7 +136,10 @@ AVX2 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t cou
       // An empty lane computes something that nobody reads.
       blocks[i] = lane->digest ? next_block(lane) : lane->tail;
     }
-    compress(state.vectors, blocks);
+    Words w[68];
+    const __m128i swap = _mm_setr_epi8(3, 2, 1, 0, 7, 6, 5, 4, 11, 10, 9, 8, 15, 14, 13, 12);
+    for (int j = 0; j < 16; j += 4) load(w + j, blocks, 4 * j, swap);
+    sm3_compress(state.vectors, w);
     for (int i = 0; i < LANES; i++) {
       Lane *lane = &lanes[i];
       if (!lane->digest || lane->offset < padded(lane->length)) continue;
@@ -152,11 +153,42 @@ AVX2 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t cou
   }
 }
 
+AVX2 void sm3_lanes_hash_pairs(uint8_t domain, const void *pairs, size_t count, void *digests) {
+  const __m128i swap = _mm_setr_epi8(4, 5, 6, 7, 0, 1, 2, 3, 12, 13, 14, 15, 8, 9, 10, 11);
+  const Words zero = {0};
+  for (size_t first = 0; first < count; first += LANES) {
+    size_t busy = count - first < LANES ? count - first : LANES;
+    const uint8_t *blocks[LANES];
+    for (size_t i = 0; i < LANES; i++) {
+      blocks[i] = (const uint8_t *)pairs + BLOCK_BYTES * (first + (i < busy ? i : 0));
+    }
+    Words pair[16], v[8], w[68];
+    for (int j = 0; j < 16; j += 4) load(pair + j, blocks, 4 * j, swap);
+    for (int j = 0; j < 8; j++) v[j] = zero + initial_value[j];
+    // The domain moves each byte on by one, and the last one into the second block.
+    for (int j = 0; j < 16; j++) w[j] = (j ? pair[j - 1] : zero + domain) << 24 | pair[j] >> 8;
+    sm3_compress(v, w);
+    for (int j = 1; j < 15; j++) w[j] = zero;
+    w[0] = pair[15] << 24 | 0x800000, w[15] = zero + 8 * (1 + BLOCK_BYTES);
+    sm3_compress(v, w);
+    uint32_t words[8][LANES];
+    memcpy(words, v, sizeof words);
+    for (size_t i = 0; i < busy; i++) {
+      uint64_t *digest = (uint64_t *)digests + 4 * (first + i);
+      for (int j = 0; j < 4; j++) digest[j] = (uint64_t)words[2 * j][i] << 32 | words[2 * j + 1][i];
+    }
+  }
+}
+
 #else
 
 bool sm3_lanes_available(void) { return false; }
 
 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t count, void *digests) {
+  __builtin_trap();
+}
+
+void sm3_lanes_hash_pairs(uint8_t domain, const void *pairs, size_t count, void *digests) {
   __builtin_trap();
 }
 

@@ -8,10 +8,10 @@ public struct Digest: Hashable, Sendable {
   /// The digest of nothing: the parent of the first block and the predecessor of a first event.
   public static let zero = Digest(words: (0, 0, 0, 0))
 
-  private let word0: UInt64
-  private let word1: UInt64
-  private let word2: UInt64
-  private let word3: UInt64
+  @usableFromInline let word0: UInt64
+  @usableFromInline let word1: UInt64
+  @usableFromInline let word2: UInt64
+  @usableFromInline let word3: UInt64
 
   private init(words: (UInt64, UInt64, UInt64, UInt64)) {
     (word0, word1, word2, word3) = words
@@ -75,7 +75,7 @@ public struct Digest: Hashable, Sendable {
   public var hex: String { bytes.hex }
 
   /// Bit `index` counted from the most significant bit of the first byte, 0 ..< 256.
-  public func bit(_ index: Int) -> Bool {
+  @inlinable public func bit(_ index: Int) -> Bool {
     (word(index >> 6) >> UInt64(63 - (index & 63))) & 1 == 1
   }
 
@@ -84,7 +84,10 @@ public struct Digest: Hashable, Sendable {
     Int((word(index >> 4) >> UInt64(60 - 4 * (index & 15))) & 15)
   }
 
-  private func word(_ index: Int) -> UInt64 {
+  /// The first eight bytes as a number.
+  @inlinable package var firstWord: UInt64 { word0 }
+
+  @inlinable func word(_ index: Int) -> UInt64 {
     switch index {
     case 0: word0
     case 1: word1

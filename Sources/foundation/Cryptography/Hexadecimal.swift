@@ -9,11 +9,15 @@ extension Collection where Element == UInt8 {
 extension UnsafeBufferPointer<UInt8> {
   fileprivate var hexDigits: String {
     String(unsafeUninitializedCapacity: 2 * count) { text in
-      for (index, byte) in enumerated() {
-        text[2 * index] = Self.digit(byte >> 4)
-        text[2 * index + 1] = Self.digit(byte & 15)
-      }
+      writeHexDigits(to: text)
       return 2 * count
+    }
+  }
+
+  func writeHexDigits(to text: UnsafeMutableBufferPointer<UInt8>) {
+    for (index, byte) in enumerated() {
+      text[2 * index] = Self.digit(byte >> 4)
+      text[2 * index + 1] = Self.digit(byte & 15)
     }
   }
 

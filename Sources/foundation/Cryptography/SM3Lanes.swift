@@ -20,7 +20,7 @@ enum SM3Lanes {
       joined.append(domain)
       joined += message
     }
-    let digests = hashes(ofJoined: joined, lengths: short)
+    let digests = hashes(ofJoined: joined.span, lengths: short)
     guard digests.count < messages.count else { return digests }
     var rest = digests[...]
     return messages.map { 1 + $0.count < cutoff ? rest.removeFirst() : alone($0) }
@@ -31,17 +31,17 @@ enum SM3Lanes {
     guard suit(messageCount: pairs.count) else {
       return pairs.map { HashFunction.sm3.hash(domain: domain, $0, $1) }
     }
-    let length = 1 + 2 * Digest.byteCount
-    var joined = [UInt8](repeating: domain, count: length * pairs.count)
-    joined.withUnsafeMutableBytes { bytes in
-      var end = 0
-      for (left, right) in pairs {
-        end += length
-        left.write(to: .init(rebasing: bytes[end - 2 * Digest.byteCount..<end]))
-        right.write(to: .init(rebasing: bytes[end - Digest.byteCount..<end]))
+    return [Digest](unsafeUninitializedCapacity: pairs.count) { digests, count in
+      pairs.withUnsafeBytes {
+        sm3_lanes_hash_pairs(domain, $0.baseAddress, pairs.count, digests.baseAddress)
       }
+      count = pairs.count
     }
-    return hashes(ofJoined: joined, lengths: Array(repeating: length, count: pairs.count))
+  }
+
+  /// The length from which messages of this set are faster hashed alone; 0 if all are.
+  static func cutoff(lengths: [Int]) -> Int {
+    suit(messageCount: lengths.count) ? sm3_lanes_cutoff(lengths, lengths.count) : 0
   }
 
   private static func suit(messageCount: Int) -> Bool {
@@ -49,10 +49,12 @@ enum SM3Lanes {
   }
 
   /// Hashes messages that lie end to end; `lengths` must add up to the count of `bytes`.
-  private static func hashes(ofJoined bytes: [UInt8], lengths: [Int]) -> [Digest] {
+  static func hashes(ofJoined bytes: Span<UInt8>, lengths: [Int]) -> [Digest] {
     let byteCount = lengths.count * Digest.byteCount
     return withUnsafeTemporaryAllocation(byteCount: byteCount, alignment: 8) { digests in
-      sm3_lanes_hash(bytes, lengths, lengths.count, digests.baseAddress)
+      bytes.withAddress { start, _ in
+        sm3_lanes_hash(start, lengths, lengths.count, digests.baseAddress)
+      }
       var end = 0
       return lengths.map { _ in
         end += Digest.byteCount

@@ -1,6 +1,7 @@
 internal import CRocksDB
 internal import Glibc
 internal import Storage
+internal import Synchronization
 
 /// The one owner of an open database, its tables and its options.
 ///
@@ -8,8 +9,14 @@ internal import Storage
 /// library's functions on these objects may be called from several threads.
 final class RocksDatabase: @unchecked Sendable {
   let handle: OpaquePointer
-  /// The library's handle of each table, by name.
+  /// The library's handle of each table that the caller named.
   let families: [String: OpaquePointer]
+  /// Those of the other tables on disk.
+  private let unnamed: [String: OpaquePointer]
+  /// Names of these whose handles are gone.
+  private let dropped: Mutex<Set<String>> = Mutex([])
+  /// Named tables that a store opened for reading does not have.
+  private let absent: Set<String>
   let settings: RocksSettings
   let reading = RocksDatabase.readOptions()
   let synced = RocksDatabase.writeOptions(sync: true)
@@ -28,8 +35,11 @@ final class RocksDatabase: @unchecked Sendable {
       rocksdb_options_set_wal_recovery_mode(
         settings.small.pointer, Int32(rocksdb_point_in_time_recovery))
     }
-    var names = isReadOnly ? [] : try Self.existingTables(directory, settings)
-    for name in ["default"] + tables.map(\.name) where !names.contains(name) {
+    let existing = try Self.existingTables(directory, settings)
+    let named = ["default"] + tables.map(\.name)
+    let absent = isReadOnly ? Set(tables.map(\.name)).subtracting(existing) : []
+    var names = isReadOnly ? [] : existing
+    for name in named where !names.contains(name) && !absent.contains(name) {
       names.append(name)
     }
     let nameCopies = names.map { strdup($0) }
@@ -41,6 +51,7 @@ final class RocksDatabase: @unchecked Sendable {
       case .digests: settings.digests.pointer
       case .large: settings.large.pointer
       case .sealed: settings.sealed.pointer
+      case .empty: settings.keys.pointer
       }
     }
     var opened = [OpaquePointer?](repeating: nil, count: names.count)
@@ -67,19 +78,34 @@ final class RocksDatabase: @unchecked Sendable {
     var families: [String: OpaquePointer] = [:]
     for (name, family) in zip(names, opened) { families[name] = family }
     self.handle = database
-    self.families = families
+    self.families = families.filter { named.contains($0.key) }
+    unnamed = families.filter { !named.contains($0.key) }
+    self.absent = absent
     self.settings = settings
   }
 
   deinit {
     // Tables before their database; the options follow when the stored properties go.
     for family in families.values { rocksdb_column_family_handle_destroy(family) }
+    for (name, family) in unnamed where !dropped.withLock({ $0.contains(name) }) {
+      rocksdb_column_family_handle_destroy(family)
+    }
     rocksdb_close(handle)
+  }
+
+  func drop(_ table: Table) throws(StorageFault) {
+    precondition(families[table.name] == nil, "a table in use is not dropped")
+    guard let family = unnamed[table.name], dropped.withLock({ $0.insert(table.name).inserted })
+    else { return }
+    // The library deletes the files once the handle is gone.
+    defer { rocksdb_column_family_handle_destroy(family) }
+    try checked { rocksdb_drop_column_family(handle, family, $0) }
   }
 
   /// The handle of `table`.
   func family(_ table: Table) throws(StorageFault) -> OpaquePointer {
-    guard let family = families[table.name] else {
+    // Nothing is ever written to the library's own table.
+    guard let family = families[absent.contains(table.name) ? "default" : table.name] else {
       throw .failed(reason: "table \(table.name) was not named when the store was opened")
     }
     return family

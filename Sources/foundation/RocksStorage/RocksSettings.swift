@@ -12,6 +12,8 @@ struct RocksSettings: ~Copyable {
   let large: OwnedPointer
   /// Of tables with sealed values.
   let sealed: OwnedPointer
+  /// Of tables without values.
+  let keys: OwnedPointer
 
   init(_ options: RocksOptions) {
     cache = OwnedPointer(
@@ -29,6 +31,12 @@ struct RocksSettings: ~Copyable {
     rocksdb_options_set_blob_compression_type(large.pointer, Int32(rocksdb_lz4_compression))
 
     sealed = Self.blobs(options, cache: cache.pointer)
+
+    // Merged in tiers, each key is rewritten a few times only. Filters do not help a seek.
+    keys = Self.base(options, cache: cache.pointer, hasFilters: false)
+    rocksdb_options_set_compression(keys.pointer, Int32(rocksdb_no_compression))
+    rocksdb_options_set_compaction_style(keys.pointer, Int32(rocksdb_universal_compaction))
+    rocksdb_options_set_memtable_prefix_bloom_size_ratio(keys.pointer, 0)
   }
 
   /// Smaller values are cheaper inside the key tree than behind a pointer.
@@ -46,7 +54,9 @@ struct RocksSettings: ~Copyable {
   private static let infoLogFilesMax = 2
   private static let infoLogLevelWarning: Int32 = 2
 
-  private static func base(_ options: RocksOptions, cache: OpaquePointer?) -> OwnedPointer {
+  private static func base(
+    _ options: RocksOptions, cache: OpaquePointer?, hasFilters: Bool = true
+  ) -> OwnedPointer {
     let owned = OwnedPointer(rocksdb_options_create(), destroyedBy: rocksdb_options_destroy)
     let settings = owned.pointer
     rocksdb_options_set_create_if_missing(settings, 1)
@@ -68,7 +78,7 @@ struct RocksSettings: ~Copyable {
     rocksdb_options_set_atomic_flush(settings, 1)
 
     rocksdb_options_set_db_write_buffer_size(settings, options.writeBufferBytes)
-    // Each new record is first looked for, in vain: a filter spares the search of the buffers.
+    // Each new batch is first looked for, in vain: a filter spares the search of the buffers.
     rocksdb_options_set_memtable_prefix_bloom_size_ratio(settings, bufferFilterShare)
     rocksdb_options_set_memtable_whole_key_filtering(settings, 1)
     rocksdb_options_set_max_total_wal_size(settings, UInt64(options.writeAheadLogBytes))
@@ -90,7 +100,7 @@ struct RocksSettings: ~Copyable {
     rocksdb_options_set_stats_dump_period_sec(settings, 0)
     rocksdb_options_set_stats_persist_period_sec(settings, 0)
 
-    let blocks = blockLayout(cache: cache)
+    let blocks = blockLayout(cache: cache, hasFilters: hasFilters)
     rocksdb_options_set_block_based_table_factory(settings, blocks.pointer)
     return owned
   }
@@ -112,14 +122,14 @@ struct RocksSettings: ~Copyable {
 
   /// Indexes and filters live in the cache in small parts: memory stays bounded, and a miss reads
   /// kilobytes instead of the whole filter of a file.
-  private static func blockLayout(cache: OpaquePointer?) -> OwnedPointer {
+  private static func blockLayout(cache: OpaquePointer?, hasFilters: Bool) -> OwnedPointer {
     let owned = OwnedPointer(
       rocksdb_block_based_options_create(), destroyedBy: rocksdb_block_based_options_destroy)
     let blocks = owned.pointer
     rocksdb_block_based_options_set_block_cache(blocks, cache)
     // The layout becomes the owner of the filter policy.
     rocksdb_block_based_options_set_filter_policy(
-      blocks, rocksdb_filterpolicy_create_bloom_full(bloomBitsPerKey))
+      blocks, hasFilters ? rocksdb_filterpolicy_create_bloom_full(bloomBitsPerKey) : nil)
     rocksdb_block_based_options_set_cache_index_and_filter_blocks(blocks, 1)
     rocksdb_block_based_options_set_cache_index_and_filter_blocks_with_high_priority(blocks, 1)
     rocksdb_block_based_options_set_index_type(

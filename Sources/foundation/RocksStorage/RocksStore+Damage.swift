@@ -12,18 +12,18 @@ extension RocksStore {
     _ damage: StorageFault, in tables: [Table]
   ) throws(StorageFault) -> Bool {
     guard case .corrupt(let reason) = damage,
-      let damaged = files().first(where: { reason.contains($0.name) }),
+      let damaged = liveFiles().first(where: { reason.contains($0.name) }),
       let table = tables.first(where: { $0.name == damaged.table })
     else { return false }
     // The library lets go of the oldest file of the newest data only.
-    let going = files().filter {
+    let going = liveFiles().filter {
       $0.table == table.name && $0.level == damaged.level
         && ($0.name == damaged.name || $0.level == 0 && $0.name < damaged.name)
     }.sorted { $0.name < $1.name }
     for file in going { try rescue(table, from: file.smallest, through: file.largest, damage) }
     try flush()
     for file in going { rocksdb_delete_file(database.handle, file.name) }
-    return !files().contains { $0.name == damaged.name }
+    return !liveFiles().contains { $0.name == damaged.name }
   }
 
   private struct File {
@@ -35,7 +35,7 @@ extension RocksStore {
     let largest: [UInt8]
   }
 
-  private func files() -> [File] {
+  private func liveFiles() -> [File] {
     guard let list = rocksdb_livefiles(database.handle) else { return [] }
     defer { rocksdb_livefiles_destroy(list) }
     return (0..<rocksdb_livefiles_count(list)).compactMap { index in

@@ -14,7 +14,9 @@ internal import Synchronization
 public final class RocksStore: KeyValueStore {
   let database: RocksDatabase
   private let directory: StoreDirectory
-  private let reservedDiskBytes: Int
+  private let freeSpace: FreeSpace
+  private let batches: BatchPool = BatchPool()
+  public let isReadOnly: Bool
   /// All changes up to this number are durable. See `LogRecordHead`.
   private let syncMark: Atomic<UInt64> = Atomic(0)
   /// The ends of logs that the opening cut off. Programs log it.
@@ -30,7 +32,8 @@ public final class RocksStore: KeyValueStore {
     path: String, tables: [Table], options: RocksOptions = RocksOptions()
   ) throws(StorageFault) {
     directory = try StoreDirectory(creating: path)
-    reservedDiskBytes = options.reservedDiskBytes
+    freeSpace = FreeSpace(of: directory, reserving: options.reservedDiskBytes)
+    isReadOnly = false
     // Opening writes out what the log holds.
     let (replayBytes, overflow) = options.writeAheadLogBytes.addingReportingOverflow(
       options.writeBufferBytes)
@@ -44,13 +47,14 @@ public final class RocksStore: KeyValueStore {
   ///
   /// If that process writes out its tables during the opening, this may fail or lack recent
   /// entries. So may a large value that it deletes later. Judge what you read, and open the store
-  /// again after a fault. Every sorted file stays open.
+  /// again after a fault. Every sorted file stays open. A table that the store lacks is empty.
   public init(reading path: String, tables: [Table]) throws(StorageFault) {
     guard let directory = StoreDirectory(existing: path) else {
       throw .cannotOpen(path: path, reason: "it does not exist")
     }
     self.directory = directory
-    reservedDiskBytes = 0
+    freeSpace = FreeSpace(of: directory, reserving: 0)
+    isReadOnly = true
     var options = RocksOptions()
     // No limit: a file that the writer deletes stays readable only while it is open.
     options.openFilesLimit = -1
@@ -88,6 +92,13 @@ public final class RocksStore: KeyValueStore {
     let names = (try? RocksDatabase.existingTables(directory, settings)) ?? []
     return names.filter { $0 != "default" }
   }
+
+  public var files: any StoreFolder {
+    isReadOnly ? TemporaryFolder() : DiskFolder(path: directory.path)
+  }
+
+  /// Only for a table that was not named when the store was opened.
+  public func drop(_ table: Table) throws(StorageFault) { try database.drop(table) }
 
   public func get(_ table: Table, _ key: [UInt8]) throws(StorageFault) -> [UInt8]? {
     let family = try database.family(table)
@@ -144,37 +155,34 @@ public final class RocksStore: KeyValueStore {
   }
 
   public func write(_ batch: WriteBatch, sync: Bool) throws(StorageFault) {
-    let (room, overflow) = reservedDiskBytes.addingReportingOverflow(batch.byteCount)
-    try directory.requireRoom(for: overflow ? .max : room)
-    let updates = OwnedPointer(
-      rocksdb_writebatch_create(), destroyedBy: rocksdb_writebatch_destroy)
+    try freeSpace.require(batch.byteCount)
+    try batches.withBatch(bytes: batch.byteCount) { (updates) throws(StorageFault) in
+      try write(batch, through: updates, sync: sync)
+    }
+  }
+
+  private func write(
+    _ batch: WriteBatch, through updates: OpaquePointer?, sync: Bool
+  ) throws(StorageFault) {
     LogRecordHead.encoded(syncMark: syncMark.load(ordering: .relaxed)).withChars {
-      rocksdb_writebatch_put_log_data(updates.pointer, $0, $1)
+      rocksdb_writebatch_put_log_data(updates, $0, $1)
     }
-    // Most changes are of the same table as the one before.
-    var last: (table: Table, family: OpaquePointer)?
-    func family(of table: Table) throws(StorageFault) -> OpaquePointer? {
-      if last?.table != table { last = (table, try database.family(table)) }
-      return last?.family
-    }
-    for change in batch.changes {
-      switch change {
-      case .put(let table, let key, let value):
-        let family = try family(of: table)
-        key.withChars { key, keyCount in
-          value.withChars { value, valueCount in
-            rocksdb_writebatch_put_cf(updates.pointer, family, key, keyCount, value, valueCount)
-          }
+    let families = try batch.tables.map(database.family)
+    batch.bytes.withChars { bytes, _ in
+      for row in batch.rows {
+        let (family, key) = (families[row.table], bytes?.advanced(by: row.key.lowerBound))
+        guard let value = row.value else {
+          rocksdb_writebatch_delete_cf(updates, family, key, row.key.count)
+          continue
         }
-      case .delete(let table, let key):
-        let family = try family(of: table)
-        key.withChars { rocksdb_writebatch_delete_cf(updates.pointer, family, $0, $1) }
+        let start = bytes?.advanced(by: value.lowerBound)
+        rocksdb_writebatch_put_cf(updates, family, key, row.key.count, start, value.count)
       }
     }
     let options = sync ? database.synced.pointer : database.unsynced.pointer
     // Too low if another thread writes in between, but never too high.
-    let newest = rocksdb_get_latest_sequence_number(database.handle) + UInt64(batch.changes.count)
-    try checked { rocksdb_write(database.handle, options, updates.pointer, $0) }
+    let newest = rocksdb_get_latest_sequence_number(database.handle) + UInt64(batch.rows.count)
+    try checked { rocksdb_write(database.handle, options, updates, $0) }
     if sync { _ = syncMark.max(newest, ordering: .relaxed) }
   }
 

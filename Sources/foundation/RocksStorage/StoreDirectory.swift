@@ -37,9 +37,9 @@ struct StoreDirectory: Sendable {
     return false
   }
 
-  /// Bytes of all sorted files, value files and write-ahead logs.
+  /// Bytes of all sorted files, value files and write-ahead logs, and of a ledger's index.
   var dataBytes: UInt64 {
-    files(Self.dataEndings).reduce(0) { $0 + $1.bytes }
+    files(Self.dataEndings + ["index", ".checkpoint"]).reduce(0) { $0 + $1.bytes }
   }
 
   /// Deletes the empty logs of starts that wrote nothing, which the library would keep until the
@@ -52,13 +52,16 @@ struct StoreDirectory: Sendable {
   ///
   /// Asked before the library writes: a build of it with assertions, as Debian's is, stops the
   /// process when it meets a full device.
-  func requireRoom(for bytes: Int) throws(StorageFault) {
+  /// - Returns: The free bytes.
+  @discardableResult
+  func requireRoom(for bytes: Int) throws(StorageFault) -> Int {
     guard let free = freeBytes else {
       throw .failed(reason: "\(path): \(String(cString: strerror(errno)))")
     }
     guard free >= UInt64(clamping: bytes) else {
       throw .full(reason: "\(path) has \(free) bytes free, \(bytes) are needed")
     }
+    return Int(clamping: free)
   }
 
   /// Bytes of the device that are free for this process; `nil` if the system does not tell.

@@ -42,7 +42,7 @@ public final class ArchivingStore: KeyValueStore {
       copies.put(table, key, value)
       leftovers.delete(table, key)
     }
-    if !copies.changes.isEmpty { try archive.write(copies, sync: true) }
+    if !copies.isEmpty { try archive.write(copies, sync: true) }
     self.ends.withLock { $0.merge(ends) { _, new in new } }
     try recent.write(leftovers, sync: false)
     return copies.byteCount
@@ -120,12 +120,19 @@ public final class ArchivingStore: KeyValueStore {
         ends[table].map { key.lexicographicallyPrecedes($0) } ?? false
       }
     }
-    guard batch.changes.contains(where: isMoved) else {
-      return try recent.write(batch, sync: sync)
+    let limits = batch.tables.map { ends[$0] ?? [] }
+    let isRepair = batch.rows.contains {
+      batch.bytes[$0.key].lexicographicallyPrecedes(limits[$0.table])
     }
+    guard isRepair else { return try recent.write(batch, sync: sync) }
     try archive.write(WriteBatch(batch.changes.filter(isMoved)), sync: true)
     try recent.write(WriteBatch(batch.changes.filter { !isMoved($0) }), sync: sync)
   }
+
+  public var files: any StoreFolder { recent.files }
+  public var isReadOnly: Bool { recent.isReadOnly }
+
+  public func drop(_ table: Table) throws(StorageFault) { try recent.drop(table) }
 
   public func giveUp(_ damage: StorageFault, in tables: [Table]) throws(StorageFault) -> Bool {
     if try recent.giveUp(damage, in: tables) { return true }

@@ -10,6 +10,8 @@ public struct Table: Hashable, Sendable {
     case large
     /// The same, and mostly encrypted, which compression cannot shorten.
     case sealed
+    /// None: the keys say all. They come in no order, and are searched for by their beginnings.
+    case empty
   }
 
   /// The name on disk.
@@ -29,12 +31,35 @@ public struct WriteBatch: Sendable {
     case put(Table, key: [UInt8], value: [UInt8])
     case delete(Table, key: [UInt8])
   }
-  /// The changes, in the order in which they take effect.
-  public private(set) var changes: [Change] = []
-  /// Bytes of all keys and values, for limits and metrics.
-  public private(set) var byteCount = 0
 
-  public init() {}
+  /// Where a change's key and value lie in `bytes`.
+  package struct Row: Sendable {
+    /// The position of its table in `tables`.
+    package let table: Int
+    package let key: Range<Int>
+    /// `nil` for a deletion.
+    package let value: Range<Int>?
+  }
+
+  package private(set) var tables: [Table] = []
+  package private(set) var rows: [Row] = []
+  package private(set) var bytes: [UInt8] = []
+
+  /// Copies of the changes, in the order in which they take effect.
+  public var changes: [Change] {
+    rows.map { row in
+      let (table, key) = (tables[row.table], Array(bytes[row.key]))
+      return row.value.map { .put(table, key: key, value: Array(bytes[$0])) }
+        ?? .delete(table, key: key)
+    }
+  }
+
+  /// Bytes of all keys and values, for limits and metrics.
+  public var byteCount: Int { bytes.count }
+  public var isEmpty: Bool { rows.isEmpty }
+
+  /// - Parameter capacity: About how many bytes of keys and values will follow.
+  public init(capacity: Int = 0) { bytes.reserveCapacity(capacity) }
 
   /// A batch of these changes.
   init(_ changes: [Change]) {
@@ -48,14 +73,31 @@ public struct WriteBatch: Sendable {
 
   /// Sets `key` to `value`.
   public mutating func put(_ table: Table, _ key: [UInt8], _ value: [UInt8]) {
-    byteCount += key.count + value.count
-    changes.append(.put(table, key: key, value: value))
+    put(table, key: { $0 += key }, value: { $0 += value })
+  }
+
+  /// The same for a key and a value that the closures append to the batch's own bytes.
+  package mutating func put(
+    _ table: Table, key: (inout [UInt8]) -> Void, value: (inout [UInt8]) -> Void
+  ) {
+    rows.append(Row(table: position(of: table), key: appended(key), value: appended(value)))
   }
 
   /// Removes `key` if present.
   public mutating func delete(_ table: Table, _ key: [UInt8]) {
-    byteCount += key.count
-    changes.append(.delete(table, key: key))
+    rows.append(Row(table: position(of: table), key: appended { $0 += key }, value: nil))
+  }
+
+  private mutating func appended(_ append: (inout [UInt8]) -> Void) -> Range<Int> {
+    let start = bytes.count
+    append(&bytes)
+    return start..<bytes.count
+  }
+
+  private mutating func position(of table: Table) -> Int {
+    if let known = tables.lastIndex(of: table) { return known }
+    tables.append(table)
+    return tables.count - 1
   }
 }
 
@@ -81,9 +123,28 @@ public protocol KeyValueStore: Sendable {
   /// - Parameter tables: Where that may be done: entries of these never change once written.
   /// - Returns: Whether it was done.
   func giveUp(_ damage: StorageFault, in tables: [Table]) throws(StorageFault) -> Bool
+  /// Removes a table for good, if the store has it.
+  func drop(_ table: Table) throws(StorageFault)
+  /// Files beside the tables. Those of a read-only store are its own, and end with it.
+  var files: any StoreFolder { get }
+  var isReadOnly: Bool { get }
 }
 
 extension KeyValueStore {
+  /// Files that no later caller finds.
+  public var files: any StoreFolder { MemoryFolder() }
+  public var isReadOnly: Bool { false }
+
+  /// Deletes each entry.
+  public func drop(_ table: Table) throws(StorageFault) {
+    var batch = WriteBatch()
+    try scan(table, in: KeyRange(), reversed: false) { key, _ in
+      batch.delete(table, key)
+      return true
+    }
+    if !batch.isEmpty { try write(batch, sync: false) }
+  }
+
   public func giveUp(_ damage: StorageFault, in tables: [Table]) -> Bool { false }
 }
 

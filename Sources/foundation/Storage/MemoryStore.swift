@@ -9,6 +9,7 @@ public final class MemoryStore: KeyValueStore {
     var writesLeft: Int?
   }
   private let state: Mutex<State>
+  public let files: any StoreFolder = MemoryFolder()
 
   /// Makes an empty store.
   /// - Parameter writesAllowed: How many writes succeed before the device counts as full: every

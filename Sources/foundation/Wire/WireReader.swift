@@ -49,6 +49,13 @@ public struct WireReader: Sendable {
     delimited(number, evenEmpty) { [UInt8]($0) }
   }
 
+  /// Where `bytes` would copy from.
+  package mutating func range(_ number: Int, evenEmpty: Bool = false) -> Range<Int>? {
+    guard let content = content(of: number), evenEmpty || !content.isEmpty else { return nil }
+    position = content.upperBound
+    return content
+  }
+
   /// All elements of a list of bytes, or of messages that stay encoded.
   public mutating func list(_ number: Int) -> [[UInt8]] {
     var elements: [[UInt8]] = []
@@ -151,17 +158,7 @@ public struct WireReader: Sendable {
     return varint(at: found.end)
   }
 
-  /// A number of at most 64 bits in as few bytes as it needs.
   private func varint(at start: Int) -> (value: UInt64, end: Int)? {
-    var (value, shift, next): (UInt64, UInt64, Int) = (0, 0, start)
-    while next < end {
-      let byte = input[next]
-      guard shift < 63 || byte == 1 else { return nil }
-      value |= UInt64(byte & 0x7f) &<< shift
-      next += 1
-      if byte < 0x80 { return byte > 0 || shift == 0 ? (value, next) : nil }
-      shift += 7
-    }
-    return nil
+    input.span.varint(at: start, before: end)
   }
 }

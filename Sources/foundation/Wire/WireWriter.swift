@@ -5,9 +5,9 @@ public import SwiftProtobuf
 /// out.
 ///
 /// - Source: docs/spec/01-encoding.md, rule W2.
-public struct WireWriter {
+public struct WireWriter: Sendable {
   /// What was written so far.
-  public private(set) var bytes: [UInt8] = []
+  public package(set) var bytes: [UInt8] = []
 
   /// - Parameter capacity: About how many bytes will be written.
   public init(capacity: Int = 224) { bytes.reserveCapacity(capacity) }
@@ -33,6 +33,11 @@ public struct WireWriter {
 
   /// - Parameter evenEmpty: For an element of a list or a case of a choice, which have no default.
   public mutating func bytes(_ number: Int, _ value: [UInt8], evenEmpty: Bool = false) {
+    value.withUnsafeBufferPointer { delimited(number, $0, evenEmpty) }
+  }
+
+  /// As `bytes`, for a part of a longer buffer.
+  package mutating func span(_ number: Int, _ value: Span<UInt8>, evenEmpty: Bool = false) {
     value.withUnsafeBufferPointer { delimited(number, $0, evenEmpty) }
   }
 
@@ -109,7 +114,7 @@ public struct WireWriter {
     bytes(number, count: content.count) { $0.append(contentsOf: content) }
   }
 
-  private mutating func append(varint value: UInt64) {
+  package mutating func append(varint value: UInt64) {
     var rest = value
     while rest >= 0x80 {
       bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)

@@ -63,7 +63,14 @@ public struct AssetID: Hashable, Sendable {
     }
   }
 
-  private var hashedName: [UInt8] {
+  /// Reads what `hashedName` writes.
+  package init(hashedName name: Span<UInt8>) {
+    let end = 1 + Int(name[0])
+    self.init(namespace: name.extracting(1..<end).text, key: name.extracting(end...).text)
+  }
+
+  /// `length of the namespace 1 ‖ namespace ‖ key`.
+  package var hashedName: [UInt8] {
     precondition(namespace.utf8.count <= Self.byteLimit, "namespaces are short constants")
     var bytes = [UInt8](capacity: 1 + namespace.utf8.count + key.utf8.count)
     bytes.append(UInt8(namespace.utf8.count))

@@ -25,11 +25,15 @@ public struct AssetLeaf: Hashable, Sendable {
   /// `sequence 8 ‖ position 8 ‖ head 32 ‖ value digest 32`, integers big-endian.
   public var encoded: [UInt8] {
     var bytes = [UInt8](capacity: Self.byteCount)
+    write(to: &bytes)
+    return bytes
+  }
+
+  package func write(to bytes: inout [UInt8]) {
     bytes.append(bigEndian: sequence)
     bytes.append(bigEndian: position)
     bytes.append(digest: head)
     bytes.append(digest: valueDigest)
-    return bytes
   }
 
   public init(decoding bytes: [UInt8]) throws(ModelFault) {

@@ -16,4 +16,7 @@ public struct Batch: Sendable {
     }
     digest = suite.hash(.batch, content)
   }
+
+  /// Bytes of the transactions with their attachments, about.
+  package var byteCount: Int { transactions.reduce(0) { $0 + $1.byteCount } }
 }

@@ -39,12 +39,13 @@ public struct BlockResult: Sendable {
   public let height: UInt64
   /// Size of the operation log before this block.
   public let logStart: UInt64
-  /// New entries of the operation log, in order.
-  public private(set) var records: [LogRecord] = []
+  /// New entries of the operation log, in order, each behind its domain byte.
+  package private(set) var log: ByteList = ByteList()
   /// Their leaf hashes.
   public private(set) var leafHashes: [Digest] = []
-  /// Changed assets in the order of their index keys, each once.
-  public package(set) var updates: [Update] = []
+  package var assets: ChangedAssets = ChangedAssets()
+  /// Calls that were carried out in their bulk form.
+  package var bulkCalls: Int = 0
   public package(set) var transactions: [Executed] = []
 
   /// The validators of the next epoch, if the block ends its epoch.
@@ -56,12 +57,39 @@ public struct BlockResult: Sendable {
   }
 
   /// Size of the operation log with what was logged so far.
-  public var logSize: UInt64 { logStart + UInt64(records.count) }
+  public var logSize: UInt64 { logStart + UInt64(log.count) }
 
-  package mutating func log(
-    _ entries: [(record: LogRecord, digest: Digest)], suite: any CryptoSuite
-  ) {
-    records += entries.map(\.record)
-    leafHashes += LogRecord.leafHashes(entries, suite)
+  /// Copies of the new entries of the operation log, in order.
+  public var records: [LogRecord] {
+    log.ranges.compactMap { range in
+      LogRecord(
+        kind: LogRecord.kind(ofDomain: log.bytes[range.lowerBound]),
+        bytes: Array(log.bytes[range].dropFirst()))
+    }
+  }
+
+  /// Copies of the changed assets in the order of their index keys, each once.
+  public var updates: [Update] { assets.changes.map(assets.update) }
+
+  /// - Parameter digests: Of the entries of `log`.
+  package mutating func set(log: ByteList, digests: [Digest], suite: any CryptoSuite) {
+    self.log = log
+    leafHashes = HashQueue.digests(of: log.count, domain: 0x00, suite) { position, entry in
+      entry.append(LogRecord.kind(ofDomain: log.bytes[log.ranges[position].lowerBound]))
+      entry.append(digest: digests[position])
+    }
+  }
+}
+
+extension ByteList {
+  /// Log records, each behind its domain byte.
+  package init(log records: [LogRecord]) {
+    let entries = records.map { record in
+      switch record {
+      case .event(let bytes): [Domain.assetEvent.rawValue] + bytes
+      case .receipt(let bytes): [Domain.receipt.rawValue] + bytes
+      }
+    }
+    self.init(joining: entries)
   }
 }

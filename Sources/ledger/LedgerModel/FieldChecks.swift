@@ -1,6 +1,6 @@
 package import Cryptography
 package import Foundation
-internal import Wire
+package import Wire
 
 extension Digest {
   /// Reads a 32-byte field.
@@ -30,7 +30,7 @@ extension String {
 
 extension WireWriter {
   /// A field of 32 bytes.
-  mutating func digest(_ number: Int, _ digest: Digest) {
+  package mutating func digest(_ number: Int, _ digest: Digest) {
     bytes(number, count: Digest.byteCount) { $0.append(digest: digest) }
   }
 }

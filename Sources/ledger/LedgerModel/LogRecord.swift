@@ -51,11 +51,9 @@ public enum LogRecord: Hashable, Sendable {
     return suite.hash(domain: 0x00, entry.span)
   }
 
-  /// The same for many.
-  static func leafHashes(
-    _ records: [(record: LogRecord, digest: Digest)], _ suite: any CryptoSuite
-  ) -> [Digest] {
-    suite.hashes(domain: 0x00, of: records.map { entry($0.kind, $1) })
+  /// The kind of the record that is hashed in a domain.
+  package static func kind(ofDomain domain: UInt8) -> UInt8 {
+    domain == Domain.assetEvent.rawValue ? 1 : 2
   }
 
   private static func entry(_ kind: UInt8, _ digest: Digest) -> [UInt8] {

@@ -67,6 +67,18 @@ public struct Receipt: Hashable, Sendable {
 
   public var encoded: [UInt8] { wire.encoded }
 
+  /// Appends `encoded`; for a call that was carried out, without making `wire`.
+  package func write(to writer: inout WireWriter) {
+    guard case .done(let events) = outcome else { return wire.write(to: &writer) }
+    writer.digest(1, transactionID)
+    writer.uint32(2, UInt32(callIndex))
+    writer.uint64(3, height)
+    writer.string(4, member)
+    writer.string(5, contract)
+    writer.string(6, method)
+    writer.nested(7) { $0.uint32(1, UInt32(events)) }
+  }
+
   public init(decoding bytes: [UInt8]) throws(ModelFault) {
     let wire: WireReceipt
     do {

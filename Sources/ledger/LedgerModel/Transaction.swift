@@ -1,4 +1,5 @@
 public import Cryptography
+internal import Synchronization
 internal import Wire
 
 /// Calls under one member's signature, decoded and within limits. The signature is not yet checked.
@@ -30,28 +31,54 @@ public final class Transaction: Sendable {
   /// The last height at which it may be executed.
   public let validUntil: UInt64
   public let isAllOrNothing: Bool
-  public let calls: [Call]
+  package let callList: CallList
   /// The body as received, which is what was hashed.
   public let body: [UInt8]
   public let signature: Signature
-  /// Contents of the calls' attachments, in the calls' order, each matching its digest.
-  public let attachments: [[UInt8]]
+  /// The same as `attachments`, where they were received.
+  package let contents: ByteList
+  /// Bytes that the transaction occupies in memory and on the wire, about.
+  public let byteCount: Int
+  /// Made when a caller first asks for them, which a node never does.
+  private let copies: Mutex<(calls: [Call]?, attachments: [[UInt8]]?)> = Mutex((nil, nil))
 
   private init(
     id: Digest, chainID: Digest, submission: Submission, validUntil: UInt64, isAllOrNothing: Bool,
-    calls: [Call], body: [UInt8], signature: Signature, attachments: [[UInt8]]
+    calls: CallList, body: [UInt8], signature: Signature, attachments: ByteList
   ) {
     (self.id, self.chainID, self.submission) = (id, chainID, submission)
-    (self.validUntil, self.isAllOrNothing, self.calls) = (validUntil, isAllOrNothing, calls)
-    (self.body, self.signature, self.attachments) = (body, signature, attachments)
+    (self.validUntil, self.isAllOrNothing, callList) = (validUntil, isAllOrNothing, calls)
+    (self.body, self.signature, contents) = (body, signature, attachments)
+    byteCount = body.count + Signature.byteCount + attachments.byteCount
   }
 
   public var member: String { submission.member }
   public var idempotencyKey: [UInt8] { submission.idempotencyKey }
+  package var callCount: Int { callList.entries.count }
 
-  /// Bytes that the transaction occupies in memory and on the wire, about.
-  public var byteCount: Int {
-    body.count + Signature.byteCount + attachments.reduce(0) { $0 + $1.count }
+  public var calls: [Call] {
+    copies.withLock { copies in
+      let calls = copies.calls ?? callList.entries.indices.map(call)
+      copies.calls = calls
+      return calls
+    }
+  }
+
+  /// Contents of the calls' attachments, in the calls' order, each matching its digest.
+  public var attachments: [[UInt8]] {
+    copies.withLock { copies in
+      let attachments = copies.attachments ?? contents.elements
+      copies.attachments = attachments
+      return attachments
+    }
+  }
+
+  /// A copy of one call.
+  package func call(_ index: Int) -> Call {
+    let entry = callList.entries[index]
+    return Call(
+      contract: entry.contract, method: entry.method, arguments: Array(body[entry.arguments]),
+      attachments: Array(callList.digests[entry.attachments]))
   }
 }
 
@@ -83,21 +110,16 @@ extension Transaction {
     wire.idempotencyKey = idempotencyKey.data
     wire.validUntilHeight = validUntil
     wire.mode = allOrNothing ? .allOrNothing : .independent
-    wire.calls = calls.map { call in
-      var wire = WireCall()
-      wire.contract = call.contract
-      wire.method = call.method
-      wire.arguments = call.arguments.data
-      wire.attachments = call.attachments.map { $0.bytes.data }
-      return wire
-    }
-    let body = wire.encoded
+    var writer = WireWriter(capacity: calls.reduce(160) { $0 + $1.arguments.count + 64 })
+    wire.write(to: &writer)
+    let calls = CallList(writing: calls, to: &writer)
+    let body = writer.bytes
     let id = suite.hash(.transaction, body)
     self.init(
       id: id, chainID: chainID,
       submission: Submission(member: member, idempotencyKey: idempotencyKey, suite: suite),
       validUntil: validUntil, isAllOrNothing: allOrNothing, calls: calls, body: body,
-      signature: try sign(id.bytes), attachments: attachments)
+      signature: try sign(id.bytes), attachments: ByteList(joining: attachments))
   }
 
   /// The same transaction with the signature it was submitted with elsewhere: a body may be signed
@@ -105,26 +127,27 @@ extension Transaction {
   public func with(signature: Signature) -> Transaction {
     Transaction(
       id: id, chainID: chainID, submission: submission, validUntil: validUntil,
-      isAllOrNothing: isAllOrNothing, calls: calls, body: body, signature: signature,
-      attachments: attachments)
+      isAllOrNothing: isAllOrNothing, calls: callList, body: body, signature: signature,
+      attachments: contents)
   }
 
   /// The same transaction with the contents that were stored beside it.
   public func with(attachments: [[UInt8]]) -> Transaction {
     Transaction(
       id: id, chainID: chainID, submission: submission, validUntil: validUntil,
-      isAllOrNothing: isAllOrNothing, calls: calls, body: body, signature: signature,
-      attachments: attachments)
+      isAllOrNothing: isAllOrNothing, calls: callList, body: body, signature: signature,
+      attachments: ByteList(joining: attachments))
   }
 
   /// The `SignedTransaction` message.
   /// - Parameter withAttachments: False for what is kept: attachments are stored by digest.
   public func encoded(withAttachments: Bool = true) -> [UInt8] {
-    let contents = withAttachments ? attachments : []
+    let contents = withAttachments ? self.contents.ranges : []
     var writer = WireWriter(capacity: contents.reduce(body.count + 72) { $0 + $1.count + 5 })
     writer.bytes(1, body)
     writer.bytes(2, signature.bytes)
-    for content in contents { writer.bytes(3, content, evenEmpty: true) }
+    let bytes = self.contents.bytes
+    for content in contents { writer.span(3, bytes.span.extracting(content), evenEmpty: true) }
     return writer.bytes
   }
 
@@ -163,9 +186,9 @@ extension Transaction {
       throw .invalid(field: "mode", value: "\(mode)", remedy: "use independent or all-or-nothing")
     }
     let calls = try envelope.calls()
-    guard 1...Limits.callsPerTransaction ~= calls.count else {
+    guard 1...Limits.callsPerTransaction ~= calls.entries.count else {
       throw .invalid(
-        field: "calls", value: "\(calls.count)",
+        field: "calls", value: "\(calls.entries.count)",
         remedy: "put 1 to \(Limits.callsPerTransaction) calls under one signature")
     }
     self.init(
@@ -181,13 +204,19 @@ extension Transaction {
   public static func checkAttachments(
     of transactions: [Transaction], _ suite: any CryptoSuite
   ) throws(ModelFault) {
-    var found = suite.hashes(.attachment, transactions.flatMap(\.attachments)).makeIterator()
+    var contents: [(transaction: Int, range: Range<Int>)] = []
+    for (position, transaction) in transactions.enumerated() {
+      for range in transaction.contents.ranges { contents.append((position, range)) }
+    }
+    var found = HashQueue.digests(of: contents.count, domain: Domain.attachment.rawValue, suite) {
+      $1.append(contents[$0].range, of: transactions[contents[$0].transaction].contents.bytes)
+    }.makeIterator()
     for transaction in transactions { try transaction.checkAttachments(&found) }
   }
 
   private func checkAttachments(_ found: inout [Digest].Iterator) throws(ModelFault) {
-    let named = calls.lazy.flatMap(\.attachments)
-    let count = calls.reduce(0) { $0 + $1.attachments.count }
+    let (named, attachments) = (callList.digests, contents.ranges)
+    let count = named.count
     guard count == attachments.count else {
       throw .invalid(
         field: "attachments", value: "\(attachments.count)",
@@ -205,31 +234,5 @@ extension Transaction {
           remedy: "the content sent does not have this digest: send the content that was signed")
       }
     }
-  }
-}
-
-extension Transaction.Call {
-  /// The fields of a `Call` message, not checked yet.
-  typealias Fields = (contract: String, method: String, arguments: [UInt8], attachments: [[UInt8]])
-
-  init(_ wire: Fields, index: Int) throws(ModelFault) {
-    contract = try wire.contract.checkedName(field: "calls[\(index)].contract")
-    method = try wire.method.checkedName(field: "calls[\(index)].method")
-    arguments = wire.arguments
-    guard arguments.count <= Limits.argumentBytes else {
-      throw .invalid(
-        field: "calls[\(index)].arguments", value: "\(arguments.count) bytes",
-        remedy: "at most \(Limits.argumentBytes) bytes; larger content goes into an attachment")
-    }
-    guard wire.attachments.count <= Limits.attachmentsPerCall else {
-      throw .invalid(
-        field: "calls[\(index)].attachments", value: "\(wire.attachments.count)",
-        remedy: "a call has at most \(Limits.attachmentsPerCall) attachments")
-    }
-    var digests: [Digest] = []
-    for digest in wire.attachments {
-      digests.append(try Digest(digest, field: "calls[\(index)].attachments"))
-    }
-    attachments = digests
   }
 }

@@ -22,7 +22,7 @@ public struct TransactionEnvelope: Sendable {
 
   private static let signedName = WireSignedTransaction.protoMessageName
   private static let bodyName = WireTransactionBody.protoMessageName
-  private static let callsField: UInt64 = 7
+  private static let callsField = UInt64(CallList.field)
   private static let signedCounts = FieldCounts(
     most: [3: Limits.callsPerTransaction * Limits.attachmentsPerCall])
   private static let bodyCounts = FieldCounts(
@@ -56,25 +56,15 @@ public struct TransactionEnvelope: Sendable {
   }
 
   /// The calls, each within its limits.
-  func calls() throws(ModelFault) -> [Transaction.Call] {
-    func fields(_ call: inout WireReader) -> Transaction.Call.Fields? {
-      (call.string(1) ?? "", call.string(2) ?? "", call.bytes(3) ?? [], call.list(4))
-    }
-    var reader = WireReader(body, from: starts.calls)
-    var calls: [Transaction.Call] = []
-    while let call = reader.nested(Int(Self.callsField), fields) {
-      calls.append(try Transaction.Call(call, index: calls.count))
-    }
-    guard reader.isAtEnd else { throw .wire(WireTransactionBody.fault(of: body)) }
-    return calls
-  }
+  func calls() throws(ModelFault) -> CallList { try CallList(reading: body, from: starts.calls) }
 
   /// The contents that travel beside the body.
-  func attachments() throws(ModelFault) -> [[UInt8]] {
+  func attachments() throws(ModelFault) -> ByteList {
     var reader = WireReader(bytes, from: starts.attachments)
-    let contents = reader.list(3)
+    var contents: [Range<Int>] = []
+    while let content = reader.range(3, evenEmpty: true) { contents.append(content) }
     guard reader.isAtEnd else { throw .wire(WireSignedTransaction.fault(of: bytes)) }
-    return contents
+    return ByteList(contents, of: contents.isEmpty ? [] : bytes)
   }
 
   private static func parts(

@@ -5,13 +5,40 @@ internal import Synchronization
 
 // Typed access to the tables; storage faults become ledger faults here and nowhere else.
 
-extension Ledger {
-  func get(_ table: Table, _ key: [UInt8]) throws(LedgerFault) -> [UInt8]? {
-    do { return try store.get(table, key) } catch { throw .storage(error) }
+extension KeyValueStore {
+  func value(_ table: Table, _ key: [UInt8]) throws(LedgerFault) -> [UInt8]? {
+    do { return try get(table, key) } catch { throw .storage(error) }
   }
 
-  func get(_ table: Table, _ keys: [[UInt8]]) throws(LedgerFault) -> [[UInt8]?] {
-    do { return try store.get(table, keys) } catch { throw .storage(error) }
+  /// A scan in the order of keys, whose visitor may fail.
+  func each(
+    _ table: Table, in range: KeyRange,
+    _ visit: (_ key: [UInt8], _ value: [UInt8]) throws(LedgerFault) -> Bool
+  ) throws(LedgerFault) {
+    var fault: LedgerFault?
+    do {
+      try scan(table, in: range, reversed: false) { key, value in
+        do throws(LedgerFault) { return try visit(key, value) } catch { fault = error }
+        return false
+      }
+    } catch {
+      throw .storage(error)
+    }
+    if let fault { throw fault }
+  }
+
+  /// The state that was recorded after a block.
+  func stateRecord(at height: UInt64) throws(LedgerFault) -> StateRecord {
+    guard let bytes = try value(Tables.states, height.bigEndianBytes) else {
+      throw .missing(what: "state", place: "height \(height)")
+    }
+    return try StateRecord(height: height, decoding: bytes)
+  }
+}
+
+extension Ledger {
+  func get(_ table: Table, _ key: [UInt8]) throws(LedgerFault) -> [UInt8]? {
+    try store.value(table, key)
   }
 
   func scan(
@@ -42,17 +69,8 @@ extension Ledger {
 }
 
 extension AssetState {
-  /// Leaf 80, length of the closed part 2, closed part, value.
-  var encoded: [UInt8] {
-    var bytes = [UInt8](capacity: AssetLeaf.byteCount + 2 + closed.count + value.count)
-    bytes += leaf.encoded
-    bytes.append(bigEndian: UInt16(closed.count))
-    bytes += closed
-    bytes += value
-    return bytes
-  }
-
-  /// The encoded leaf, the closed part and the value of what is stored.
+  /// The encoded leaf, the closed part and the value of what is stored:
+  /// leaf 80, length of the closed part 2, closed part, value.
   static func parts(
     ofStored bytes: [UInt8], place: @autoclosure () -> String
   ) throws(LedgerFault) -> (leaf: [UInt8], closed: [UInt8], value: [UInt8]) {

@@ -123,11 +123,10 @@ extension Ledger {
     var entries: [(table: Table, key: [UInt8])] = []
     do throws(LedgerFault) {
       for digest in try block(at: height)?.batches ?? [] where try hasBatch(digest) {
-        for transaction in try transactions(ofBatch: digest) {
-          for name in transaction.calls.lazy.flatMap(\.attachments) {
-            entries.append((Tables.attachments, name.bytes))
-          }
-        }
+        let names = try transactions(ofBatch: digest).flatMap(\.callList.digests)
+        let chunks = try BatchContents(ofBatch: digest).read(names.count, from: store).keys
+        entries += chunks.map { (Tables.chunks, $0) }
+        if chunks.isEmpty { entries += names.map { (Tables.attachments, $0.bytes) } }
         entries.append((Tables.batches, digest.bytes))
       }
       try scan(

@@ -38,11 +38,6 @@ extension Ledger {
         batch.put(Tables.missing, IndexPlace.root.encoded, snapshot.executed.indexRoot.bytes)
       }
       try write(batch, sync: true)
-      guard !isSame else { return }
-      let first = IndexVersion(snapshot.executed.height)
-      try forget(
-        Tables.nodes,
-        in: KeyRange(from: UInt64(1).bigEndianBytes, to: first.rawValue.bigEndianBytes))
     }
   }
 
@@ -70,23 +65,11 @@ extension Ledger {
       let growth = content.growth(
         at: place, hash: hash, version: IndexVersion(part.height), suite: suite)
     else { return false }
-    for (key, node) in growth.nodes { batch.put(Tables.nodes, key.encoded, node.encoded) }
-    // One at a time: two may change the same node above them.
     return try joining.withLock { (height) throws(LedgerFault) in
       // Given up meanwhile for another state, or given by another peer.
       guard height ?? snapshot.executed.height == snapshot.executed.height,
         try get(Tables.missing, name) == hash.bytes
       else { return true }
-      if case .leaves(let leaves) = content, leaves.count == 1, growth.nodes.isEmpty {
-        let tree = IndexTree(suite: suite, source: index.stored)
-        do throws(IndexFault<LedgerFault>) {
-          let parent = try tree.parent(
-            of: place, in: IndexVersion(part.height), holding: leaves[0])
-          if let parent { batch.put(Tables.nodes, parent.key.encoded, parent.node.encoded) }
-        } catch {
-          throw LedgerFault(error)
-        }
-      }
       for (place, hash) in growth.missing { batch.put(Tables.missing, place.encoded, hash.bytes) }
       batch.delete(Tables.missing, name)
       try write(batch, sync: false)
@@ -109,7 +92,7 @@ extension Ledger {
   /// Ends the joining once nothing is missing: the ledger goes on from the state.
   public func end(_ snapshot: Snapshot) throws(LedgerFault) {
     let height = snapshot.executed.height
-    let state = StateRecord(executed: snapshot.executed, indexVersion: IndexVersion(height))
+    let state = StateRecord(executed: snapshot.executed)
     var batch = WriteBatch()
     for link in snapshot.epochs {
       put(link.last, &batch)
@@ -123,13 +106,16 @@ extension Ledger {
     batch.put(Tables.meta, Meta.tip, height.bigEndianBytes)
     batch.put(
       Tables.meta, Meta.beginning, Beginning(height: height, log: snapshot.log).encoded)
+    batch.put(Tables.meta, Meta.base, height.bigEndianBytes)
     batch.delete(Tables.meta, Meta.snapshot)
     try write(batch, sync: true)
     let beginning = try storedBeginning()
     var current = now()
     current.beginning = beginning
     begin(from: current)
-    begin(from: try soundState(opensDamaged: false))
+    let sound = try soundState(opensDamaged: false)
+    try index.open([snapshot.executed], isNew: true)
+    begin(from: sound)
   }
 
   /// Keeps a header whose content is not here.
@@ -167,18 +153,5 @@ extension Ledger {
     guard values == assets.map(\.state.leaf.valueDigest) else { return nil }
     var leaves = suite.hashes(.indexLeaf, assets.map(\.state.leaf.encoded)).makeIterator()
     return .leaves(entries.map { IndexLeaf(key: $0, value: $1 ?? leaves.next() ?? .zero) })
-  }
-
-  /// Deletes entries in steps, so that no batch grows with the store.
-  private func forget(_ table: Table, in range: KeyRange) throws(LedgerFault) {
-    while true {
-      var batch = WriteBatch()
-      try scan(table, in: range) { key, _ in
-        batch.delete(table, key)
-        return batch.changes.count < 10_000
-      }
-      guard !batch.changes.isEmpty else { return }
-      try write(batch, sync: false)
-    }
   }
 }

@@ -15,7 +15,7 @@ extension Ledger {
   public func forget(proposals: [Digest]) throws(LedgerFault) {
     var batch = WriteBatch()
     for hash in proposals { batch.delete(Tables.proposals, hash.bytes) }
-    if !batch.changes.isEmpty { try write(batch, sync: false) }
+    if !batch.isEmpty { try write(batch, sync: false) }
   }
 
   /// Whether a batch was stored with a proposed or final block.

@@ -14,11 +14,12 @@ extension Ledger {
   public func prepare(
     _ block: StoredBlock?, batches: [Batch], journal: [JournalEntry], sync: Bool
   ) throws(LedgerFault) {
-    var batch = WriteBatch()
+    let byteCount = batches.reduce(0) { $0 + $1.byteCount }
+    var batch = WriteBatch(capacity: byteCount + byteCount / 8)
     put(batches, &batch)
     if let block { batch.put(Tables.proposals, block.header.hash.bytes, block.encoded) }
     for entry in journal { batch.put(Tables.journal, entry.number.bigEndianBytes, entry.record) }
-    if sync || !batch.changes.isEmpty {
+    if sync || !batch.isEmpty {
       try write(batch, sync: sync, journaled: journal.last?.number ?? 0)
     }
   }
@@ -27,12 +28,7 @@ extension Ledger {
     for batch in batches {
       let transactions = batch.transactions.map { $0.encoded(withAttachments: false) }
       write.put(Tables.batches, batch.digest.bytes, WirePeerBatch.encoded(list: transactions))
-    }
-    for transaction in batches.lazy.flatMap(\.transactions) {
-      let digests = transaction.calls.lazy.flatMap(\.attachments)
-      for (digest, content) in zip(digests, transaction.attachments) {
-        write.put(Tables.attachments, digest.bytes, content)
-      }
+      BatchContents(ofBatch: batch.digest).put(batch.transactions, &write)
     }
   }
 
@@ -113,7 +109,7 @@ extension Ledger {
       batch.delete(Tables.journal, key)
       return true
     }
-    if !batch.changes.isEmpty { try write(batch, sync: false) }
+    if !batch.isEmpty { try write(batch, sync: false) }
   }
 
   /// A block that was proposed and is not executed yet.

@@ -1,5 +1,6 @@
 public import Cryptography
 internal import LedgerModel
+internal import Storage
 
 // Final blocks with their content, for nodes that catch up.
 
@@ -49,25 +50,32 @@ extension Ledger {
   /// The transactions of a batch, encoded as they were submitted.
   /// - Throws: `LedgerFault.missing` if it was not stored with a block (see `hasBatch`).
   public func submitted(_ digest: Digest) throws(LedgerFault) -> [[UInt8]] {
+    try wholeTransactions(ofBatch: digest).map { $0.encoded() }
+  }
+
+  /// The transactions of a batch with their attachments, checked against its digest.
+  func wholeTransactions(ofBatch digest: Digest) throws(LedgerFault) -> [Transaction] {
     let transactions = try transactions(ofBatch: digest)
     let found = Batch(transactions, suite: suite).digest
     guard found == digest else {
       throw .inconsistent(
         what: "batch", place: digest.hex, expected: "\(digest)", found: "\(found)")
     }
-    return try transactions.map { (transaction) throws(LedgerFault) in
-      var contents: [[UInt8]] = []
-      for name in transaction.calls.lazy.flatMap(\.attachments) {
-        guard let content = try attachment(name) else {
-          throw .missing(what: "attachment", place: name.hex)
-        }
-        guard suite.hash(.attachment, content) == name else {
-          throw .malformed(
-            what: "attachment", place: name.hex, reason: "the content has another digest")
-        }
-        contents.append(content)
+    let names = transactions.flatMap(\.callList.digests)
+    var (contents, chunks) = try BatchContents(ofBatch: digest).read(names.count, from: store)
+    for name in names.dropFirst(contents.count) {
+      guard chunks.isEmpty, let content = try get(Tables.attachments, name.bytes) else {
+        throw .missing(what: "attachment", place: name.hex)
       }
-      return transaction.with(attachments: contents).encoded()
+      contents.append(content)
+    }
+    for (name, found) in zip(names, suite.hashes(.attachment, contents)) where found != name {
+      throw .otherContent(than: name)
+    }
+    var rest = contents[...]
+    return transactions.map { transaction in
+      defer { rest = rest.dropFirst(transaction.callList.digests.count) }
+      return transaction.with(attachments: Array(rest.prefix(transaction.callList.digests.count)))
     }
   }
 }

@@ -10,9 +10,7 @@ extension Ledger {
     guard height <= executed.height,
       let bytes = try get(Tables.states, height.bigEndianBytes)
     else { throw .notAvailable(what: "state of height \(height)") }
-    return PastState(
-      ledger: self, height: height,
-      logSize: try StateRecord(height: height, decoding: bytes).executed.logSize)
+    return PastState(ledger: self, try StateRecord(height: height, decoding: bytes).executed)
   }
 }
 
@@ -21,14 +19,14 @@ extension Ledger {
 /// Blocks may be committed while it is read; it does not see them.
 public struct PastState: StateView {
   private let ledger: Ledger
-  public let height: UInt64
+  private let executed: ExecutedState
+  public var height: UInt64 { executed.height }
   /// Size of the operation log after the block.
-  public let logSize: UInt64
+  public var logSize: UInt64 { executed.logSize }
 
-  init(ledger: Ledger, height: UInt64, logSize: UInt64) {
+  init(ledger: Ledger, _ executed: ExecutedState) {
     self.ledger = ledger
-    self.height = height
-    self.logSize = logSize
+    self.executed = executed
   }
 
   public func assets(_ indexKeys: [Digest]) throws(StateFault) -> [AssetState?] {
@@ -48,29 +46,17 @@ public struct PastState: StateView {
     }
   }
 
-  /// The newest state is read first: if a block replaces it meanwhile, it is found in the history.
   private func state(_ key: Digest) throws(StateFault) -> AssetState? {
     do throws(LedgerFault) {
-      let newest = try ledger.get(Tables.assets, key.bytes)
-      var replaced: [UInt8]?
-      try ledger.scan(
-        Tables.history,
-        in: KeyRange(
-          from: key.bytes + (height + 1).bigEndianBytes, to: key.bytes + UInt64.max.bigEndianBytes)
-      ) { _, value in
-        replaced = value
-        return false
-      }
-      guard let bytes = replaced ?? newest else { return nil }
-      let state = try AssetState(decodingStored: bytes, place: key.hex)
+      guard let value = try ledger.value(ofAsset: key, asOf: executed) else { return nil }
+      let state = try value.state(place: key.hex)
       // Contracts trust what they once wrote.
       let closed = ledger.suite.closedDigest(state.closed, of: key)
       guard ledger.suite.valueDigest(state.value, closed: closed) == state.leaf.valueDigest else {
         throw .malformed(
           what: "asset", place: key.hex, reason: "its value has another digest than its leaf names")
       }
-      // An asset that came later has no earlier state in the history: its oldest event tells.
-      return state.leaf.position < logSize ? state : nil
+      return state
     } catch {
       throw .unavailable(reason: "\(error)")
     }

@@ -1,6 +1,7 @@
 internal import Cryptography
 public import LedgerModel
 internal import Merkle
+internal import PagedIndex
 internal import Storage
 public import Wire
 
@@ -9,13 +10,12 @@ public import Wire
 extension Ledger {
   /// A finalised header and the state it commits to: what proofs are made against.
   ///
-  /// The ledger keeps that state, and all later ones, for as long as this value lives.
+  /// The ledger keeps that state for as long as this value lives.
   public struct Anchor: Sendable {
     public let proven: ProvenHeader
-    let indexVersion: IndexVersion?
+    let state: IndexState
     /// From the first epoch to the header's.
     let links: [WireEpochLink]
-    let hold: LedgerIndex.Hold
 
     /// The height of the state in which facts are proven.
     public var height: UInt64 { proven.header.executed.height }
@@ -34,18 +34,18 @@ extension Ledger {
   /// The newest header that has a certificate of its own; `nil` before the first block.
   /// - Parameter known: The newest epoch that the reader knows: no links lead up to it.
   public func anchor(knownEpoch known: UInt64 = 0) throws(LedgerFault) -> Anchor? {
-    // First: blocks are committed meanwhile.
-    let hold = LedgerIndex.Hold(index)
-    guard let newest = tip?.header.height, let block = try certified(atOrBelow: newest),
-      // Just after a snapshot was taken over, headers still commit to states before it.
-      try ownState(of: block.header) != nil
-    else { return nil }
-    let state = try stateRecord(at: block.header.executed.height)
-    return Anchor(
-      proven: ProvenHeader(header: block.header, finalization: block.finalization),
-      indexVersion: state.indexVersion,
-      links: try epochLinks(from: known, to: block.header.epoch, limit: Limits.epochLinks),
-      hold: hold)
+    while let newest = tip?.header.height, let block = try certified(atOrBelow: newest) {
+      if let state = try index.state(at: block.header.executed.height) {
+        return Anchor(
+          proven: ProvenHeader(header: block.header, finalization: block.finalization),
+          state: state,
+          links: try epochLinks(from: known, to: block.header.epoch, limit: Limits.epochLinks))
+      }
+      // Either blocks were committed meanwhile, or a snapshot was just taken over, and headers
+      // still commit to states before it.
+      if tip?.header.height == newest { break }
+    }
+    return nil
   }
 
   /// Proof of an asset's value, or of its absence.
@@ -158,38 +158,19 @@ extension Ledger {
     of asset: AssetID, at anchor: Anchor
   ) throws(LedgerFault) -> (IndexProof, AssetState?) {
     let key = asset.indexKey(suite)
-    let proof: IndexProof
-    do {
-      defer { withExtendedLifetime(anchor.hold) {} }
-      proof = try index.tree.proof(of: key, at: anchor.indexVersion)
-    } catch {
-      throw LedgerFault(error)
-    }
-    guard let leaf = proof.leaf, leaf.key == key else { return (proof, nil) }
-    // Blocks are committed meanwhile: a state newer than the anchor's has just gone to history.
-    for _ in 0..<3 {
-      if let state = try state(key, asOf: anchor.height), state.leaf.digest(suite) == leaf.value {
-        return (proof, state)
+    let (entry, siblings) = try index.read(anchor.state) { (state) throws(LedgerFault) in
+      do throws(PagedIndexFault) { return try state.version.path(to: key) } catch {
+        throw LedgerFault(error)
       }
     }
-    throw .missing(what: "value of \(asset)", place: "height \(anchor.height)")
-  }
-
-  /// The state that the asset had after the block at `height`.
-  func state(_ key: Digest, asOf height: UInt64) throws(LedgerFault) -> AssetState? {
-    let newest = try get(Tables.assets, key.bytes)
-    var replaced: [UInt8]?
-    try scan(
-      Tables.history,
-      in: KeyRange(
-        from: key.bytes + (height + 1).bigEndianBytes, to: key.bytes + UInt64.max.bigEndianBytes)
-    ) { _, value in
-      replaced = value
-      return false
+    guard let entry else { return (IndexProof(leaf: nil, siblings: siblings), nil) }
+    let value = try value(of: entry, in: anchor.state)
+    let leaf = IndexLeaf(key: entry.key, value: value.leafDigest(suite))
+    guard leaf.hash(suite) == entry.hash else {
+      throw .missing(what: "value of \(asset)", place: "height \(anchor.height)")
     }
-    return try (replaced ?? newest).map { (bytes) throws(LedgerFault) in
-      try AssetState(decodingStored: bytes, place: key.hex)
-    }
+    let state = entry.key == key ? try value.state(place: key.hex) : nil
+    return (IndexProof(leaf: leaf, siblings: siblings), state)
   }
 
   /// A part of a trail, in order: each event names the position of the one before.

@@ -7,16 +7,10 @@ internal import Wire
 extension Ledger: StateView {
   public func assets(_ indexKeys: [Digest]) throws(StateFault) -> [AssetState?] {
     do {
-      let stored = try get(Tables.assets, indexKeys.map(\.bytes))
-      var states: [AssetState?] = []
-      states.reserveCapacity(stored.count)
-      for (key, bytes) in zip(indexKeys, stored) {
-        states.append(
-          try bytes.map { (bytes) throws(LedgerFault) in
-            try AssetState(decodingStored: bytes, place: key.hex)
-          })
+      let values = try values(of: indexKeys)
+      return try values.indices.map { position in
+        try values[position]?.state(place: indexKeys[position].hex)
       }
-      return states
     } catch {
       throw .unavailable(reason: "\(error)")
     }
@@ -24,7 +18,13 @@ extension Ledger: StateView {
 
   public func transaction(_ submission: Submission) throws(StateFault) -> Digest? {
     do {
-      return try get(Tables.submissions, submission.indexKey.bytes).flatMap { Digest($0) }
+      switch try values(of: [submission.indexKey])[0] {
+      case nil: return nil
+      case .transaction(let id): return id
+      case .asset:
+        throw LedgerFault.malformed(
+          what: "submission", place: submission.indexKey.hex, reason: "it has no transaction's id")
+      }
     } catch {
       throw .unavailable(reason: "\(error)")
     }
@@ -37,6 +37,26 @@ public struct ReceiptPlace: Hashable, Sendable {
   /// Position of the first receipt in the log; the others follow.
   public let position: UInt64
   public let count: Int
+}
+
+extension ReceiptPlace {
+  static let byteCount: Int = 20
+
+  /// height 8 ‖ position 8 ‖ count 4
+  func write(to bytes: inout [UInt8]) {
+    bytes.append(bigEndian: height)
+    bytes.append(bigEndian: position)
+    bytes.append(bigEndian: UInt32(count))
+  }
+
+  init(decoding bytes: [UInt8], of id: Digest) throws(LedgerFault) {
+    guard bytes.count == Self.byteCount else {
+      throw .malformed(what: "receipts", place: id.hex, reason: "\(bytes.count) bytes")
+    }
+    self.init(
+      height: bytes.integer(at: 0), position: bytes.integer(at: 8),
+      count: Int(bytes.integer(at: 16, as: UInt32.self)))
+  }
 }
 
 extension Ledger {
@@ -52,21 +72,20 @@ extension Ledger {
 
   /// The newest state of an asset.
   public func asset(_ id: AssetID) throws(LedgerFault) -> AssetState? {
-    let key = id.indexKey(suite)
-    return try get(Tables.assets, key.bytes).map { (bytes) throws(LedgerFault) in
-      try AssetState(decodingStored: bytes, place: "\(id)")
-    }
+    try values(of: [id.indexKey(suite)])[0]?.state(place: "\(id)")
   }
 
   /// Where the receipts of an executed transaction are.
   public func receipts(of id: Digest) throws(LedgerFault) -> ReceiptPlace? {
-    guard let bytes = try get(Tables.receipts, id.bytes) else { return nil }
-    guard bytes.count == 20, let height = UInt64(bigEndian: bytes[0..<8]),
-      let position = UInt64(bigEndian: bytes[8..<16]), let count = UInt32(bigEndian: bytes[16...])
-    else {
-      throw .malformed(what: "receipts", place: id.hex, reason: "\(bytes.count) bytes")
+    var bytes = try Finder.receipts.first(for: id, in: store) {
+      (place) throws(LedgerFault) -> [UInt8]? in
+      guard let number = UInt64(bigEndian: place) else { return nil }
+      let stored = try StoredValue(at: ValueAddress(number), in: store)
+      return stored.transaction == id ? Array(stored.content.dropFirst(Digest.byteCount)) : nil
     }
-    return ReceiptPlace(height: height, position: position, count: Int(count))
+    if bytes == nil { bytes = try get(Tables.receipts, id.bytes) }
+    guard let bytes else { return nil }
+    return try ReceiptPlace(decoding: bytes, of: id)
   }
 
   /// The record at a position; `nil` if the log has none there yet.
@@ -118,6 +137,7 @@ extension Ledger {
 
   /// The content of an attachment.
   public func attachment(_ digest: Digest) throws(LedgerFault) -> [UInt8]? {
-    try get(Tables.attachments, digest.bytes)
+    if let content = try BatchContents.content(digest, in: store, suite) { return content }
+    return try get(Tables.attachments, digest.bytes)
   }
 }

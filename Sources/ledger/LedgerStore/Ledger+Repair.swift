@@ -37,7 +37,12 @@ extension Ledger {
             found: "\(state)")
         }
       }
-      for digest in digests { examine { () throws(LedgerFault) in _ = try submitted(digest) } }
+      for digest in digests {
+        examine { () throws(LedgerFault) in
+          let transactions = try wholeTransactions(ofBatch: digest)
+          try BatchContents(ofBatch: digest).checkFinder(transactions, in: store)
+        }
+      }
       examine { () throws(LedgerFault) in
         let positions = try positions(of: height)
         try check(try records(positions), at: positions)
@@ -49,7 +54,7 @@ extension Ledger {
   /// Takes out of the store what cannot be read of a block, its content and its log records: then
   /// it is missing, and can be replaced. What is read again later would end all writing.
   public func giveUpUnreadable(at height: UInt64) {
-    let replaceable = [Tables.blocks, Tables.batches, Tables.attachments, Tables.log]
+    let replaceable = [Tables.blocks] + Tables.archived
     // One file of each table, and some more.
     for _ in 0..<2 * replaceable.count {
       let wasGivenUp = damage(in: height...height).contains { damage in
@@ -175,9 +180,7 @@ extension Ledger {
       return true
     }
     for key in stored { write.delete(Tables.log, key) }
-    for segment in LogSegment.segments(of: records, from: positions.lowerBound) {
-      write.put(Tables.log, segment.first.bigEndianBytes, segment.encoded)
-    }
+    LogSegment.put(ByteList(log: records), from: positions.lowerBound, &write)
   }
 
   /// A block is the one that the header above it names, or the newest.
@@ -253,9 +256,10 @@ extension Ledger {
     } catch {
       throw LedgerFault(error)
     }
+    var recent = RecentLogNodes(suite: suite)
     for (position, (record, proof)) in zip(positions, zip(records, proofs)) {
       let leaf = record.leafHash(suite)
-      guard proof.verify(leafHash: leaf, head: log.head, suite: suite) else {
+      guard proof.verify(leafHash: leaf, head: log.head, after: &recent) else {
         throw .inconsistent(
           what: "log record", place: "\(position)", expected: "one under \(log.root)",
           found: "\(leaf)")

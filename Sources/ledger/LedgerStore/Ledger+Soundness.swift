@@ -9,7 +9,7 @@ extension Ledger {
   /// Headers that are checked at every start; `checkChain` goes back to the first.
   private static let headersChecked = UInt64(Limits.headersPerCertificate)
 
-  /// Reads the newest state and checks that blocks, log and index agree on it.
+  /// Reads the newest state and checks that blocks and log agree on it.
   /// - Parameter opensDamaged: Whether a block that `repair` can mend is no reason to stop.
   func soundState(opensDamaged: Bool) throws(LedgerFault) -> Current {
     guard let height = try get(Tables.meta, Meta.tip).flatMap({ UInt64(bigEndian: $0) }) else {
@@ -18,7 +18,6 @@ extension Ledger {
     let state = try stateRecord(at: height)
     let log = try log(of: state.executed)
     try checkEnd(of: log, at: height)
-    try checkIndex(state)
     guard height > 0 else {
       return Current(tip: nil, state: state, log: log, epoch: Epoch(first: genesis))
     }
@@ -98,10 +97,7 @@ extension Ledger {
 
   /// The state that was recorded after a block.
   func stateRecord(at height: UInt64) throws(LedgerFault) -> StateRecord {
-    guard let bytes = try get(Tables.states, height.bigEndianBytes) else {
-      throw .missing(what: "state", place: "height \(height)")
-    }
-    return try StateRecord(height: height, decoding: bytes)
+    try store.stateRecord(at: height)
   }
 
   /// L4. The log as of a state: its root follows from its records and pages.
@@ -132,14 +128,18 @@ extension Ledger {
     }
   }
 
-  /// L5. The index's root follows from its checkpoint and the leaves since.
-  private func checkIndex(_ state: StateRecord) throws(LedgerFault) {
-    let height = state.executed.height
-    try index.replay(upTo: height) { (height) throws(LedgerFault) in
-      try stateRecord(at: height).indexVersion
+  /// The states that proofs can be made against, now or with the next certificate: from the one
+  /// that the newest certified header commits to, up to the newest. L5 checks their index roots.
+  func provableStates(upTo newest: ExecutedState) throws(LedgerFault) -> [ExecutedState] {
+    var first = min(now().beginning?.height ?? 0, newest.height)
+    for height in stride(from: newest.height, to: first, by: -1) {
+      guard let block = try block(at: height), block.finalization != nil else { continue }
+      first = min(max(first, block.header.executed.height), height)
+      break
     }
-    let root = try index.root(at: state.indexVersion)
-    try expect(root, state.executed.indexRoot, "index root", "height \(height)")
+    return try (first...newest.height).map { (height) throws(LedgerFault) in
+      try stateRecord(at: height).executed
+    }
   }
 
   /// L6. The newest certificate was signed by a quorum of its block's epoch. The blocks above it

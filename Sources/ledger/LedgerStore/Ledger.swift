@@ -1,6 +1,7 @@
 public import Cryptography
 public import LedgerModel
 internal import Merkle
+internal import PagedIndex
 public import Storage
 internal import Synchronization
 internal import Wire
@@ -22,6 +23,8 @@ public final class Ledger: Sendable {
   let votes = Mutex<(newest: UInt64, watermark: (any Watermark)?)>((0, nil))
   /// Links between epochs that were read, by the number of the epoch that ends: they never change.
   private let links = Mutex<[UInt64: WireEpochLink]>([:])
+  /// Values of public assets that were read, by index key. A value never changes at its address.
+  let publicValues = Mutex<[Digest: (address: ValueAddress, value: LeafValue)]>([:])
 
   /// The height of the snapshot that is taken over, if that began in this life of the process; held
   /// while a part is written.
@@ -60,44 +63,58 @@ public final class Ledger: Sendable {
   /// - Parameter suite: The chain's suite, maybe one that is shared with others.
   package init(
     store: any KeyValueStore, genesis: Genesis, genesisState: BlockResult,
-    opensDamaged: Bool = false, suite: any CryptoSuite, bounds: IndexBounds = IndexBounds()
+    opensDamaged: Bool = false, suite: any CryptoSuite, options: IndexOptions = IndexOptions()
   ) throws(LedgerFault) {
     precondition(suite.id == genesis.suiteID, "a chain has one suite")
     self.store = store
     self.genesis = genesis
     self.suite = suite
-    index = LedgerIndex(store: store, suite: suite, bounds: bounds)
+    index = LedgerIndex(store: store, suite: suite, chain: genesis.chainID, options: options)
     let empty = Current(
       tip: nil,
       state: StateRecord(
-        executed: ExecutedState(height: 0, indexRoot: .zero, logRoot: .zero, logSize: 0),
-        indexVersion: nil),
+        executed: ExecutedState(height: 0, indexRoot: .zero, logRoot: .zero, logSize: 0)),
       log: MerkleLog(suite: suite), epoch: Epoch(first: genesis))
     current = Mutex(empty)
     if let chain = try get(Tables.meta, Meta.chain) {
       guard chain == genesis.chainID.bytes else {
         throw .otherChain(expected: genesis.chainID, found: chain.hex)
       }
-      try StoreFormat.check(stored: try get(Tables.meta, Meta.format))
-      let beginning = try storedBeginning()
-      let detached = try detachedPart()
-      current.withLock { ($0.beginning, $0.detached) = (beginning, detached) }
-      let sound = try soundState(opensDamaged: opensDamaged)
-      current.withLock { $0 = sound }
+      let isFormer = try StoreFormat.check(stored: try get(Tables.meta, Meta.format))
+      // Without a block, the base tables may hold a part of a snapshot and no whole state.
+      if isFormer, !store.isReadOnly, try !hasState(from: 1) {
+        options.report(.migrating)
+        try commit(genesisState, of: nil)
+        options.report(.migrated)
+      } else {
+        try resume(opensDamaged: opensDamaged)
+      }
     } else {
-      guard try isEmpty() else { throw .missing(what: "chain id", place: "meta") }
+      guard try !hasState(from: 0) else { throw .missing(what: "chain id", place: "meta") }
       try commit(genesisState, of: nil)
+    }
+    for table in Tables.retired where !store.isReadOnly {
+      do { try store.drop(table) } catch { throw .storage(error) }
     }
   }
 
-  /// Whether no block was ever written, not even the genesis state.
-  private func isEmpty() throws(LedgerFault) -> Bool {
-    var isEmpty = true
-    try scan(Tables.states, in: KeyRange()) { _, _ in
-      isEmpty = false
+  private func resume(opensDamaged: Bool) throws(LedgerFault) {
+    let beginning = try storedBeginning()
+    let detached = try detachedPart()
+    current.withLock { ($0.beginning, $0.detached) = (beginning, detached) }
+    let sound = try soundState(opensDamaged: opensDamaged)
+    try index.open(try provableStates(upTo: sound.state.executed), isNew: false)
+    current.withLock { $0 = sound }
+  }
+
+  /// Whether a state of this height or a later one was ever written.
+  private func hasState(from height: UInt64) throws(LedgerFault) -> Bool {
+    var isFound = false
+    try scan(Tables.states, in: KeyRange(from: height.bigEndianBytes)) { _, _ in
+      isFound = true
       return false
     }
-    return isEmpty
+    return isFound
   }
 
   /// The newest block.
@@ -111,10 +128,15 @@ public final class Ledger: Sendable {
   func begin(from state: Current) { current.withLock { $0 = state } }
 
   /// Keeps the index of these states, however old they become, and no longer of those before.
-  public func lend(_ heights: Set<UInt64>) { index.lend(heights) }
+  public func lend(_ heights: Set<UInt64>) { index.kept.withLock { $0.lend(heights) } }
 
-  /// Nodes of the index that are in memory now.
-  package var indexNodesInMemory: Int { index.nodesInMemory }
+  /// The nodes in memory and the pages on disk that the index occupies, with all kept states.
+  package var indexUse: (nodes: Int, pages: Int) {
+    index.kept.withLock { $0.newest }?.version.index.used ?? (0, 0)
+  }
+
+  /// Writes a checkpoint of the index, so that the next start is quick. Call it before a stop.
+  public func saveIndex() { index.save() }
 
   func keptLink(_ epoch: UInt64) -> WireEpochLink? { links.withLock { $0[epoch] } }
 
@@ -139,72 +161,51 @@ public final class Ledger: Sendable {
   ) throws(LedgerFault) -> ExecutedState {
     var next = now()
     next.epoch = try checkNext(result, block, after: next)
-    var batch = WriteBatch()
-    var changed: (leaves: LedgerIndex.Leaves, update: IndexUpdate)?
-    try timing(.merkle) { () throws(LedgerFault) in
-      for page in next.log.append(result.leafHashes) {
-        batch.put(Tables.pages, LogPage.key(level: page.level, index: page.index), page.encoded)
+    next.tip = block
+    let values = BlockValues(result)
+    var pages: [LogPage] = []
+    try timing(.merkle) { pages = next.log.append(result.leafHashes) }
+    try index.extend(by: values.count) { (parent) throws(LedgerFault) in
+      var batch = WriteBatch(capacity: 2 * result.log.bytes.count + result.assets.values.count)
+      var change: IndexChange?
+      try timing(.merkle) { () throws(LedgerFault) in
+        change = try values.put(&batch, after: parent, suite)
       }
-      let leaves = leaves(of: result)
-      let update = try index.update(leaves, base: next.state.indexVersion, height: result.height)
-      index.put(leaves, update, height: result.height, &batch)
-      changed = (leaves, update)
+      guard let change else { preconditionFailure("timing runs each stage") }
       next.state = StateRecord(
         executed: ExecutedState(
-          height: result.height, indexRoot: update.root, logRoot: next.log.root,
-          logSize: next.log.size),
-        indexVersion: update.version)
-    }
-    let proven = next.tip.flatMap { $0.finalization == nil ? nil : $0.header.executed.height }
-    next.tip = block
-    try timing(.store) { () throws(LedgerFault) in
-      try index.makeRoom(proven: proven)
-      put(result, &batch)
-      batch.put(Tables.states, result.height.bigEndianBytes, next.state.encoded)
-      if let block {
-        batch.put(Tables.blocks, result.height.bigEndianBytes, block.encoded)
-        batch.delete(Tables.proposals, block.header.hash.bytes)
-        if block.header.endsEpoch { put(next.epoch, &batch) }
-      } else {
-        batch.put(Tables.meta, Meta.chain, genesis.chainID.bytes)
-        batch.put(Tables.meta, Meta.format, StoreFormat.current)
+          height: result.height, indexRoot: change.root, logRoot: next.log.root,
+          logSize: next.log.size))
+      var version = parent
+      try timing(.store) { () throws(LedgerFault) in
+        LogSegment.put(result.log, from: result.logStart, &batch)
+        put(next, pages, &batch)
+        try write(batch, sync: sync)
+        version = try change.applied()
       }
-      batch.put(Tables.meta, Meta.tip, result.height.bigEndianBytes)
-      try write(batch, sync: sync)
+      return (version, next.state.executed)
     }
-    if let changed, block != nil { index.adopt(changed.leaves, changed.update) }
     current.withLock { $0 = next }
+    if let block, block.finalization != nil { index.advance(proven: block.header.executed.height) }
     return next.state.executed
   }
 
-  /// The leaves of the index that a block sets: of assets, and of idempotency keys.
-  private func leaves(of result: BlockResult) -> LedgerIndex.Leaves {
-    let assets = suite.hashes(.indexLeaf, result.updates.map(\.after.leaf.encoded))
-    let submissions = Submission.leafDigests(of: result.transactions.map(\.id), suite)
-    return zip(result.updates.lazy.map(\.indexKey), assets).map { ($0, $1) }
-      + zip(result.transactions.lazy.map(\.submission.indexKey), submissions).map { ($0, $1) }
-  }
-
-  private func put(_ result: BlockResult, _ batch: inout WriteBatch) {
-    for segment in LogSegment.segments(of: result.records, from: result.logStart) {
-      batch.put(Tables.log, segment.first.bigEndianBytes, segment.encoded)
+  /// The rows that make a state the newest.
+  private func put(_ next: Current, _ pages: [LogPage], _ batch: inout WriteBatch) {
+    let height = next.state.executed.height.bigEndianBytes
+    for page in pages {
+      batch.put(Tables.pages, LogPage.key(level: page.level, index: page.index), page.encoded)
     }
-    for update in result.updates {
-      batch.put(Tables.assets, update.indexKey.bytes, update.after.encoded)
-      if let before = update.before {
-        batch.put(
-          Tables.history, update.indexKey.bytes + result.height.bigEndianBytes, before.encoded)
-      }
+    batch.put(Tables.states, height, next.state.encoded)
+    if let block = next.tip {
+      batch.put(Tables.blocks, height, block.encoded)
+      batch.delete(Tables.proposals, block.header.hash.bytes)
+      if block.header.endsEpoch { put(next.epoch, &batch) }
+    } else {
+      batch.put(Tables.meta, Meta.chain, genesis.chainID.bytes)
+      batch.put(Tables.meta, Meta.format, StoreFormat.current)
     }
-    for executed in result.transactions {
-      batch.put(Tables.submissions, executed.submission.indexKey.bytes, executed.id.bytes)
-    }
-    for executed in result.transactions {
-      batch.put(
-        Tables.receipts, executed.id.bytes,
-        result.height.bigEndianBytes + executed.firstReceipt.bigEndianBytes
-          + UInt32(executed.receipts.count).bigEndianBytes)
-    }
+    batch.put(Tables.meta, Meta.tip, height)
   }
 }
 
@@ -215,6 +216,7 @@ public enum CommitStage: Sendable {
 
 enum Meta {
   static let archived = Array("archived".utf8)
+  static let base = Array("base".utf8)
   static let beginning = Array("beginning".utf8)
   static let snapshot = Array("snapshot".utf8)
   static let numbered = Array("numbered".utf8)
@@ -227,13 +229,6 @@ enum Meta {
 }
 
 extension LedgerFault {
-  init(_ fault: IndexFault<LedgerFault>) {
-    switch fault {
-    case .source(let fault): self = fault
-    case .missingNode(let key): self = .missing(what: "index node", place: key.encoded.hex)
-    }
-  }
-
   init(_ fault: LogFault<LedgerFault>) {
     switch fault {
     case .source(let fault): self = fault

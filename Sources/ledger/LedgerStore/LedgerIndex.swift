@@ -1,252 +1,209 @@
 internal import Cryptography
 internal import LedgerModel
-internal import Merkle
+internal import PagedIndex
 internal import Storage
 internal import Synchronization
 
-/// The index of a ledger: its newest states in memory, over a checkpoint in the store.
+/// The index of a ledger. It is derived from the tables, and built anew whenever it is damaged.
 ///
-/// A block writes only the leaves that it sets. After a crash these are set again, from the
-/// checkpoint on. One thread writes, any thread reads.
+/// One thread writes, any thread reads.
 /// - Source: docs/spec/09-storage.md, rule L13.
-final class LedgerIndex: IndexNodeSource, Sendable {
-  typealias Leaves = [(key: Digest, value: Digest)]
+final class LedgerIndex: Sendable {
+  private struct Writing {
+    /// The provable states of a read-only store, until a reader needs their index.
+    var deferred: [ExecutedState] = []
+    /// Why the index could not be built anew. Trying again would take as long, for nothing.
+    var failure: LedgerFault?
+    /// The leaves of the state whose checkpoint was begun last.
+    var savedLeaves: Int = 0
+  }
 
-  /// Keeps the states that proofs could be made against when it began, and all later ones.
-  final class Hold: Sendable {
-    private let index: LedgerIndex
-    private let height: UInt64
+  let kept: Mutex<KeptStates>
+  private let builder: IndexBuilder
+  /// Held while the index changes.
+  private let writing: Mutex<Writing> = Mutex(Writing())
+  /// Held while a checkpoint is written, or the files are replaced. Taken after `writing`.
+  private let saving: Mutex<Void> = Mutex(())
 
-    init(_ index: LedgerIndex) {
-      self.index = index
-      height = index.needs.withLock { needs in
-        needs.held[needs.proven, default: 0] += 1
-        return needs.proven
+  init(store: any KeyValueStore, suite: any CryptoSuite, chain: Digest, options: IndexOptions) {
+    builder = IndexBuilder(
+      store: store, files: store.files, suite: suite, chain: chain, options: options)
+    kept = Mutex(KeptStates(bounds: options.bounds))
+  }
+
+  private var options: IndexOptions { builder.options }
+
+  // MARK: Opening
+
+  /// - Parameters:
+  ///   - provable: From the state that the newest certified header commits to, up to the newest.
+  ///   - isNew: Whether the base tables have just been filled, so that no checkpoint can fit.
+  func open(_ provable: [ExecutedState], isNew: Bool) throws(LedgerFault) {
+    try writing.withLock { (writing) throws(LedgerFault) in
+      guard !builder.store.isReadOnly else { return writing.deferred = provable }
+      if try isFormer() {
+        options.report(.migrating)
+        try build(provable, &writing)
+        return options.report(.migrated)
+      }
+      guard !isNew else { return try build(provable, &writing) }
+      do throws(LedgerFault) {
+        keep(try builder.load(provable))
+      } catch {
+        if case .storage = error { throw error }
+        try rebuild(provable, because: error, &writing)
       }
     }
+  }
 
-    deinit {
-      index.needs.withLock { $0.held[height] = $0.held[height].flatMap { $0 > 1 ? $0 - 1 : nil } }
+  private func isFormer() throws(LedgerFault) -> Bool {
+    try builder.store.value(Tables.meta, Meta.format) == StoreFormat.former
+  }
+
+  private func keep(_ provable: [IndexState]) {
+    kept.withLock { $0 = KeptStates(provable, bounds: options.bounds) }
+  }
+
+  private func build(_ provable: [ExecutedState], _ writing: inout Writing) throws(LedgerFault) {
+    writing.savedLeaves = try saving.withLock { (_) throws(LedgerFault) in
+      let states = try isFormer() ? builder.migrate(provable) : builder.build(provable)
+      keep(states)
+      return states[0].leaves
     }
   }
 
-  /// Who needs which states, by their heights.
-  private struct Needs {
-    /// The state that the newest certified header commits to; later ones will follow it.
-    var proven: UInt64 = 0
-    /// Earlier values of `proven`, with the number of readers who still hold them.
-    var held: [UInt64: Int] = [:]
-    /// Offered to nodes that join, which may ask for them soon.
-    var offered: Set<UInt64> = []
-    /// Being given to such nodes.
-    var lent: Set<UInt64> = []
-    /// The values of `proven` when such nodes first and last asked for a state that was gone.
-    var missed: (first: UInt64, last: UInt64)?
-
-    private var allFrom: UInt64 { held.keys.reduce(missed?.first ?? proven, min) }
-    var oldest: UInt64 { offered.union(lent).reduce(allFrom, min) }
-
-    func contains(_ height: UInt64) -> Bool {
-      height >= allFrom || offered.contains(height) || lent.contains(height)
+  private func rebuild(
+    _ provable: [ExecutedState], because fault: LedgerFault, _ writing: inout Writing
+  ) throws(LedgerFault) {
+    if let failure = writing.failure { throw failure }
+    options.report(.rebuilding(reason: fault.indexDamage ?? "\(fault)"))
+    do { try build(provable, &writing) } catch {
+      writing.failure = error
+      throw error
     }
-
-    mutating func advance(to height: UInt64) {
-      proven = max(proven, height)
-      let limit = proven - min(proven, Ledger.versionsKept)
-      offered = offered.filter { $0 >= limit }
-      missed = missed.flatMap { $0.last < limit ? nil : (max($0.first, limit), $0.last) }
-    }
-  }
-
-  /// More than one, so that pruning catches up after a state was lent for long.
-  private static let checkpointsPrunedAtOnce = 2
-
-  /// The nodes of checkpoints.
-  let stored: IndexNodes
-  private let suite: any CryptoSuite
-  private let bounds: IndexBounds
-  private let recent: Mutex<RecentIndex>
-  private let needs = Mutex(Needs())
-  /// Heights of the checkpoints whose stale nodes are still stored, oldest first.
-  private let unpruned = Mutex<[UInt64]>([])
-
-  init(store: any KeyValueStore, suite: any CryptoSuite, bounds: IndexBounds) {
-    stored = IndexNodes(store: store)
-    self.suite = suite
-    self.bounds = bounds
-    recent = Mutex(RecentIndex(checkpoint: 0, bounds: bounds))
+    options.report(.rebuilt)
   }
 
   // MARK: Reading
 
-  var tree: IndexTree<LedgerIndex> { IndexTree(suite: suite, source: self) }
-
-  var nodesInMemory: Int { recent.withLock { $0.nodeCount } }
-
-  /// Memory first: a node leaves it only after it was written.
-  func node(_ key: NodeKey) throws(LedgerFault) -> IndexNode? {
-    if let node = recent.withLock({ $0[key] }) { return node }
-    return try stored.node(key)
+  /// The index after a block, if it is still kept.
+  /// - Parameter height: `nil` for the newest block.
+  func state(at height: UInt64?) throws(LedgerFault) -> IndexState? {
+    var height = height
+    if builder.store.isReadOnly {
+      try writing.withLock { (writing) throws(LedgerFault) in
+        height = height ?? writing.deferred.last?.height
+        if kept.withLock({ $0.newest == nil }) { try build(writing.deferred, &writing) }
+      }
+    }
+    return kept.withLock { kept in height.map { kept[$0] } ?? kept.newest }
   }
 
-  func root(at version: IndexVersion?) throws(LedgerFault) -> Digest {
-    do { return try tree.root(at: version) } catch { throw LedgerFault(error) }
+  /// Runs `body`, and if that meets a damaged page, once more on an index that is built anew.
+  /// - Parameter state: `nil` for the newest.
+  func read<Value>(
+    _ state: IndexState? = nil, _ body: (IndexState) throws(LedgerFault) -> Value
+  ) throws(LedgerFault) -> Value {
+    var first = state
+    if first == nil { first = try self.state(at: nil) }
+    guard let first else { throw .notAvailable(what: "the newest state") }
+    do { return try body(first) } catch {
+      guard error.indexDamage != nil else { throw error }
+      try writing.withLock { (writing) throws(LedgerFault) in
+        let provable = kept.withLock { $0.provable }
+        // Another thread may have met the damage first.
+        guard provable.last?.version.index === first.version.index else { return }
+        try rebuild(provable.map(\.executed), because: error, &writing)
+      }
+      guard let again = try self.state(at: state?.height) else { throw error }
+      return try body(again)
+    }
   }
-
-  /// Keeps a state for `Ledger.versionsKept` blocks; the caller must hold it.
-  func offer(_ height: UInt64) { needs.withLock { _ = $0.offered.insert(height) } }
-
-  /// Keeps each of the next `Ledger.versionsKept` states: a node that joins has missed one here,
-  /// and will ask for what another peer offers it next.
-  func expectJoining() { needs.withLock { $0.missed = ($0.missed?.first ?? $0.proven, $0.proven) } }
-
-  /// Keeps these states, and no longer those that were lent before.
-  func lend(_ heights: Set<UInt64>) { needs.withLock { $0.lent = heights } }
 
   // MARK: Writing
 
-  /// What setting leaves changes; nothing is kept yet.
-  func update(
-    _ leaves: Leaves, base: IndexVersion?, height: UInt64
-  ) throws(LedgerFault) -> IndexUpdate {
-    do {
-      return try tree.update(leaves, base: base, to: IndexVersion(height))
-    } catch {
-      throw LedgerFault(error)
-    }
-  }
-
-  /// Adds what a block writes of the index. The genesis state is the first checkpoint.
-  func put(_ leaves: Leaves, _ update: IndexUpdate, height: UInt64, _ batch: inout WriteBatch) {
-    guard height > 0 else { return put(update.newNodes, &batch) }
-    guard !leaves.isEmpty else { return }
-    var bytes = [UInt8](capacity: 2 * Digest.byteCount * leaves.count)
-    for (key, value) in leaves {
-      bytes.append(digest: key)
-      bytes.append(digest: value)
-    }
-    batch.put(Tables.leaves, height.bigEndianBytes, bytes)
-  }
-
-  /// Takes over the update of the next block, once that is written.
-  func adopt(_ leaves: Leaves, _ update: IndexUpdate) {
-    recent.withLock { $0.add(update, leafCount: leaves.count) }
-  }
-
-  /// Brings memory back within its bounds, and deletes stored nodes that nobody needs.
-  /// - Parameter proven: The state that the newest certified header commits to, if that is new.
-  func makeRoom(proven: UInt64?) throws(LedgerFault) {
-    // Whoever comes after this holds `proven` or later states.
-    let needs = needs.withLock { needs in
-      if let proven { needs.advance(to: proven) }
-      return needs
-    }
-    while let checkpoint = recent.withLock({
-      $0.forgetStates(except: needs.contains) ? $0.nextCheckpoint : nil
-    }) {
-      try write(checkpoint)
-    }
-    for height in unpruned.withLock({ $0.prefix(Self.checkpointsPrunedAtOnce) })
-    where height <= needs.oldest {
-      try prune(height)
-      unpruned.withLock { _ = $0.removeFirst() }
-    }
-  }
-
-  /// Needs no sync: until it is durable, the leaves that it replaces are.
-  private func write(_ checkpoint: RecentIndex.Checkpoint) throws(LedgerFault) {
-    let height = checkpoint.heights.upperBound
-    var batch = WriteBatch()
-    let nodes: [(key: NodeKey, node: IndexNode)]
-    do {
-      let older = IndexVersion(checkpoint.heights.lowerBound - 1)
-      nodes = try tree.nodes(of: checkpoint.version, after: older)
-    } catch {
-      throw LedgerFault(error)
-    }
-    put(nodes, &batch)
-    for height in checkpoint.heights { batch.delete(Tables.leaves, height.bigEndianBytes) }
-    var stale: [UInt8] = []
-    for key in checkpoint.stale.sorted().lazy.map(\.encoded) { stale += [UInt8(key.count)] + key }
-    batch.put(Tables.stale, height.bigEndianBytes, stale)
-    do { try stored.store.write(batch, sync: false) } catch { throw .storage(error) }
-    recent.withLock { $0.didWrite(checkpoint, nodes.map(\.key)) }
-    unpruned.withLock { $0.append(height) }
-  }
-
-  /// In the order of their keys, which the store takes fastest.
-  private func put(_ nodes: [(key: NodeKey, node: IndexNode)], _ batch: inout WriteBatch) {
-    for place in nodes.indices.sorted(by: { nodes[$0].key < nodes[$1].key }) {
-      batch.put(Tables.nodes, nodes[place].key.encoded, nodes[place].node.encoded)
-    }
-  }
-
-  /// Deletes the nodes that only states before this checkpoint have.
-  private func prune(_ height: UInt64) throws(LedgerFault) {
-    do throws(StorageFault) {
-      var batch = WriteBatch()
-      var rest = (try stored.store.get(Tables.stale, height.bigEndianBytes) ?? [])[...]
-      while let length = rest.popFirst() {
-        batch.delete(Tables.nodes, Array(rest.prefix(Int(length))))
-        rest = rest.dropFirst(Int(length))
-      }
-      batch.delete(Tables.stale, height.bigEndianBytes)
-      try stored.store.write(batch, sync: false)
-    } catch {
-      throw .storage(error)
-    }
-  }
-
-  // MARK: Opening
-
-  /// Sets the leaves of all blocks after the checkpoint again; nothing is written.
-  /// - Parameter version: The index version of the state at a height.
-  func replay(
-    upTo newest: UInt64, version: (UInt64) throws(LedgerFault) -> IndexVersion?
+  /// Adds the next state, once `write` has put its block into the store.
+  /// - Parameter write: Makes the next version of the newest. It runs again if it meets a damaged
+  ///   page, which must be before it writes anything.
+  func extend(
+    by leaves: Int,
+    write: (PagedIndex.Version) throws(LedgerFault) -> (PagedIndex.Version, ExecutedState)
   ) throws(LedgerFault) {
-    var blocks: [UInt64: [UInt8]] = [:]
-    var staleHeights: [UInt64] = []
-    do throws(StorageFault) {
-      let range = KeyRange(from: UInt64(1).bigEndianBytes, to: newest.bigEndianBytes + [0])
-      try stored.store.scan(Tables.leaves, in: range, reversed: false) { key, leaves in
-        if let height = UInt64(bigEndian: key) { blocks[height] = leaves }
-        return true
+    try writing.withLock { (writing) throws(LedgerFault) in
+      func attempt(after parent: IndexState) throws(LedgerFault) -> IndexState {
+        let (version, executed) = try write(parent.version)
+        let state = IndexState(executed: executed, version: version, leaves: parent.leaves + leaves)
+        kept.withLock { $0.add(state) }
+        return state
       }
-      try stored.store.scan(Tables.stale, in: range, reversed: false) { key, _ in
-        if let height = UInt64(bigEndian: key) { staleHeights.append(height) }
-        return true
+      if let failure = writing.failure { throw failure }
+      guard let parent = kept.withLock({ $0.newest }) else {
+        return try builder.save(try attempt(after: try builder.empty()), base: nil)
       }
-    } catch {
-      throw .storage(error)
-    }
-    // A checkpoint deletes the leaves up to its height, and blocks without any change nothing.
-    let checkpoint = blocks.keys.min().map { $0 - 1 } ?? newest
-    recent.withLock { $0 = RecentIndex(checkpoint: checkpoint, bounds: bounds) }
-    unpruned.withLock { $0 = staleHeights }
-    var base = try version(checkpoint)
-    for height in (checkpoint...newest).dropFirst() {
-      let leaves = try Self.leaves(decoding: blocks[height] ?? [], height: height)
-      let update = try update(leaves, base: base, height: height)
-      recent.withLock { $0.forgetStatesWhileReplaying() }
-      adopt(leaves, update)
-      base = update.version
+      do throws(LedgerFault) { _ = try attempt(after: parent) } catch {
+        guard error.indexDamage != nil else { throw error }
+        try rebuild(kept.withLock { $0.provable.map(\.executed) }, because: error, &writing)
+        _ = try attempt(after: kept.withLock { $0.newest } ?? parent)
+      }
     }
   }
 
-  private static func leaves(decoding bytes: [UInt8], height: UInt64) throws(LedgerFault) -> Leaves
-  {
-    var leaves: Leaves = []
-    var rest = bytes[...]
-    while !rest.isEmpty {
-      guard let key = Digest(rest.prefix(Digest.byteCount)),
-        let value = Digest(rest.dropFirst(Digest.byteCount).prefix(Digest.byteCount))
-      else {
-        throw .malformed(
-          what: "index leaves", place: "height \(height)", reason: "\(bytes.count) bytes")
-      }
-      leaves.append((key, value))
-      rest = rest.dropFirst(2 * Digest.byteCount)
+  /// Notes the state that the newest certified header commits to, and begins a due checkpoint.
+  func advance(proven height: UInt64) {
+    let leaves = kept.withLock { kept in
+      kept.advance(proven: height)
+      return kept[height]?.leaves ?? 0
     }
-    return leaves
+    let isDue = writing.withLock { writing in
+      guard leaves - writing.savedLeaves >= options.bounds.checkpointLeaves else { return false }
+      writing.savedLeaves = leaves
+      return true
+    }
+    if isDue { options.inBackground { self.save() } }
+  }
+
+  /// Makes the proven state the checkpoint.
+  func save() {
+    guard writing.withLock({ $0.failure == nil }) else { return }
+    saving.withLock { _ in
+      guard let state = kept.withLock({ $0.provable.first }) else { return }
+      do {
+        // After a power cut the store must still have this state.
+        try builder.store.write(WriteBatch(), sync: true)
+        try builder.save(state, base: try builder.base())
+      } catch {
+        options.report(.checkpointFailed(reason: "\(error)"))
+      }
+    }
+  }
+}
+
+extension PagedIndex.Version {
+  /// `nowhere` for each key that the version lacks.
+  func addresses(of keys: [Digest]) throws(LedgerFault) -> [ValueAddress] {
+    do {
+      return try entries(of: keys).map { $0.map { ValueAddress($0.address) } ?? .nowhere }
+    } catch {
+      throw LedgerFault(error)
+    }
+  }
+}
+
+extension IndexChange {
+  func applied() throws(LedgerFault) -> PagedIndex.Version {
+    do { return try apply() } catch { throw .storage(error) }
+  }
+}
+
+extension LedgerFault {
+  init(_ fault: PagedIndexFault) {
+    switch fault {
+    case .damaged(let reason): self = .malformed(what: "index", place: "its files", reason: reason)
+    case .storage(let fault): self = .storage(fault)
+    }
+  }
+
+  fileprivate var indexDamage: String? {
+    if case .malformed(what: "index", _, let reason) = self { reason } else { nil }
   }
 }

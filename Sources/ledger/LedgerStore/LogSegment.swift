@@ -1,5 +1,6 @@
 internal import Cryptography
 internal import LedgerModel
+internal import Storage
 
 /// Consecutive records of the operation log, stored as one value: few large writes instead of many
 /// small ones.
@@ -17,32 +18,25 @@ struct LogSegment {
     self.first = first
   }
 
-  /// Divides the records of a block.
-  static func segments(of records: [LogRecord], from first: UInt64) -> [LogSegment] {
-    var segments: [LogSegment] = []
-    var current = LogSegment(first: first)
-    var byteCount = 0
-    for (position, record) in zip(first..., records) {
-      if byteCount >= byteCountMax {
-        segments.append(current)
-        current = LogSegment(first: position)
-        byteCount = 0
-      }
-      current.records.append(record)
-      byteCount += record.bytes.count
+  /// Writes the records of a block, each of which lies behind its domain byte.
+  static func put(_ log: ByteList, from first: UInt64, _ batch: inout WriteBatch) {
+    var next = 0
+    while next < log.count {
+      let position = first + UInt64(next)
+      batch.put(
+        Tables.log, key: { $0.append(bigEndian: position) },
+        value: { bytes in
+          var byteCount = 0
+          while next < log.count, byteCount < byteCountMax {
+            let record = log.ranges[next].dropFirst()
+            bytes.append(LogRecord.kind(ofDomain: log.bytes[record.lowerBound - 1]))
+            bytes.append(bigEndian: UInt32(record.count))
+            bytes.append(record, of: log.bytes)
+            byteCount += record.count
+            next += 1
+          }
+        })
     }
-    return current.records.isEmpty ? segments : segments + [current]
-  }
-
-  var encoded: [UInt8] {
-    var bytes: [UInt8] = []
-    bytes.reserveCapacity(records.reduce(0) { $0 + 5 + $1.bytes.count })
-    for record in records {
-      bytes.append(record.kind)
-      bytes.append(bigEndian: UInt32(record.bytes.count))
-      bytes += record.bytes
-    }
-    return bytes
   }
 
   init(key: [UInt8], decoding bytes: [UInt8]) throws(LedgerFault) {

@@ -1,7 +1,8 @@
 public import Cryptography
 public import LedgerModel
 internal import Merkle
-internal import Storage
+internal import PagedIndex
+internal import Synchronization
 public import Wire
 
 /// A state of the chain that a node can begin with: what lies in its index comes in parts.
@@ -73,7 +74,7 @@ extension Ledger {
   /// The newest state that a header with a certificate commits to; `nil` if there is none yet.
   public func snapshot() throws(LedgerFault) -> WireSnapshotHead? {
     guard let anchor = try anchor(), anchor.height >= heldFrom else { return nil }
-    withExtendedLifetime(anchor) { index.offer(anchor.height) }
+    index.kept.withLock { $0.offer(anchor.state) }
     let executed = anchor.proven.header.executed
     var head = WireSnapshotHead()
     head.epochs = anchor.links
@@ -106,124 +107,74 @@ extension Ledger {
     guard let place = try? IndexPlace(decoding: place), height >= heldFrom,
       height <= executed.height
     else { return part }
-    let state = try stateRecord(at: height)
-    guard let version = state.indexVersion else { return part }
-    do throws(IndexFault<LedgerFault>) {
-      switch try index.tree.content(at: place, of: version) {
-      case nil: break
-      case .leaf(let leaf): part.entries = [try entry(leaf.key, asOf: state.executed)]
-      case .node(let node, let leafCount):
-        // The number is estimated, so the entries are tried where they may be few enough.
-        if leafCount <= 2 * most,
-          let entries = try entries(place, asOf: state.executed, most: most)
-        {
-          part.entries = entries
-        } else {
-          part.node = node.encoded.data
-        }
+    guard let state = try index.state(at: height) else {
+      index.kept.withLock { $0.expectJoining() }
+      return part
+    }
+    try index.read(state) { (state) throws(LedgerFault) in
+      if let entries = try entries(at: place, in: state, most: most) {
+        part.entries = entries
+      } else {
+        part.node = try node(at: place, in: state).encoded.data
       }
-    } catch .missingNode {
-      // The state is too old.
-      index.expectJoining()
-    } catch {
-      throw LedgerFault(error)
     }
     return part
   }
 
-  /// What a leaf stands for.
-  private func entry(
-    _ key: Digest, asOf state: ExecutedState
-  ) throws(IndexFault<LedgerFault>) -> WireSnapshotEntry {
-    do throws(LedgerFault) {
-      if let stored = try get(Tables.assets, key.bytes),
-        let entry = try entry(key.bytes, asset: stored, asOf: state)
-      {
-        return entry
-      }
-      guard let transaction = try get(Tables.submissions, key.bytes) else {
-        throw .missing(what: "asset", place: key.hex)
-      }
-      return WireSnapshotEntry(key.bytes, transaction: transaction)
-    } catch {
-      throw .source(error)
-    }
-  }
-
   /// What the leaves at a place stand for; `nil` if they are more than `most` or too many bytes.
-  ///
-  /// The store has assets in the order of the index, so one pass reads them. Later blocks may have
-  /// added many: then it ends early.
   private func entries(
-    _ place: IndexPlace, asOf state: ExecutedState, most: Int
-  ) throws(IndexFault<LedgerFault>) -> [WireSnapshotEntry]? {
-    do throws(LedgerFault) {
-      let keys = place.keys
-      let range = KeyRange(from: keys.lowerBound.bytes, to: keys.upperBound.bytes + [0])
-      var assets: [(key: [UInt8], stored: [UInt8])] = []
-      var submissions: [(key: [UInt8], transaction: [UInt8])] = []
-      var byteCount = 0
-      try scan(Tables.assets, in: range) { key, stored in
-        assets.append((key, stored))
-        byteCount += stored.count
-        return assets.count <= 2 * most && byteCount <= Self.partBytes
+    at place: IndexPlace, in state: IndexState, most: Int
+  ) throws(LedgerFault) -> [WireSnapshotEntry]? {
+    guard let found = try state.entries(at: place, most: max(1, most)) else { return nil }
+    var entries: [WireSnapshotEntry] = []
+    var byteCount = 0
+    for leaf in found {
+      var entry = WireSnapshotEntry()
+      entry.key = leaf.key.bytes.data
+      switch try value(of: leaf, in: state) {
+      case .transaction(let id): entry.transaction = id.bytes.data
+      case .asset(let bytes):
+        entry.asset = bytes.data
+        byteCount += bytes.count
       }
-      try scan(Tables.submissions, in: range) { key, transaction in
-        submissions.append((key, transaction))
-        return assets.count + submissions.count <= 2 * most
-      }
-      guard assets.count + submissions.count <= 2 * most, byteCount <= Self.partBytes else {
-        return nil
-      }
-      let receipts = try get(Tables.receipts, submissions.map(\.transaction))
-      // Last first; where a snapshot began, older receipts are not held.
-      var others = zip(submissions, receipts).reversed().filter { _, receipts in
-        receipts.flatMap { UInt64(bigEndian: $0.prefix(8)) } ?? 0 <= state.height
-      }
-      var entries: [WireSnapshotEntry] = []
-      entries.reserveCapacity(assets.count + others.count)
-      func appendOthers(before key: [UInt8]?) {
-        while let (next, _) = others.last,
-          key.map({ next.key.lexicographicallyPrecedes($0) }) ?? true
-        {
-          entries.append(WireSnapshotEntry(next.key, transaction: next.transaction))
-          others.removeLast()
-        }
-      }
-      for (key, stored) in assets {
-        appendOthers(before: key)
-        if let entry = try entry(key, asset: stored, asOf: state) { entries.append(entry) }
-      }
-      appendOthers(before: nil)
-      return entries.count <= most ? entries : nil
-    } catch {
-      throw .source(error)
+      guard byteCount <= Self.partBytes || found.count == 1 else { return nil }
+      entries.append(entry)
     }
+    return entries
   }
 
-  /// An asset as of a block; `nil` if it came later.
-  private func entry(
-    _ key: [UInt8], asset stored: [UInt8], asOf state: ExecutedState
-  ) throws(LedgerFault) -> WireSnapshotEntry? {
-    let leaf = try AssetState.leaf(ofStored: stored, place: key.hex)
-    guard leaf.position >= state.logSize else { return WireSnapshotEntry(key, asset: stored) }
-    guard let name = Digest(key), let old = try self.state(name, asOf: state.height),
-      old.leaf.position < state.logSize
-    else { return nil }
-    return WireSnapshotEntry(key, asset: old.encoded)
+  /// The four levels below a place as one node. Its versions mean nothing to the taker.
+  private func node(at place: IndexPlace, in state: IndexState) throws(LedgerFault) -> IndexNode {
+    var node = IndexNode()
+    for nibble in 0..<IndexNode.width {
+      let child = place.child(nibble)
+      guard let few = try state.entries(at: child, most: 1) else {
+        node[nibble] = .subtree(version: IndexVersion(0), hash: try state.hash(at: child))
+        continue
+      }
+      guard let only = few.first else { continue }
+      let digest = try value(of: only, in: state).leafDigest(suite)
+      node[nibble] = .leaf(IndexLeaf(key: only.key, value: digest))
+    }
+    return node
   }
 }
 
-extension WireSnapshotEntry {
-  fileprivate init(_ key: [UInt8], asset: [UInt8]) {
-    self.init()
-    self.key = key.data
-    self.asset = asset.data
+extension IndexState {
+  fileprivate func entries(at place: IndexPlace, most: Int) throws(LedgerFault) -> [IndexEntry]? {
+    do {
+      return try version.entries(
+        under: place.keys.lowerBound, bits: 4 * place.nibbleCount, most: most)
+    } catch {
+      throw LedgerFault(error)
+    }
   }
 
-  fileprivate init(_ key: [UInt8], transaction: [UInt8]) {
-    self.init()
-    self.key = key.data
-    self.transaction = transaction.data
+  fileprivate func hash(at place: IndexPlace) throws(LedgerFault) -> Digest {
+    do {
+      return try version.hash(under: place.keys.lowerBound, bits: 4 * place.nibbleCount)
+    } catch {
+      throw LedgerFault(error)
+    }
   }
 }

@@ -2,7 +2,9 @@ public import Storage
 
 /// The format of a ledger's tables. A store of another format would look damaged, so it is refused.
 public enum StoreFormat {
-  static let current: [UInt8] = [1]
+  static let current: [UInt8] = [2]
+  /// The format of release 0.2.0, which a ledger migrates when it is opened for writing.
+  static let former: [UInt8] = [1]
 
   /// Refuses a store of another format before it is opened for writing, which would change it.
   ///
@@ -11,9 +13,11 @@ public enum StoreFormat {
   /// - Parameters:
   ///   - tables: The names of the tables that the store has; none if there is no store.
   ///   - openReadOnly: Opens the given tables without writing anything.
+  /// - Returns: Whether the store will be migrated.
+  @discardableResult
   public static func check(
     tables: [String], openReadOnly: ([Table]) throws -> any KeyValueStore
-  ) throws(LedgerFault) {
+  ) throws(LedgerFault) -> Bool {
     if tables.contains(Tables.meta.name) {
       let format: [UInt8]?
       let chain: [UInt8]?
@@ -22,18 +26,22 @@ public enum StoreFormat {
         format = try store.get(Tables.meta, Meta.format)
         chain = try store.get(Tables.meta, Meta.chain)
       } catch {
-        return
+        return false
       }
       if format != nil || chain != nil { return try check(stored: format) }
     }
-    // A first start that was interrupted leaves no ledger, and only tables of this format.
-    guard Set(tables).isSubset(of: Tables.all.map(\.name)) else { throw .otherFormat }
+    // A first start that was interrupted leaves no ledger, and only tables of these formats.
+    let known = (Tables.all + Tables.retired).map(\.name)
+    guard Set(tables).isSubset(of: known) else { throw .otherFormat }
+    return false
   }
 
   /// - Parameter stored: What a store with a ledger says its format is.
-  static func check(stored: [UInt8]?) throws(LedgerFault) {
+  /// - Returns: Whether it is the former one.
+  static func check(stored: [UInt8]?) throws(LedgerFault) -> Bool {
     guard let stored else { throw .otherFormat }
-    guard stored == current else { throw .unknownFormat(found: text(stored)) }
+    guard stored == current || stored == former else { throw .unknownFormat(found: text(stored)) }
+    return stored == former
   }
 
   static func text(_ format: [UInt8]) -> String {

@@ -12,6 +12,17 @@ public enum Tables {
   static let proposals = Table("proposals")
   /// Batch digest 32 → `PeerBatch`: its transactions, without their attachments.
   static let batches = Table("batches", values: .large)
+  /// The attachments of each batch, in order: see `BatchContents`.
+  static let chunks = Table("contents", values: .sealed)
+  /// Segment 8 → `StoredValue`s: all that blocks have set in the index, in order.
+  static let values = Table("values")
+  /// Index key 32, `ValueAddress` 8: some of the states of an asset that changes often.
+  static let jumps = Table("jumps", values: .empty)
+  /// Where contents and receipts are: see `Finder`.
+  static let finder = Table("finder", values: .empty)
+
+  // No block adds to the next five: they have what format 1 or a snapshot left.
+
   /// Digest 32 → content.
   static let attachments = Table("attachments", values: .sealed)
   /// Transaction id 32 → height 8, first receipt's position 8, number of receipts 4.
@@ -22,16 +33,11 @@ public enum Tables {
   static let assets = Table("assets")
   /// Index key 32, height 8 → the state that the block of this height replaced.
   static let history = Table("history")
+
   /// Position of the first record 8 → `LogSegment`: the records of one block, or a part of them.
   static let log = Table("log")
   /// Level 1, index 8 → a full page of the log's tree.
   static let pages = Table("pages", values: .digests)
-  /// Height 8 → key 32 and value 32 of each leaf that a block after the checkpoint set.
-  static let leaves = Table("leaves", values: .digests)
-  /// Node key → node of the index, as of a checkpoint.
-  static let nodes = Table("nodes", values: .digests)
-  /// Height of the first checkpoint without them 8 → node keys, each with its length before it 1.
-  static let stale = Table("stale")
   /// Height 8 → `StateRecord`.
   static let states = Table("states")
   /// Number 8 → `EpochRecord`; the first epoch is the genesis document's.
@@ -45,11 +51,13 @@ public enum Tables {
   /// Tables whose old entries can lie in an archive: what blocks order, and what came of it.
   public static let archived = contents + [log]
   /// The archived tables that are read only by digest, and that no proof needs.
-  package static let contents: [Table] = [batches, attachments]
+  package static let contents: [Table] = [batches, attachments, chunks]
+  /// The index of format 1, which the migration drops.
+  static let retired: [Table] = ["leaves", "nodes", "stale"].map { Table($0) }
 
   /// Every table, as a store wants them when it is opened.
   public static let all = [
     meta, blocks, proposals, batches, attachments, receipts, submissions, assets,
-    history, log, pages, leaves, nodes, stale, states, epochs, missing, journal,
+    history, log, pages, states, epochs, missing, journal, chunks, values, jumps, finder,
   ]
 }

@@ -27,7 +27,7 @@ extension LightVerifier {
 
   /// P5. A record is proven by its leaf's path to the log's root.
   func verify(
-    _ proof: WireLogProof, _ header: BlockHeader
+    _ proof: WireLogProof, _ header: BlockHeader, after recent: inout RecentLogNodes
   ) throws(ProofFault) -> ProvenFact {
     let bytes = proof.record.octets
     guard let record = LogRecord(kind: UInt8(clamping: proof.kind.rawValue), bytes: bytes) else {
@@ -37,7 +37,7 @@ extension LightVerifier {
       leafIndex: proof.position, treeSize: header.executed.logSize,
       path: try ProofParts.digests(proof.path.map(\.octets), "log path"))
     let head = LogHead(size: header.executed.logSize, root: header.executed.logRoot)
-    guard inclusion.verify(leafHash: record.leafHash(suite), head: head, suite: suite) else {
+    guard inclusion.verify(leafHash: record.leafHash(suite), head: head, after: &recent) else {
       throw .notInLog(position: proof.position)
     }
     do {

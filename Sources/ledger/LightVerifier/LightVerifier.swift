@@ -1,5 +1,6 @@
 internal import Cryptography
 public import LedgerModel
+internal import Merkle
 public import Wire
 
 /// Judges proofs with nothing but the genesis document and the links that lead on from it. A pure
@@ -131,6 +132,7 @@ public struct LightVerifier: Sendable {
     of items: [WireProofItem], _ header: BlockHeader
   ) throws(ProofFault) -> [ProvenFact] {
     var facts: [ProvenFact] = []
+    var recent = RecentLogNodes(suite: suite)
     for item in items {
       switch item.proof {
       case .value(let proof): facts.append(.value(try header.verify(proof)))
@@ -142,7 +144,7 @@ public struct LightVerifier: Sendable {
         }
         try trail.take(page)
         facts.append(.trail(trail))
-      case .log(let proof): facts.append(try verify(proof, header))
+      case .log(let proof): facts.append(try verify(proof, header, after: &recent))
       case .consistency(let proof): facts.append(.consistency(older: try verify(proof, header)))
       case nil: throw .malformedPart("an item without a proof")
       }

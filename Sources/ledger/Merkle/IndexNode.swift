@@ -14,7 +14,7 @@ public struct IndexLeaf: Hashable, Sendable {
   }
 
   /// `H(0x02 ‖ key ‖ value)`.
-  func hash(_ suite: any CryptoSuite) -> Digest {
+  package func hash(_ suite: any CryptoSuite) -> Digest {
     suite.hash(domain: 0x02, key, value)
   }
 }
@@ -40,7 +40,7 @@ public struct IndexNode: Hashable, Sendable {
   }
 
   /// Children of a node.
-  static let width = 16
+  package static let width = 16
 
   /// Bit `n` is set if half-byte `n` has a child.
   private var occupied: UInt16 = 0
@@ -57,10 +57,10 @@ public struct IndexNode: Hashable, Sendable {
   public func hash(into hasher: inout Hasher) { hasher.combine(children) }
 
   /// A node without children, which is stored nowhere.
-  init() {}
+  package init() {}
 
   /// The child of half-byte `nibble`, 0 ..< 16.
-  public internal(set) subscript(nibble: Int) -> Child? {
+  public package(set) subscript(nibble: Int) -> Child? {
     get { occupied & bit(nibble) == 0 ? nil : children[position(nibble)] }
     set {
       precondition(newValue != nil, "the index only grows")

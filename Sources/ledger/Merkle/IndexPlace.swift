@@ -29,7 +29,7 @@ public struct IndexPlace: Hashable, Sendable {
   }
 
   /// The place one half-byte further.
-  func child(_ nibble: Int) -> IndexPlace {
+  package func child(_ nibble: Int) -> IndexPlace {
     precondition(nibbleCount < NodeKey.nibblesMax, "a key ends here")
     var bytes = path.bytes
     bytes[nibbleCount / 2] |= UInt8(nibbleCount.isMultiple(of: 2) ? nibble << 4 : nibble)

@@ -21,20 +21,46 @@ public struct InclusionProof: Hashable, Sendable {
   /// The size is taken from `head` too, because several sizes can share one path.
   /// - Source: RFC 9162, section 2.1.3.2.
   public func verify(leafHash: Digest, head: LogHead, suite: any CryptoSuite) -> Bool {
+    var recent = RecentLogNodes(suite: suite)
+    return verify(leafHash: leafHash, head: head, after: &recent)
+  }
+
+  /// The same for one of many proofs.
+  package func verify(leafHash: Digest, head: LogHead, after recent: inout RecentLogNodes) -> Bool {
     guard treeSize == head.size, leafIndex < treeSize else { return false }
     var (leaf, last) = (leafIndex, treeSize - 1)
     var root = leafHash
-    for sibling in path {
+    for (level, sibling) in path.enumerated() {
       if last == 0 { return false }
       if leaf & 1 == 1 || leaf == last {
-        root = suite.logNode(sibling, root)
+        root = recent.node(sibling, root, level: level)
         while leaf & 1 == 0, leaf != 0 { (leaf, last) = (leaf >> 1, last >> 1) }
       } else {
-        root = suite.logNode(root, sibling)
+        root = recent.node(root, sibling, level: level)
       }
       (leaf, last) = (leaf >> 1, last >> 1)
     }
     return last == 0 && root == head.root
+  }
+}
+
+/// The node that was hashed last at each level. Proofs of neighbours share most of their nodes.
+package struct RecentLogNodes {
+  private let suite: any CryptoSuite
+  private var nodes: [(left: Digest, right: Digest, parent: Digest)] = []
+
+  package init(suite: any CryptoSuite) {
+    self.suite = suite
+  }
+
+  /// - Parameter level: At most one above the highest so far.
+  fileprivate mutating func node(_ left: Digest, _ right: Digest, level: Int) -> Digest {
+    if level == nodes.count {
+      nodes.append((left, right, suite.logNode(left, right)))
+    } else if nodes[level].left != left || nodes[level].right != right {
+      nodes[level] = (left, right, suite.logNode(left, right))
+    }
+    return nodes[level].parent
   }
 }
 

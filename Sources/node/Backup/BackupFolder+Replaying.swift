@@ -48,6 +48,7 @@ extension BackupFolder {
         throw damage(in: Self.indexName, reason: "it does not describe the blocks in the files")
       }
       try ledger.beginForgetting()
+      ledger.saveIndex()
       return found
     }
   }

@@ -43,7 +43,7 @@ public struct NodeHome: Sendable {
   /// Refuses a data directory of another format, and changes nothing in it.
   public static func checkFormat(of data: URL) throws(BackupFault) {
     try BackupFault.catching(in: data) {
-      try StoreFormat.check(tables: RocksStore.tableNames(at: data.path)) {
+      _ = try StoreFormat.check(tables: RocksStore.tableNames(at: data.path)) {
         try RocksStore(reading: data.path, tables: $0)
       }
     }
@@ -173,9 +173,10 @@ public struct NodeHome: Sendable {
   public func resume(at block: Digest) throws(BackupFault) -> UInt64 {
     try BackupFault.catching(in: url) {
       try requireData()
-      // The store's lock keeps the node from running meanwhile.
-      let ledger = try ledger(RocksStore(path: data.path, tables: Tables.all))
-      defer { withExtendedLifetime(ledger) {} }
+      // The store's lock keeps the node from running meanwhile. Only the node migrates a ledger.
+      let lock = try RocksStore(path: data.path, tables: Tables.all)
+      defer { withExtendedLifetime(lock) {} }
+      let ledger = try ledger(RocksStore(reading: data.path, tables: Tables.all))
       guard try ledger.mayHaveForgotten() else {
         throw BackupFault.refused(reason: "the node remembers its votes: start it as it is")
       }

@@ -14,7 +14,6 @@ package struct ArchiveFolder: Sendable {
   package init(
     path: String, bucket: Bucket?, genesis: Genesis, isReadOnly: Bool = false
   ) throws(StorageFault) {
-    // A folder without a bucket keeps the tables that release 0.2.0 gave it.
     let hasTable =
       bucket != nil && !isReadOnly
       || RocksStore.tableNames(at: path).contains(BucketArchive.packed.name)

@@ -24,6 +24,9 @@ public struct BlockExecutor: Sendable {
   public let rules: RuleBook
   /// The newest version of the rules that it can execute.
   public var newestRules: UInt64 { rules.newest }
+  private let lastStanding: LastStanding = LastStanding()
+  /// Tests turn this off, to compare each bulk form with its plain method.
+  package var usesBulkForms: Bool = true
 
   public init(suite: any CryptoSuite, rules: RuleBook) {
     self.suite = suite
@@ -47,9 +50,10 @@ public struct BlockExecutor: Sendable {
       height: height, timeMs: timeMs,
       contracts: rules.contracts(ofVersion: try settings(state).rulesVersion))
     let transactions = try new(transactions, state)
-    var calls = DecodedCalls(of: transactions, block.contracts)
-    var assets = WorkingAssets(suite: suite, block: block, logSize: logSize)
-    assets.reserve(forCalls: transactions.reduce(0) { $0 + $1.calls.count })
+    var calls = DecodedCalls(of: transactions, block.contracts, inBulk: usesBulkForms)
+    var assets = WorkingAssets(
+      suite: suite, block: block, logSize: logSize,
+      calls: transactions.reduce(0) { $0 + $1.callCount })
     if !transactions.isEmpty {
       let signers = transactions.map { Member.source(of: $0.member) }
       try assets.load(Standing.assets + signers, from: state)
@@ -57,6 +61,7 @@ public struct BlockExecutor: Sendable {
     let standing = try standing(assets)
     // Members change only at the end of an epoch.
     var members: [String: Member] = [:]
+    var callers: [String: BulkCaller] = [:]
     var budget = BlockBudget()
     for (place, transaction) in transactions.enumerated() {
       let admitted = Result { () throws(Refusal) in
@@ -64,11 +69,13 @@ public struct BlockExecutor: Sendable {
       }
       let outcomes: [Receipt.Outcome]
       switch admitted {
-      case .success(let caller):
+      case .success(let member):
+        let caller = callers[member.id] ?? BulkCaller(member, standing: standing, suite: suite)
+        callers[member.id] = caller
         outcomes = try run(
           transaction, place, caller: caller, at: block, standing, state, &calls, &assets, &budget)
       case .failure(let refusal):
-        outcomes = transaction.calls.map { _ in .refused(.init(refusal)) }
+        outcomes = Array(repeating: .refused(.init(refusal)), count: transaction.callCount)
       }
       assets.record(Self.receipts(outcomes, of: transaction, height: height), of: transaction)
     }
@@ -93,7 +100,7 @@ public struct BlockExecutor: Sendable {
   }
 
   private func standing(_ assets: WorkingAssets) throws(StateFault) -> Standing {
-    try stored { () throws(ModelFault) in try Standing { assets.state($0)?.value } }
+    try stored { () throws(ModelFault) in try lastStanding.decode { assets.state($0)?.value } }
   }
 
   /// X2.
@@ -124,32 +131,38 @@ public struct BlockExecutor: Sendable {
 
   /// - Parameter place: Of the transaction in the block.
   private func run(
-    _ transaction: Transaction, _ place: Int, caller: Member, at block: BlockPlace,
+    _ transaction: Transaction, _ place: Int, caller bulkCaller: BulkCaller, at block: BlockPlace,
     _ standing: Standing, _ state: some StateView, _ calls: inout DecodedCalls,
     _ assets: inout WorkingAssets, _ budget: inout BlockBudget
   ) throws(StateFault) -> [Receipt.Outcome] {
     let logBefore = assets.logSize
     var outcomes: [Receipt.Outcome] = []
-    for (index, call) in transaction.calls.enumerated() {
-      let prepared = try calls.call(index, of: place) { (touched) throws(StateFault) in
-        try assets.load(touched, from: state)
+    let caller = bulkCaller.member
+    for index in 0..<transaction.callCount {
+      let next = try calls.call(index, of: place, &assets, state)
+      if case .bulk(let form, let named) = next, budget.mayDerive(caller.organisation),
+        let events = assets.run(form, call: index, of: transaction, named, by: bulkCaller)
+      {
+        outcomes.append(.done(events: events))
+        continue
       }
+      let call = transaction.callList.entries[index]
+      let prepared = try calls.plain(next, index, of: place, &assets, state)
       var permitted = Result { () throws(Refusal) in
         try permit(prepared, call, caller: caller, at: block, standing.permissions, &budget)
       }
       let touches = try touched(by: &permitted, of: caller, state, &assets, &budget)
       do {
         let pending = try run(
-          permitted, call, touches, of: transaction.chainID, caller: caller, at: block, standing,
-          assets)
+          permitted, call, touches, of: transaction, caller: caller, at: block, standing, assets)
         for event in pending {
           assets.apply(event, transactionID: transaction.id, callIndex: index)
         }
         outcomes.append(.done(events: pending.count))
       } catch {
         if transaction.isAllOrNothing {
-          assets.undo(from: logBefore)
-          return Self.rolledBack(transaction.calls.count, because: error, at: index)
+          assets.table.undo(from: logBefore)
+          return Self.rolledBack(transaction.callCount, because: error, at: index)
         }
         outcomes.append(.refused(.init(error)))
       }
@@ -189,7 +202,7 @@ public struct BlockExecutor: Sendable {
 
   /// X3, X7. What is checked of a call before any of its assets is looked at.
   private func permit(
-    _ prepared: Result<DecodedCall, Refusal>, _ call: Transaction.Call, caller: Member,
+    _ prepared: Result<DecodedCall, Refusal>, _ call: CallList.Entry, caller: Member,
     at block: BlockPlace, _ permissions: Permissions, _ budget: inout BlockBudget
   ) throws(Refusal) -> DecodedCall {
     let ready = try prepared.get()
@@ -207,15 +220,15 @@ public struct BlockExecutor: Sendable {
   }
 
   private func run(
-    _ permitted: Result<DecodedCall, Refusal>, _ call: Transaction.Call, _ touches: [AssetID],
-    of chainID: Digest, caller: Member, at block: BlockPlace, _ standing: Standing,
+    _ permitted: Result<DecodedCall, Refusal>, _ call: CallList.Entry, _ touches: [AssetID],
+    of transaction: Transaction, caller: Member, at block: BlockPlace, _ standing: Standing,
     _ assets: WorkingAssets
   ) throws(Refusal) -> [PendingEvent] {
     try permitted.get().run(
       CallScope(
-        chainID: chainID, caller: caller, height: block.height, timeMs: block.timeMs,
-        attachments: call.attachments, suite: suite, standing: standing, contracts: block.contracts,
-        touches: touches, read: assets.reader))
+        chainID: transaction.chainID, caller: caller, height: block.height, timeMs: block.timeMs,
+        attachments: Array(transaction.callList.digests[call.attachments]), suite: suite,
+        standing: standing, contracts: block.contracts, touches: touches, read: assets.reader))
   }
 
   private static func rolledBack(
@@ -233,7 +246,7 @@ public struct BlockExecutor: Sendable {
     _ outcomes: [Receipt.Outcome], of transaction: Transaction, height: UInt64
   ) -> [Receipt] {
     outcomes.indices.map { index in
-      let call = transaction.calls[index]
+      let call = transaction.callList.entries[index]
       return Receipt(
         transactionID: transaction.id, callIndex: index, height: height,
         member: transaction.member, contract: call.contract, method: call.method,

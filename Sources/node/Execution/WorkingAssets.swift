@@ -1,98 +1,74 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import LedgerModel
+internal import Wire
 
 /// The assets and the log of a block while it is executed.
 ///
 /// Assets are loaded once and changed event by event. Contracts see no digests, so nothing is
 /// hashed before the block has run, and then many messages at a time.
 struct WorkingAssets: Sendable {
-  private struct Asset {
-    let id: AssetID
-    let indexKey: Digest
-    let loaded: AssetState?
-    var current: AssetValue?
-  }
-
-  private struct Event {
-    /// Place in `assets`.
-    let asset: Int
-    let pending: PendingEvent
-    let transactionID: Digest
-    let callIndex: Int
-    /// In the operation log.
-    let position: UInt64
-    let before: AssetValue?
-
-    var sequence: UInt64 { before?.eventCount ?? 0 }
-  }
-
+  var table: AssetTable
   private let suite: any CryptoSuite
   private let block: BlockPlace
   private let logStart: UInt64
-  private var places: [AssetID: Int] = [:]
-  private var assets: [Asset] = []
-  private var events: [Event] = []
+  /// The numbers in `table` of the assets that plain methods have named.
+  private var numbers: [AssetID: Int] = [:]
   private var transactions: [BlockResult.Executed] = []
+  private var bulkCalls: Int = 0
+
+  /// - Parameters:
+  ///   - logSize: Size of the operation log before the block.
+  ///   - calls: About how many will run.
+  init(suite: any CryptoSuite, block: BlockPlace, logSize: UInt64, calls: Int = 0) {
+    (self.suite, self.block, logStart) = (suite, block, logSize)
+    table = AssetTable(logSize: logSize, calls: calls)
+  }
+
   /// Size of the operation log with what was logged so far.
-  private(set) var logSize: UInt64
+  var logSize: UInt64 { table.logSize }
 
-  /// - Parameter logSize: Size of the operation log before the block.
-  init(suite: any CryptoSuite, block: BlockPlace, logSize: UInt64) {
-    (self.suite, self.block, logStart, self.logSize) = (suite, block, logSize, logSize)
+  /// Notes assets for the next `load`.
+  mutating func name(_ ids: [AssetID]) {
+    for id in ids where numbers[id] == nil {
+      numbers[id] = table.nameCount
+      table.name(id)
+    }
   }
 
-  /// Makes room at once: most calls change a record and a list.
-  mutating func reserve(forCalls count: Int) {
-    places.reserveCapacity(2 * count + 16)
-    assets.reserveCapacity(2 * count + 16)
-    events.reserveCapacity(2 * count)
-  }
-
-  /// Loads those that are not there yet.
+  /// Loads those that are not there yet, and all that were named.
   mutating func load(_ ids: [AssetID], from state: some StateView) throws(StateFault) {
-    var missing: [AssetID] = []
-    for id in ids where places[id] == nil {
-      places[id] = assets.count + missing.count
-      missing.append(id)
-    }
-    guard !missing.isEmpty else { return }
-    let keys = AssetID.indexKeys(of: missing, suite)
-    for (id, (key, loaded)) in zip(missing, zip(keys, try state.assets(keys))) {
-      assets.append(
-        Asset(id: id, indexKey: key, loaded: loaded, current: loaded.map(AssetValue.init)))
-    }
+    name(ids)
+    try table.load(suite, read: state.assets)
   }
 
   /// The assets as they are now, for a contract.
   var reader: @Sendable (AssetID) -> AssetValue? {
-    { [places, assets] id in places[id].flatMap { assets[$0].current } }
+    { [numbers, table] id in numbers[id].flatMap(table.copy) }
   }
 
-  func state(_ id: AssetID) -> AssetValue? { places[id].flatMap { assets[$0].current } }
+  func state(_ id: AssetID) -> AssetValue? { numbers[id].flatMap { table.copy(of: $0) } }
 
   /// Appends the event to its asset's trail; an asset that was not loaded is new.
   mutating func apply(_ event: PendingEvent, transactionID: Digest, callIndex: Int) {
-    let place = places[event.asset] ?? assets.count
-    if place == assets.count {
-      places[event.asset] = place
-      assets.append(Asset(id: event.asset, indexKey: event.asset.indexKey(suite), loaded: nil))
+    let number = numbers[event.asset] ?? table.nameCount
+    if number == table.nameCount {
+      name([event.asset])
+      table.load(suite) { _ in [] }
     }
-    let before = assets[place].current
-    events.append(
-      Event(
-        asset: place, pending: event, transactionID: transactionID, callIndex: callIndex,
-        position: logSize, before: before))
-    assets[place].current = event.value(after: before)
-    logSize += 1
+    table.append(event, to: number, transactionID: transactionID, callIndex: callIndex)
   }
 
-  /// Takes back the events from a position on, which lies after the newest receipt.
-  mutating func undo(from position: UInt64) {
-    while logSize > position, let event = events.popLast() {
-      assets[event.asset].current = event.before
-      logSize -= 1
-    }
+  /// Carries out a call in its bulk form.
+  /// - Returns: The number of its events; `nil` if the call is for the plain method.
+  mutating func run(
+    _ form: BulkForm, call: Int, of transaction: Transaction, _ named: Range<Int>,
+    by caller: BulkCaller
+  ) -> Int? {
+    let events = form.run(
+      call: call, of: transaction, named, by: caller, contracts: block.contracts, in: &table)
+    if events != nil { bulkCalls += 1 }
+    return events
   }
 
   /// Logs what became of the calls of a transaction.
@@ -101,48 +77,81 @@ struct WorkingAssets: Sendable {
       BlockResult.Executed(
         id: transaction.id, submission: transaction.submission, firstReceipt: logSize,
         receipts: receipts))
-    logSize += UInt64(receipts.count)
+    table.logSize += UInt64(receipts.count)
   }
 }
 
 // From what happened to what is committed to.
 extension WorkingAssets {
-  private typealias Log = [(record: LogRecord, digest: Digest)]
+  /// The block's records in the order in which they are hashed, and each by its position.
+  private struct Log {
+    var queue: HashQueue
+    var ranges: [Range<Int>]
+    var digests: [Digest]
+
+    init(count: Int) {
+      queue = HashQueue(capacity: 256 * count)
+      ranges = Array(repeating: 0..<0, count: count)
+      digests = Array(repeating: .zero, count: count)
+    }
+  }
 
   /// What the block changed, with all digests.
   func result() -> BlockResult {
-    var log = Log(repeating: (.event([]), .zero), count: Int(logSize - logStart))
+    var log = Log(count: Int(logSize - logStart))
     let leaves = logEvents(&log)
     logReceipts(&log)
     var result = BlockResult(height: block.height, logStart: logStart)
-    result.log(log, suite: suite)
-    result.transactions = transactions
-    let order = assets.indices.map { (key: assets[$0].indexKey, place: $0) }
-    result.updates = order.sorted { $0.key < $1.key }.compactMap { key, place in
-      guard let leaf = leaves[place], let current = assets[place].current else { return nil }
-      return BlockResult.Update(
-        asset: assets[place].id, indexKey: key, before: assets[place].loaded,
-        after: AssetState(leaf: leaf, value: current.value, closed: current.closed))
+    result.set(log: ByteList(log.ranges, of: log.queue.bytes), digests: log.digests, suite: suite)
+    (result.transactions, result.bulkCalls) = (transactions, bulkCalls)
+    let assets = table.assets
+    let order = assets.indices.filter { leaves[$0] != nil }.map { (assets[$0].indexKey, $0) }
+    var changes: [ChangedAssets.Change] = []
+    changes.reserveCapacity(order.count)
+    for (key, place) in order.sorted(by: { $0.0 < $1.0 }) {
+      guard let leaf = leaves[place], let current = assets[place].current else { continue }
+      changes.append(
+        ChangedAssets.Change(
+          name: assets[place].name, indexKey: key, before: assets[place].loaded,
+          after: ChangedAssets.State(leaf: leaf, value: current.open, closed: current.closed)))
     }
+    result.assets = ChangedAssets(changes, names: table.names.bytes, values: table.values.bytes)
     return result
+  }
+
+  /// S7. The digest of the value after each event.
+  private func valueDigests() -> [Digest] {
+    let (events, values) = (table.events, table.values.bytes)
+    let withClosed = events.indices.filter { !events[$0].after.closed.isEmpty }
+    let domain = Domain.closedPart.rawValue
+    var closed = HashQueue.digests(of: withClosed.count, domain: domain, suite) {
+      $1.append(digest: table.assets[events[withClosed[$0]].asset].indexKey)
+      $1.append(events[withClosed[$0]].after.closed, of: values)
+    }.makeIterator()
+    return HashQueue.digests(of: events.count, domain: Domain.assetValue.rawValue, suite) {
+      $1.append(digest: events[$0].after.closed.isEmpty ? .zero : closed.next() ?? .zero)
+      $1.append(events[$0].after.open, of: values)
+    }
   }
 
   /// - Returns: The new leaf of each asset that has one.
   private func logEvents(_ log: inout Log) -> [AssetLeaf?] {
-    let values = suite.valueDigests(
-      events.map { (assets[$0.asset].indexKey, $0.pending.value(after: nil)) })
-    var leaves = [AssetLeaf?](repeating: nil, count: assets.count)
+    let (events, values) = (table.events, valueDigests())
+    var leaves = [AssetLeaf?](repeating: nil, count: table.assets.count)
     for wave in waves {
-      let records = wave.map { index in
-        let place = events[index].asset
-        return encode(
-          events[index], values[index], after: leaves[place] ?? assets[place].loaded?.leaf)
+      for index in wave {
+        let event = events[index]
+        let leaf = leaves[event.asset] ?? table.assets[event.asset].loaded?.leaf
+        log.ranges[Int(event.position - logStart)] =
+          log.queue.add(domain: Domain.assetEvent.rawValue) {
+            write(event, values[index], after: leaf, to: &$0)
+          }
       }
-      for (index, (record, digest)) in zip(wave, zip(records, suite.hashes(.assetEvent, records))) {
+      for (index, digest) in zip(wave, log.queue.digests(suite)) {
         let position = events[index].position
-        log[Int(position - logStart)] = (.event(record), digest)
+        log.digests[Int(position - logStart)] = digest
         leaves[events[index].asset] = AssetLeaf(
-          sequence: events[index].sequence, head: digest, valueDigest: values[index],
+          sequence: events[index].after.eventCount - 1, head: digest, valueDigest: values[index],
           position: position)
       }
     }
@@ -153,9 +162,9 @@ extension WorkingAssets {
   /// together, then the second ones, and so on.
   private var waves: [[Int]] {
     var waves: [[Int]] = []
-    var counts = [Int](repeating: 0, count: assets.count)
-    for index in events.indices {
-      let place = events[index].asset
+    var counts = [Int](repeating: 0, count: table.assets.count)
+    for index in table.events.indices {
+      let place = table.events[index].asset
       if counts[place] == waves.count { waves.append([]) }
       waves[counts[place]].append(index)
       counts[place] += 1
@@ -163,25 +172,40 @@ extension WorkingAssets {
     return waves
   }
 
-  private func encode(_ event: Event, _ value: Digest, after leaf: AssetLeaf?) -> [UInt8] {
-    AssetEvent(
-      asset: event.pending.asset, sequence: event.sequence, previous: leaf?.head ?? .zero,
-      previousPosition: leaf?.position ?? 0, operation: event.pending.operation,
-      valueDigest: value, actor: event.pending.actor, transactionID: event.transactionID,
-      callIndex: event.callIndex, height: block.height, timeMs: block.timeMs,
-      details: event.pending.details
-    ).encoded
+  /// Appends what `AssetEvent.encoded` would give.
+  private func write(
+    _ event: AssetTable.Event, _ value: Digest, after leaf: AssetLeaf?, to writer: inout WireWriter
+  ) {
+    let (names, values) = (table.names.bytes, table.values.bytes)
+    let name = names.span.extracting(table.assets[event.asset].name)
+    let keyStart = 1 + Int(name[0])
+    writer.span(1, name.extracting(1..<keyStart))
+    writer.span(2, name.extracting(keyStart...))
+    writer.uint64(3, event.after.eventCount - 1)
+    writer.digest(4, leaf?.head ?? .zero)
+    writer.span(5, values.span.extracting(event.operation))
+    writer.digest(6, value)
+    writer.span(7, values.span.extracting(event.cause.actor))
+    writer.digest(8, event.cause.transactionID)
+    writer.uint32(9, UInt32(event.cause.callIndex))
+    writer.uint64(10, block.height)
+    writer.uint64(11, block.timeMs)
+    writer.span(12, values.span.extracting(event.details))
+    writer.uint64(14, leaf?.position ?? 0)
   }
 
   private func logReceipts(_ log: inout Log) {
-    let records = transactions.flatMap { $0.receipts.map(\.encoded) }
-    let positions = transactions.flatMap {
-      $0.firstReceipt..<$0.firstReceipt + UInt64($0.receipts.count)
+    var positions: [Int] = []
+    for executed in transactions {
+      for (position, receipt) in zip(Int(executed.firstReceipt - logStart)..., executed.receipts) {
+        log.ranges[position] = log.queue.add(domain: Domain.receipt.rawValue) {
+          receipt.write(to: &$0)
+        }
+        positions.append(position)
+      }
     }
-    for (position, (record, digest)) in zip(
-      positions, zip(records, suite.hashes(.receipt, records)))
-    {
-      log[Int(position - logStart)] = (.receipt(record), digest)
+    for (position, digest) in zip(positions, log.queue.digests(suite)) {
+      log.digests[position] = digest
     }
   }
 }

@@ -109,7 +109,7 @@ final class Admission: Sendable {
   func judge(_ bytes: [UInt8], _ judging: inout Judging) throws(Problem) -> Verdict {
     try judging.checkWork()
     judging.unsigned += 1
-    let envelope = try decoded { () throws(ModelFault) in
+    let envelope = try decoded(bytes: bytes.count) { () throws(ModelFault) in
       try TransactionEnvelope(bytes, suite: ledger.suite)
     }
     guard envelope.chainID == ledger.genesis.chainID else {
@@ -118,7 +118,7 @@ final class Admission: Sendable {
         remedy: "this node serves chain \(ledger.genesis.chainID.hex): sign for that chain")
     }
     let (member, key) = try signer(envelope.member, &judging)
-    try Stages.time(stages.verify) { () throws(Problem) in
+    try stages.verify.time { () throws(Problem) in
       guard ledger.suite.isValid(envelope.signature, of: envelope.id.bytes.span, by: key)
       else {
         throw Problem(
@@ -127,10 +127,10 @@ final class Admission: Sendable {
       }
     }
     judging.unsigned -= 1
-    let transaction = try decoded { () throws(ModelFault) in
+    let transaction = try decoded(bytes: bytes.count) { () throws(ModelFault) in
       try Transaction(opening: envelope)
     }
-    judging.calls += transaction.calls.count
+    judging.calls += transaction.callCount
     try judging.checkWork()
     if let answer = ledger.earlierAnswer(to: transaction) {
       return .repeated(transaction.id, try answer.get())
@@ -150,9 +150,9 @@ final class Admission: Sendable {
   }
 
   private func decoded<Value>(
-    _ read: () throws(ModelFault) -> Value
+    bytes: Int, _ read: () throws(ModelFault) -> Value
   ) throws(Problem) -> Value {
-    try Stages.time(stages.decode) { () throws(Problem) in
+    try stages.decode.time(bytes: bytes) { () throws(Problem) in
       do throws(ModelFault) { return try read() } catch { throw Problem(error) }
     }
   }

@@ -106,7 +106,7 @@ final class ExecutionDriver: Sendable {
 
   /// Has a block written after so many before it.
   private func pass(_ block: Executed, behind waiting: Int) throws(LedgerFault) {
-    let isQuick = block.work.isDurable && block.result.records.count <= Self.smallBlockRecords
+    let isQuick = block.work.isDurable && block.result.log.count <= Self.smallBlockRecords
     if isQuick, waiting == 0 { return try write(block) }
     pending.add(block.result)
     unwritten.change { $0? += 1 }
@@ -115,7 +115,8 @@ final class ExecutionDriver: Sendable {
 
   private func result(of work: FinalBlock) throws(StateFault) -> BlockResult {
     let header = work.block.header
-    return try Stages.time(stages.execute) { () throws(StateFault) in
+    let bytes = work.batches.reduce(0) { $0 + $1.byteCount }
+    return try stages.execute.time(bytes: bytes) { () throws(StateFault) in
       try executor.execute(
         work.transactions, height: header.height, timeMs: header.timeMs, logSize: pending.logSize,
         endingEpoch: header.endsEpoch
@@ -129,8 +130,8 @@ final class ExecutionDriver: Sendable {
     let state = try ledger.commit(block.result, of: block.work.block, sync: !block.work.isDurable) {
       (stage, body) throws(LedgerFault) in
       switch stage {
-      case .merkle: try Stages.time(stages.merkle, body)
-      case .store: try Stages.time(stages.store, body)
+      case .merkle: try stages.merkle.time(bytes: block.result.log.bytes.count, body)
+      case .store: try stages.store.time(bytes: block.result.log.bytes.count, body)
       }
     }
     stages.blocks.add(1, ordering: .relaxed)

@@ -155,7 +155,7 @@ public final class Node: Service {
         core = try NodeCore(
           ledger: ledger, executor: parts.executor,
           identity: NodeCore.Identity(id: parts.id) { bytes throws(CryptographyFault) in
-            try Stages.time(stages.sign) { () throws(CryptographyFault) in
+            try stages.sign.time { () throws(CryptographyFault) in
               try ledger.suite.sign(bytes.span, with: parts.key)
             }
           },
@@ -225,11 +225,15 @@ public final class Node: Service {
 
   /// Reads the files of a home as a start would, without writing its data or taking its ports.
   /// - Throws: `NodeFault` that says what is wrong and where.
-  public static func check(home: URL) throws(NodeFault) {
+  /// - Returns: What the operator should know before the next start, if anything.
+  @discardableResult
+  public static func check(home: URL) throws(NodeFault) -> String? {
     let (configuration, genesis, _, _) = try NodeParts.read(home)
     _ = try Reloadable(home: home, suite: genesis.suite)
     _ = try NodeParts.bucket(configuration, home: home)
-    try NodeParts.checkFormat(configuration, home: home)
+    guard try NodeParts.checkFormat(configuration, home: home) else { return nil }
+    return "the next start migrates the data directory from format 1 to format 2. "
+      + IndexNotice.noWayBack
   }
 
   /// Applies what can be reloaded of `node.json` and the certificate, and logs the outcome.
@@ -253,7 +257,10 @@ public final class Node: Service {
       do { try ordering().run() } catch { failure.report(error) }
     }
     start("execution", threads) { [execution] in execution.runExecution() }
-    start("writing", threads) { [execution] in execution.runWriting() }
+    start("writing", threads) { [execution, ledger, failure] in
+      execution.runWriting()
+      if failure.error == nil { ledger.saveIndex() }
+    }
     var serving: (any Error)?
     do {
       try await withGracefulShutdownHandler {

@@ -56,7 +56,8 @@ struct NodeParts {
       if let archive { Self.logTornTails(of: archive.folder, to: logger) }
       ledger = try Ledger(
         store: whole,
-        genesis: genesis, genesisState: BlockExecutor.genesisState(genesis), opensDamaged: true)
+        genesis: genesis, genesisState: BlockExecutor.genesisState(genesis), opensDamaged: true,
+        suite: genesis.suite, options: IndexOptions(logger: logger))
       // Put there by hand, the file is an operator's word.
       try ledger.keepVotes(
         of: key.publicKey.encoded, isNew: neverVoted.isPresent,
@@ -90,10 +91,12 @@ struct NodeParts {
   }
 
   /// Refuses a data directory of another format, and changes nothing in it.
-  static func checkFormat(_ configuration: NodeConfiguration, home: URL) throws(NodeFault) {
+  /// - Returns: Whether the next start will migrate it.
+  @discardableResult
+  static func checkFormat(_ configuration: NodeConfiguration, home: URL) throws(NodeFault) -> Bool {
     let data = file(configuration.data, in: home).path
     do throws(LedgerFault) {
-      try StoreFormat.check(tables: RocksStore.tableNames(at: data)) {
+      return try StoreFormat.check(tables: RocksStore.tableNames(at: data)) {
         try RocksStore(reading: data, tables: $0)
       }
     } catch {

@@ -113,7 +113,7 @@ final class OrderingDriver {
 
   /// One synced write for everything handled since the last one, and then what it allows.
   private func flush() throws {
-    let actions = try Stages.time(stages.journal) { () throws(NodeCoreFault) in
+    let actions = try stages.journal.time(bytes: core.bytesToStore) { () throws(NodeCoreFault) in
       try core.flush()
     }
     // What one step decided leaves together, so a small batch travels with its proposal.
@@ -137,7 +137,7 @@ final class OrderingDriver {
     case .send: break  // Before all others.
     case .readBatch(let bytes, let peer):
       work(isQuick: bytes.count <= Self.smallBatch.bytes) { [ledger, stages] in
-        let result = Stages.time(stages.verify) {
+        let result = stages.verify.time(bytes: bytes.count) {
           Result { () throws(BatchFault) in try BatchCheck.decode(bytes, suite: ledger.suite) }
         }
         return .batchRead(result, byteCount: bytes.count, from: peer)
@@ -145,7 +145,8 @@ final class OrderingDriver {
     case .checkBatch(let batch, let question):
       work(isQuick: batch.transactions.count <= Self.smallBatch.transactions) {
         [batchCheck, stages] in
-        .batchChecked(Stages.time(stages.verify) { batchCheck.judge(batch, question) })
+        .batchChecked(
+          stages.verify.time(bytes: batch.byteCount) { batchCheck.judge(batch, question) })
       }
     case .checkBlocks(let bytes, let check, let peer):
       work {

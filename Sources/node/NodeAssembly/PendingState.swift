@@ -11,25 +11,13 @@ final class PendingState: StateView {
   /// A block that is not written yet.
   private struct Block {
     let result: BlockResult
-    /// The index keys of its updates, which are sorted.
-    let keys: [Digest]
     /// Its transactions, by the index keys of their submissions.
     let transactions: [Digest: Digest]
 
     init(_ result: BlockResult) {
       self.result = result
-      keys = result.updates.map(\.indexKey)
       let executed = result.transactions.map { ($0.submission.indexKey, $0.id) }
       transactions = Dictionary(executed) { first, _ in first }
-    }
-
-    func asset(_ key: Digest) -> AssetState? {
-      var (low, high) = (0, keys.count)
-      while low < high {
-        let middle = (low + high) / 2
-        if keys[middle] < key { low = middle + 1 } else { high = middle }
-      }
-      return low < keys.count && keys[low] == key ? result.updates[low].after : nil
     }
   }
 
@@ -50,7 +38,7 @@ final class PendingState: StateView {
     var missing = Array(indexKeys.indices)
     for block in blocks.withLock({ $0 }) {
       missing.removeAll { place in
-        guard let state = block.asset(indexKeys[place]) else { return false }
+        guard let state = block.result.assets.state(of: indexKeys[place]) else { return false }
         states[place] = state
         return true
       }

@@ -27,7 +27,8 @@ final class ProposedRules: Sendable {
 
   /// Notes what a block says of proposals.
   func look(at result: BlockResult) {
-    for update in result.updates where update.asset.namespace == Governance.proposalNamespace {
+    for update in result.assets.publicUpdates
+    where update.asset.namespace == Governance.proposalNamespace {
       guard let proposal = try? WireProposal(strict: update.after.value, limit: Limits.valueBytes)
       else { continue }
       look(at: proposal, update.asset.key)

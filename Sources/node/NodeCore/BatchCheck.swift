@@ -18,7 +18,7 @@ public struct CheckedBatch: Sendable {
     self.batch = batch
     self.epoch = epoch
     byteCount = batch.transactions.reduce(0) { $0 + $1.byteCount }
-    callCount = batch.transactions.reduce(0) { $0 + $1.calls.count }
+    callCount = batch.transactions.reduce(0) { $0 + $1.callCount }
   }
 }
 
@@ -179,7 +179,7 @@ public struct BatchCheck: Sendable {
         throw .malformed(error)
       }
       // At once: the rest of a large one is not decoded.
-      calls += transactions[transactions.count - 1].calls.count
+      calls += transactions[transactions.count - 1].callCount
       guard transactions.count == 1 || calls <= callsMax else { throw .calls(calls) }
     }
     do {

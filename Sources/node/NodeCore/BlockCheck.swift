@@ -214,7 +214,7 @@ extension NodeCore {
         guard let transaction = try? Transaction(decoding: bytes, suite: ledger.suite) else {
           throw .malformed(what: "batch", place: batch.hex, reason: "it holds no transaction")
         }
-        size.calls += transaction.calls.count
+        size.calls += transaction.callCount
         size.bytes += transaction.byteCount
       }
       if storedSizes.count >= Bound.batchesRemembered { storedSizes = [:] }

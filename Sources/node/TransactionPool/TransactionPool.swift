@@ -78,9 +78,9 @@ public struct TransactionPool: Sendable {
     while taken < waiting.count, batch.count < transactions {
       let (next, epoch) = waiting[taken]
       let size = next.byteCount
-      guard batch.isEmpty || next.calls.count <= callsLeft && size <= bytesLeft else { break }
+      guard batch.isEmpty || next.callCount <= callsLeft && size <= bytesLeft else { break }
       taken += 1
-      callsLeft -= next.calls.count
+      callsLeft -= next.callCount
       bytesLeft -= size
       forget(next, size)
       batch.append(next)

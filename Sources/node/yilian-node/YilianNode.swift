@@ -59,6 +59,7 @@ struct Check: ParsableCommand {
   func run() throws {
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     try HomeOwner(ofForeign: folder)?.become()
-    try Node.check(home: folder)
+    guard let note = try Node.check(home: folder) else { return }
+    FileHandle.standardError.write(Data("yilian-node: \(note)\n".utf8))
   }
 }

@@ -81,13 +81,23 @@ extension HomeProcess {
 
   /// Returns when the program is ready, has ended, or took too long.
   func wait(until isReady: () async -> Bool) async {
-    let end = ContinuousClock.now + Self.patience
+    var end = ContinuousClock.now + Self.patience
+    var shown: Substring?
     // One that found something wrong has ended, and is not waited for.
     let started = ContinuousClock.now + .seconds(2)
     while await !isReady(), ContinuousClock.now < started || any != nil, ContinuousClock.now < end {
       try? await Task.sleep(for: .milliseconds(50))
+      guard ContinuousClock.now > started, let line = newLines.last,
+        Self.longWork.contains(where: { line.contains($0) })
+      else { continue }
+      end = .now + Self.patience
+      if line != shown { Terminal.error("\(log.path): \(line)") }
+      shown = line
     }
   }
+
+  /// What a node logs while it builds its index, which takes minutes on a large ledger.
+  private static let longWork: [String] = ["migrating the data", "built anew", "building the index"]
 
   /// That the program did not start, after its own words on standard error.
   func notStarted(_ name: String) -> Failure {
@@ -99,15 +109,20 @@ extension HomeProcess {
   private static let lastBytes: UInt64 = 64 * 1_024
   private static let lastErrors = 3
 
-  /// The last lines of level error or critical that were logged since this value was made.
-  private var newErrors: [Substring] {
+  /// The last lines that were logged since this value was made.
+  private var newLines: [Substring] {
     guard let file = try? FileHandle(forReadingFrom: log), let end = try? file.seekToEnd(),
       end > loggedBefore
     else { return [] }
     let start = max(loggedBefore, end - min(end, Self.lastBytes))
     try? file.seek(toOffset: start)
     let text = String(decoding: (try? file.readToEnd()) ?? Data(), as: UTF8.self)
-    let errors = text.split(separator: "\n").filter { line in
+    return text.split(separator: "\n")
+  }
+
+  /// The last of these whose level is error or critical.
+  private var newErrors: [Substring] {
+    let errors = newLines.filter { line in
       let level = line.split(separator: " ", maxSplits: 2).dropFirst().first
       return level == "error" || level == "critical"
     }

@@ -187,20 +187,6 @@ struct BlockSoundnessTests {
     try ledger.expectContradiction(of: "log root", at: "height 4", expected: "\(tip.logRoot)") {
       try $0.change("states", height(4)) { $0[15] -= 1 }
     }
-    // The version that wrote the index's root: an older one, or none.
-    for (version, found) in [(height(3), try state(3).indexRoot), (height(.max), .zero)] {
-      try ledger.expectFault(
-        .inconsistent(
-          what: "index root", place: "height 4", expected: "\(tip.indexRoot)", found: "\(found)")
-      ) { try $0.change("states", height(4)) { $0.replaceSubrange(0..<8, with: version) } }
-    }
-  }
-
-  @Test("A checkpoint's state that names the index of a later block is malformed")
-  func laterIndex() throws {
-    try ledger.expectFault(
-      .malformed(what: "state", place: "height 0", reason: "its index is of block 9")
-    ) { try $0.change("states", height(0)) { $0[7] = 9 } }
   }
 
   @Test("An altered record of an older state is not the one its header commits to")

@@ -2,7 +2,7 @@ import Foundation
 import LedgerModel
 import LedgerStore
 import LightVerifier
-import Merkle
+import Simulator
 import Storage
 import Synchronization
 import TestLedger
@@ -10,7 +10,7 @@ import TestSupport
 import Testing
 import Wire
 
-@Suite("The newest index is in memory, over a checkpoint in the store (L13)")
+@Suite("The index follows from its checkpoint and the stored values (L13)")
 struct CheckpointTests {
   private typealias Block = (notes: [(key: String, text: String)], isCertified: Bool)
 
@@ -43,20 +43,25 @@ struct CheckpointTests {
       try run(block, on: &twin)
       proofs.append(try twin.anchor.bundle([twin.ledger.prove(asset, at: twin.anchor)]))
     }
-    for writes in 2... {
-      let store = MemoryStore(failingAfterWrites: writes)
-      var sample = try TestLedger(world, store: store, bounds: .tiny)
-      if (try? blocks.forEach { try run($0, on: &sample) }) != nil {
-        return #expect(writes > blocks.count + 10, "checkpoints were among the writes")
+    for write in 1... {
+      let disk = SimulatedDisk()
+      var sample = try TestLedger(world, store: disk, bounds: .tiny)
+      try run(blocks[0], on: &sample)
+      disk.arm(SimulatedDisk.CrashPoint(write: write, takesEffect: false))
+      _ = try? blocks[1...].forEach { try run($0, on: &sample) }
+      guard disk.isDead else {
+        return #expect(write > 2 * blocks.count + 10, "pages and checkpoints were among the writes")
       }
-      sample = try sample.reopened(on: store.copy())
+      var random = SeededGenerator(seed: UInt64(write))
+      _ = try disk.crash(.power, using: &random)
+      sample = try sample.reopened()
       let anchor = try sample.anchor
       #expect(
         try anchor.bundle([sample.ledger.prove(asset, at: anchor)])
-          == proofs[Int(sample.height) - 1], "\(writes) writes")
+          == proofs[Int(sample.height) - 1], "write \(write)")
       for block in blocks[Int(sample.height)...] { try run(block, on: &sample) }
-      #expect(sample.ledger.executed == twin.ledger.executed, "\(writes) writes")
-      try expectNoLeak(in: sample.store)
+      #expect(sample.ledger.executed == twin.ledger.executed, "write \(write)")
+      #expect(sample.notices.isEmpty, "write \(write) made the ledger build its index anew")
     }
   }
 
@@ -79,15 +84,11 @@ struct CheckpointTests {
     let height = try #require(anchor).height
     for block in blocks[10...] { try run(block, on: &sample) }
     try sample.expectProofs(at: try #require(anchor))
-    try expectNoLeak(in: sample.store)
-    let kept = try sample.store.entries(of: Table("nodes")).count
-    #expect(sample.ledger.indexNodesInMemory < kept / 3)
+    let kept = sample.ledger.indexUse.pages
 
     anchor = nil
-    for _ in 0..<90 { try sample.put([]) }
-    #expect(try sample.store.entries(of: Table("stale")).isEmpty)
-    #expect(try sample.store.entries(of: Table("nodes")).count < kept / 3)
-    try expectNoLeak(in: sample.store)
+    #expect(sample.ledger.indexUse.pages < kept)
+    #expect(kept <= 3 * (try sample.reopened(on: sample.store.copy()).ledger.indexUse.pages))
     let part = try sample.ledger.snapshotPart([0], of: height)
     #expect(part.entries.isEmpty && part.node.isEmpty)
     try sample.expectProofs(at: sample.anchor)
@@ -120,27 +121,64 @@ struct CheckpointTests {
     }
 
     for _ in 0..<Ledger.versionsKept + 30 { try sample.put([]) }
-    #expect(try sample.store.entries(of: Table("stale")).isEmpty)
-    try expectNoLeak(in: sample.store)
+    #expect(try sample.ledger.snapshotPart([0], of: 49).entries.isEmpty)
   }
 
-  @Test("Nodes that are replaced before a checkpoint never reach the store")
-  func unwritten() throws {
-    var bounds = IndexBounds.tiny
-    (bounds.neededNodes, bounds.unwrittenNodes, bounds.unwrittenLeaves) = (100, 100, 1_000)
-    bounds.unwrittenBlocks = 20
-    var sample = try TestLedger(TestWorld(), bounds: bounds)
-    var roots: Set<[UInt8]> = []
-    for number in 0..<100 {
-      try sample.put(("note", "\(number)"))
-      let keys = try sample.store.entries(of: Table("nodes")).map(\.key)
-      roots.formUnion(keys.filter { $0.last == 0 && $0.count == 9 })
+  private func grown() throws -> TestLedger {
+    var sample = try TestLedger(TestWorld(), bounds: .tiny)
+    for block in history(60, seed: 6) { try run(block, on: &sample) }
+    return sample
+  }
+
+  private func expectOneRebuild(_ sample: TestLedger, because reason: String) {
+    let notices = sample.notices.map { "\($0)" }.filter { !$0.hasPrefix("progress") }
+    #expect(notices.count == 2 && notices[0].contains(reason) && notices[1] == "rebuilt", "\(notices)")
+  }
+
+  @Test("An emptied file is reported, and built anew once", arguments: ["index", "index.checkpoint"])
+  func emptied(name: String) throws {
+    var sample = try grown()
+    _ = try sample.store.files.create(name)
+    sample = try sample.reopened()
+    try sample.expectProofs(at: sample.anchor)
+    expectOneRebuild(sample, because: name == "index" ? "checksum" : "incomplete")
+    #expect(try sample.reopened().notices.isEmpty)
+  }
+
+  @Test("A checkpoint above the store's newest block is not used")
+  func olderStore() throws {
+    var sample = try grown()
+    let (older, executed) = (try sample.store.copy(), sample.ledger.executed)
+    for block in history(20, seed: 7) { try run(block, on: &sample) }
+    for name in ["index", "index.checkpoint"] {
+      var bytes = [UInt8](repeating: 0, count: 1 << 20)
+      try sample.store.files.open(name)?.read(into: &bytes, at: 0)
+      try older.files.create(name).write(bytes, at: 0)
     }
-    #expect(roots.count == 5, "of the genesis state and of four checkpoints")
-    #expect(try sample.store.entries(of: Table("leaves")).count < 30)
+    sample = try sample.reopened(on: older)
+    #expect(sample.ledger.executed == executed)
+    try sample.expectProofs(at: sample.anchor)
+    expectOneRebuild(sample, because: "newer store")
   }
 
-  @Test("Readers never miss a node while blocks push it to the store and out of it")
+  @Test("Pages that go bad under a running ledger change no answer", arguments: 0..<3)
+  func badPages(metBy reader: Int) throws {
+    var (sample, twin) = (try grown(), try grown())
+    let calls = (0..<60).map { Notes.put("note-\($0)", "last") }
+    let transactions = [try sample.world.transaction(calls, key: [1])]
+    let block = try twin.run(transactions)
+    let (anchor, result) = (try sample.anchor, try sample.execute(transactions, as: block))
+    try sample.store.files.open("index")?.write([UInt8](repeating: 0, count: 1 << 18), at: 0)
+    if reader == 0 { try sample.expectProofs(at: anchor) }
+    if reader == 1 {
+      #expect(try sample.execute(transactions, as: block).records == result.records)
+    }
+    try sample.commit(result, of: block)
+    #expect(sample.ledger.executed == twin.ledger.executed)
+    expectOneRebuild(sample, because: "checksum")
+  }
+
+  @Test("Readers never meet a reused page while blocks are committed")
   func readers() throws {
     var sample = try TestLedger(TestWorld(), bounds: .tiny)
     try sample.put(("note-0", "1"))
@@ -162,34 +200,6 @@ struct CheckpointTests {
     done.wait()
     try written.get()
     try outcome.withLock { $0 }.get()
-  }
-
-  /// Every stored node belongs to the checkpoint, or is noted as stale; and none of these is gone.
-  private func expectNoLeak(in store: any KeyValueStore) throws {
-    let stored = Dictionary(
-      uniqueKeysWithValues: try store.entries(of: Table("nodes")).map { ($0.key, $0.value) })
-    var expected: Set<[UInt8]> = []
-    for entry in try store.entries(of: Table("stale")) {
-      var rest = entry.value[...]
-      while let length = rest.popFirst() {
-        expected.insert(Array(rest.prefix(Int(length))))
-        rest = rest.dropFirst(Int(length))
-      }
-    }
-    func visit(_ version: [UInt8], _ path: [Int]) throws {
-      let packed = stride(from: 0, to: path.count, by: 2).map {
-        UInt8(path[$0] << 4 | (path.dropFirst($0 + 1).first ?? 0))
-      }
-      let key = version + [UInt8(path.count)] + packed
-      #expect(expected.insert(key).inserted, "a node of the checkpoint is not stale")
-      let node = try IndexNode(decoding: try #require(stored[key]))
-      for nibble in 0..<16 {
-        guard case .subtree(let version, _) = node[nibble] else { continue }
-        try visit(version.rawValue.bigEndianBytes, path + [nibble])
-      }
-    }
-    let newestRoot = stored.keys.filter { $0.count == 9 }.max { $0.lexicographicallyPrecedes($1) }
-    try visit(Array(try #require(newestRoot).prefix(8)), [])
-    #expect(Set(stored.keys) == expected)
+    #expect(sample.notices.isEmpty)
   }
 }

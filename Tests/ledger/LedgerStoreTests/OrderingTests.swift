@@ -43,14 +43,14 @@ struct OrderingTests {
     #expect(try ledger.attachment(.zero) == nil)
   }
 
-  @Test("A batch is one row however many transactions it has, and each content is another")
+  @Test("A batch is one row however many transactions it has, and its content has a chunk and a key")
   func rows() throws {
     func rowCount() throws -> Int {
       try Tables.all.reduce(0) { try $0 + sample.store.entries(of: $1).count }
     }
     let before = try rowCount()
     try sample.ledger.prepare(nil, batches: [batch], journal: [], sync: false)
-    #expect(try rowCount() == before + 2)
+    #expect(try rowCount() == before + 3)
   }
 
   @Test("A store of another format is refused, and not taken for a damaged one")
@@ -62,9 +62,9 @@ struct OrderingTests {
   @Test("A store of a later format is refused with the number of that format")
   func laterFormat() throws {
     var batch = WriteBatch()
-    batch.put(Table("meta"), Array("format".utf8), [2])
+    batch.put(Table("meta"), Array("format".utf8), [3])
     try sample.store.write(batch, sync: false)
-    #expect(throws: LedgerFault.unknownFormat(found: "2")) { try sample.reopened() }
+    #expect(throws: LedgerFault.unknownFormat(found: "3")) { try sample.reopened() }
   }
 
   @Test("A committed block is no proposal any more")

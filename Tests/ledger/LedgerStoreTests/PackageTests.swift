@@ -87,12 +87,36 @@ struct PackageTests {
     #expect(package.batches == [transactions[1].map { $0.encoded() }])
   }
 
+  @Test("Contents of any size are found by their digests, in any batch that has a sound copy")
+  func chunks() throws {
+    let suite = sample.world.suite
+    let sizes = [0, 1, 32_755, 32_764, 32_765, 20_000, 20_001, Limits.attachmentBytes, 7]
+    let contents = sizes.map { [UInt8](repeating: 9, count: $0) }
+    let digests = contents.map { suite.hash(.attachment, $0) }
+    let calls = digests.map {
+      Transaction.Call(contract: "note", method: "put", arguments: [], attachments: [$0])
+    }
+    let twins = try [1, 2].map {
+      try sample.world.transaction(calls, key: [$0], attachments: contents)
+    }
+    for transaction in twins {
+      for twin in twins { try order([twin]) }
+      let batch = Batch([transaction], suite: suite).digest
+      #expect(try sample.ledger.submitted(batch) == [transaction.encoded()])
+      try sample.store.put("contents", Array(batch.bytes.prefix(20)) + [0, 1], [0, 0, 0, 1, 9])
+      #expect(try digests.map(sample.ledger.attachment) == contents)
+    }
+    let alike = try #require(Digest(digests[1].bytes.dropLast() + [0]))
+    #expect(try sample.ledger.attachment(alike) == nil)
+  }
+
   @Test("Content that is gone or altered is named, not given")
   func damage() throws {
     let store = try sample.store.copy()
     let ledger = try sample.reopened(on: store).ledger
-    let attachment = try #require(transactions[1][1].calls.first?.attachments.last)
+    let attachment = try #require(transactions[1][1].calls.first?.attachments.first)
     let digest = Batch(transactions[1], suite: sample.world.suite).digest
+    let chunk = Array(digest.bytes.prefix(20)) + [0, 0]
     func expect(
       _ fault: LedgerFault, _ table: String, _ key: [UInt8],
       sourceLocation: SourceLocation = #_sourceLocation, _ damage: (inout [UInt8]?) throws -> Void
@@ -106,12 +130,12 @@ struct PackageTests {
     }
     try expect(.missing(what: "batch", place: digest.hex), "batches", digest.bytes) { $0 = nil }
     try expect(
-      .missing(what: "attachment", place: attachment.hex), "attachments", attachment.bytes
+      .missing(what: "attachment", place: attachment.hex), "contents", chunk
     ) { $0 = nil }
     try expect(
       .malformed(
         what: "attachment", place: attachment.hex, reason: "the content has another digest"),
-      "attachments", attachment.bytes
+      "contents", chunk
     ) { $0?[5] ^= 1 }
     let other = Batch([transactions[1][0]], suite: sample.world.suite).digest
     try expect(

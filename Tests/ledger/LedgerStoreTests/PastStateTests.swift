@@ -1,6 +1,7 @@
 import Cryptography
 import LedgerModel
 import LedgerStore
+import Storage
 import TestLedger
 import TestSupport
 import Testing
@@ -33,6 +34,24 @@ struct PastStateTests {
       absent += states.count { $0 == nil }
     }
     #expect(absent > 8, "otherwise nothing was absent anywhere")
+  }
+
+  @Test("An early state of a busy asset is found without reading the states after its next jump")
+  func jumps() throws {
+    var ledger = try TestLedger(try TestWorld())
+    for number in 1...200 { try ledger.put(("a", "\(number)")) }
+    let key = Notes.asset("a").indexKey(ledger.world.suite)
+    func expectStates(upTo last: UInt64) throws {
+      for height in 0...last {
+        let value = try ledger.ledger.state(asOf: height).assets([key])[0]?.value
+        #expect(value == (height == 0 ? nil : Notes.value("a", "\(height)")))
+      }
+    }
+    try expectStates(upTo: 200)
+    for result in ledger.results[66...] {
+      try ledger.store.remove("values", result.logStart.bigEndianBytes)
+    }
+    try expectStates(upTo: 64)
   }
 
   @Test("A transaction is executed as of its block and not as of the one before")

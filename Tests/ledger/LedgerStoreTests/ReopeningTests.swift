@@ -163,7 +163,8 @@ struct ReopeningTests {
         ).encoded)
       return (record, record.digest(suite))
     }
-    result.log((0..<count).map { logged[$0 % logged.count] }, suite: suite)
+    let all = (0..<count).map { logged[$0 % logged.count] }
+    result.set(log: ByteList(log: all.map(\.0)), digests: all.map(\.1), suite: suite)
     return result
   }
 

@@ -44,7 +44,7 @@ struct RepairTests {
 
   @Test(
     "Damage in each table is found at its height and gone after the repair",
-    arguments: ["blocks", "batches", "attachments", "log"])
+    arguments: ["blocks", "batches", "contents", "log"])
   func each(_ table: String) throws {
     let before = try store.contents()
     for entry in try store.entries(of: Table(table)) {
@@ -66,6 +66,17 @@ struct RepairTests {
     }
   }
 
+  @Test("A content that cannot be found by its digest is damage, and the repair ends it")
+  func finder() throws {
+    let before = try store.contents()
+    for entry in try store.entries(of: Table("finder")) where entry.key[0] == 1 {
+      try store.remove("finder", entry.key)
+    }
+    #expect(damaged.damage(in: 1...4).map(\.height) == [4, 3, 2, 1])
+    for height in 1...4 as ClosedRange<UInt64> { try damaged.repair(package(height), records: nil) }
+    #expect(try store.contents() == before)
+  }
+
   @Test("A certificate that is stored is kept, though the block came without; a lost one is not")
   func certificate() throws {
     func uncertified(_ height: UInt64) throws -> BlockPackage {
@@ -75,8 +86,8 @@ struct RepairTests {
         batches: package.batches)
     }
     let before = try store.contents()
-    for entry in try store.entries(of: Table("attachments")) {
-      try store.remove("attachments", entry.key)
+    for entry in try store.entries(of: Table("contents")) {
+      try store.remove("contents", entry.key)
     }
     for height in [1, 3, 4] as [UInt64] {
       try damaged.repair(uncertified(height), records: nil)
@@ -120,8 +131,8 @@ struct RepairTests {
   @Test("All damage is listed, not only the first")
   func several() throws {
     try store.remove("blocks", UInt64(1).bigEndianBytes)
-    for entry in try store.entries(of: Table("attachments")) {
-      try store.remove("attachments", entry.key)
+    for entry in try store.entries(of: Table("contents")) {
+      try store.remove("contents", entry.key)
     }
     #expect(damaged.damage(in: 1...4).map(\.height) == [4, 3, 2, 1])
     #expect(damaged.damage(in: 2...3).map(\.height) == [3, 2])

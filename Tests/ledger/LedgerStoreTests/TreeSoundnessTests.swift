@@ -74,35 +74,19 @@ struct TreeSoundnessTests {
 
   // MARK: Index
 
-  @Test("The root node of the index's checkpoint must be there, whole and unaltered")
-  func rootNode() throws {
-    let key = NodeKey(rootOf: IndexVersion(0)).encoded
-    // A key of the first child: the blocks since did not touch all that it stands for.
+  @Test("The values of each block since the checkpoint must be there, whole and unaltered")
+  func values() throws {
+    // Of the first key, and of its leaf.
+    for index in [31, 100] {
+      try ledger.expectContradiction(
+        of: "index root", at: "height 4", expected: "\(tip.indexRoot)"
+      ) { try $0.change("values", height(293)) { $0[index] ^= 1 } }
+    }
     try ledger.expectContradiction(of: "index root", at: "height 4", expected: "\(tip.indexRoot)") {
-      try $0.change("nodes", key) { $0[30] ^= 1 }
+      try $0.remove("values", height(293))
     }
-    try ledger.expectFault(.missing(what: "index node", place: key.hex)) {
-      try $0.remove("nodes", key)
-    }
-    try ledger.expectFault(
-      .malformed(what: "index node", place: key.hex, reason: "truncated")
-    ) { try $0.change("nodes", key) { $0.removeLast() } }
-  }
-
-  @Test("The leaves of each block since the checkpoint must be there, whole and unaltered")
-  func leaves() throws {
-    try ledger.expectContradiction(of: "index root", at: "height 4", expected: "\(tip.indexRoot)") {
-      try $0.change("leaves", height(4)) { $0[$0.count - 1] ^= 1 }
-    }
-    for lost in [1, 4] as [UInt64] {
-      let root = NodeKey(rootOf: IndexVersion(lost)).encoded
-      try ledger.expectFault(.missing(what: "index node", place: root.hex)) {
-        try $0.remove("leaves", height(lost))
-      }
-    }
-    try ledger.expectFault(.malformed(what: "index leaves", place: "height 4", reason: "63 bytes"))
-    {
-      try $0.change("leaves", height(4)) { $0 = Array($0.prefix(63)) }
+    try ledger.expectFault(.malformed(what: "values", place: "segment 293", reason: "cut off")) {
+      try $0.change("values", height(293)) { $0.removeLast() }
     }
   }
 
@@ -112,8 +96,9 @@ struct TreeSoundnessTests {
     let key = asset.indexKey(sample.world.suite).bytes
     for damage in [[], [0], [0, 1], [200, 1, 2]] as [[UInt8]] {
       let store = try sample.store.copy()
-      try store.put("assets", key, damage)
       let ledger = try sample.reopened(on: store).ledger
+      let head = key + height(.max) + UInt32(damage.count).bigEndianBytes
+      try store.put("values", height(293), head + damage)
       #expect("\(damage)") {
         try ledger.asset(asset)
       } throws: { error in

@@ -137,8 +137,11 @@ import Wire
     }
     try rig.grow()
     var damage = WriteBatch()
-    let name = rig.chain.world.suite.hash(.attachment, Array("a patient at 3".utf8))
-    damage.put(Table("attachments", values: .large), name.bytes, [0])
+    try rig.chain.store.scan(Table("contents"), in: KeyRange(), reversed: false) { key, chunk in
+      let isWanted = chunk.dropFirst(4).elementsEqual("a patient at 3".utf8)
+      if isWanted { damage.put(Table("contents"), key, chunk.dropLast() + [0]) }
+      return true
+    }
     try rig.chain.store.write(damage, sync: false)
     rig.expectFault("the stored ledger is damaged: attachment") { try rig.backUp() }
     #expect(try rig.restored().executed.height == index.height)

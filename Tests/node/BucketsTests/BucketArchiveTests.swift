@@ -84,7 +84,7 @@ private struct BucketArchiveTests {
     for object in bucket.objects.values {
       #expect(Data(object).range(of: Data("patient".utf8)) == nil)
     }
-    for table in Tables.contents {
+    for table in [Table("batches"), Table("contents")] {
       #expect(recent.rows(of: table) == 1 && folder.rows(of: table) == 0)
     }
     let before = bucket.reads

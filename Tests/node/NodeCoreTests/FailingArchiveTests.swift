@@ -10,7 +10,7 @@ private final class FailingContents: KeyValueStore {
   private let store = MemoryStore()
 
   func get(_ table: Table, _ key: [UInt8]) throws(StorageFault) -> [UInt8]? {
-    if table.name == "attachments", let fault = fault.withLock({ $0 }) { throw fault }
+    if table.name == "contents", let fault = fault.withLock({ $0 }) { throw fault }
     return store.get(table, key)
   }
 

@@ -43,7 +43,7 @@ struct InspectionTests {
 
   @Test(
     "Batches and contents are fetched with their block",
-    arguments: ["batches", "attachments"])
+    arguments: ["batches", "contents"])
   func content(table: String) throws {
     var node = try node { try $0.damage(table) }
     #expect(node.damaged == [12])
@@ -86,7 +86,7 @@ struct InspectionTests {
   func several() throws {
     var node = try node { store in
       try store.damage("blocks", [3, 4, 9].map { UInt64($0).bigEndianBytes })
-      try store.damage("attachments")
+      try store.damage("contents")
     }
     try node.link(2)
     try node.answerAll()
@@ -154,7 +154,7 @@ struct InspectionTests {
     }
     var node = try RepairingNode(store("damaged"), copy: store("sound")) { store in
       try store.damage("blocks", [UInt64(5).bigEndianBytes])
-      try store.damage("attachments")
+      try store.damage("contents")
     }
     try node.link(2)
     try node.answerAll()
@@ -165,7 +165,7 @@ struct InspectionTests {
 
   @Test(
     "A byte that flips in a file of the database is repaired, and no merge of files meets it",
-    arguments: ["blocks", "batches", "attachments"])
+    arguments: ["blocks", "batches", "contents"])
   func flippedByte(table: String) throws {
     let folder = FileManager.default.temporaryDirectory
       .appending(path: "flipped-\(UUID().uuidString)")
@@ -177,7 +177,7 @@ struct InspectionTests {
       return store
     } damage: {
       // Contents are large values, in files of their own.
-      if table == "attachments" {
+      if table == "contents" {
         try flip(in: folder, ".blob", after: "content of 000")
       } else {
         try flip(in: folder, ".sst", where: "name\(table)")

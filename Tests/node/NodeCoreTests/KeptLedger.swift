@@ -33,11 +33,16 @@ struct KeptLedger {
 
   /// Gives `body` the ledger, opened in a copy of the directory.
   func open(_ body: (Ledger) throws -> Void) throws {
+    try withCopy { try body(Self.ledger(genesis, $0)) }
+  }
+
+  /// Gives `body` a copy of the directory.
+  func withCopy(_ body: (URL) throws -> Void) throws {
     try Self.inTemporaryFolder { folder in
       let data = folder.appending(path: "data")
       try FileManager.default.copyItem(
         at: Self.root.appending(path: name).appending(path: "data"), to: data)
-      try body(Self.ledger(genesis, data))
+      try body(data)
     }
   }
 

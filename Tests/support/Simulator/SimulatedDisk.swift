@@ -1,3 +1,4 @@
+internal import LedgerStore
 package import Storage
 internal import Synchronization
 internal import TestLedger
@@ -6,7 +7,8 @@ package import TestSupport
 /// A disk that loses what was not synced when the power goes.
 ///
 /// A batch is applied at once and can be read; until a synced one follows, it can be undone. A
-/// process that merely dies leaves all its batches, as the page cache does.
+/// process that merely dies leaves all its batches, as the page cache does. Of the files beside the
+/// tables, a power cut takes any sectors that were not synced.
 package final class SimulatedDisk: KeyValueStore {
   /// How a node ends.
   package enum Crash: Hashable, Sendable {
@@ -45,13 +47,31 @@ package final class SimulatedDisk: KeyValueStore {
 
   private let store = MemoryStore()
   private let state = Mutex(State())
+  private let folder = Mutex<MemoryFolder?>(nil)
+  /// Reasons for which a ledger has distrusted pages of this disk. No crash explains one.
+  private let distrusted = Mutex<[String]>([])
 
-  package init() {}
+  package init() {
+    let files = MemoryFolder { [weak self] () throws(StorageFault) in
+      if try self?.countWrite() != nil { throw Self.dead }
+    }
+    folder.withLock { $0 = files }
+  }
+
+  package var files: any StoreFolder { folder.withLock { $0 } ?? MemoryFolder() }
 
   /// Whether a crash point was reached; nothing can be read or written until `revive`.
   package var isDead: Bool { state.withLock { $0.isDead } }
 
   package func arm(_ point: CrashPoint) { state.withLock { $0.crashPoint = point } }
+
+  /// A crash while an index is first built leaves no checkpoint that fits. All else is a fault.
+  func hear(_ notice: IndexNotice) {
+    guard case .rebuilding(let reason) = notice, !reason.contains("checkpoint") else { return }
+    distrusted.withLock { $0.append(reason) }
+  }
+
+  var indexFaults: [String] { distrusted.withLock { $0 } }
 
   package func disarm() { state.withLock { $0.crashPoint = nil } }
 
@@ -69,6 +89,8 @@ package final class SimulatedDisk: KeyValueStore {
       return state.unsynced
     }
     guard crash == .power else { return 0 }
+    var ofFiles = generator
+    folder.withLock { $0 }?.cutPower(using: &ofFiles)
     let kept = Int.random(in: 0...unsynced.count, using: &generator)
     for undos in unsynced[kept...].reversed() {
       var batch = WriteBatch()
@@ -103,16 +125,21 @@ package final class SimulatedDisk: KeyValueStore {
   }
 
   package func write(_ batch: WriteBatch, sync: Bool) throws(StorageFault) {
+    let due = try countWrite()
+    if due?.takesEffect ?? true { try apply(batch, sync: sync) }
+    if due != nil { throw Self.dead }
+  }
+
+  /// - Returns: The crash point, if this write reaches it.
+  private func countWrite() throws(StorageFault) -> CrashPoint? {
     try checkAlive()
-    let due: CrashPoint? = state.withLock { state in
+    return state.withLock { state in
       state.writes += 1
       state.crashPoint?.write -= 1
       guard let point = state.crashPoint, point.write <= 0 else { return nil }
       state.isDead = true
       return point
     }
-    if due?.takesEffect ?? true { try apply(batch, sync: sync) }
-    if due != nil { throw Self.dead }
   }
 
   private func apply(_ batch: WriteBatch, sync: Bool) throws(StorageFault) {

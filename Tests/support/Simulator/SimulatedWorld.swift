@@ -80,10 +80,13 @@ package struct SimulatedWorld: Sendable {
   }
 
   /// The ledger that a store holds; in an empty one it begins.
-  package func ledger(_ store: any KeyValueStore) throws(LedgerFault) -> Ledger {
+  package func ledger(
+    _ store: any KeyValueStore, report: @escaping @Sendable (IndexNotice) -> Void = { _ in }
+  ) throws(LedgerFault) -> Ledger {
     // So little of the index stays in memory that crashes meet its checkpoints.
     try Ledger(
-      store: store, genesis: genesis, genesisState: genesisState, suite: suite, bounds: .tiny)
+      store: store, genesis: genesis, genesisState: genesisState, suite: suite,
+      options: IndexOptions(bounds: .tiny, report: report))
   }
 
   /// Executes a final block that ends no epoch, and writes it.

@@ -8,6 +8,10 @@ internal import Wire
 extension Simulation {
   /// K3 and K1 on what the ledgers hold in the end, read record by record.
   func checkLedgers() throws {
+    for node in nodes {
+      guard let reason = node.disk.indexFaults.first else { continue }
+      checker.fault("K6: node \(node.number) built its index anew: \(reason)")
+    }
     var calls: [Digest: Int] = [:]
     for submission in clients.submissions {
       calls[submission.transaction.id] = submission.transaction.calls.count

@@ -27,7 +27,7 @@ extension Simulation {
     let key = world.key(node.disrupter?.me ?? node.number)
     let suite = world.suite
     do {
-      let ledger = try world.ledger(node.disk)
+      let ledger = try world.ledger(node.disk, report: node.disk.hear)
       node.ledger = ledger
       try recount(ledger, node)
       var settings = NodeCore.Settings(

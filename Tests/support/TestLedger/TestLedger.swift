@@ -4,6 +4,7 @@ internal import Execution
 package import LedgerModel
 package import LedgerStore
 package import Storage
+internal import Synchronization
 
 /// A ledger of the test chain with what a node does around it: execute, order, certify, commit.
 ///
@@ -20,6 +21,9 @@ package struct TestLedger {
   package private(set) var office: [[Int]]
   private let bounds: IndexBounds
   package let rules: RuleBook
+  private let heard = HeardNotices()
+  /// What the ledger has reported since it was opened.
+  package var notices: [IndexNotice] { heard.all.withLock { $0 } }
 
   package init(
     _ world: TestWorld, store: any KeyValueStore = MemoryStore(),
@@ -40,7 +44,7 @@ package struct TestLedger {
     office = [Array(0..<world.genesis.validators.committee.count)]
     ledger = try Ledger(
       store: store, genesis: world.genesis, genesisState: genesisState, suite: world.suite,
-      bounds: bounds)
+      options: IndexOptions(bounds: bounds, report: { [heard] in heard.add($0) }))
   }
 
   /// The same after a restart, on this store or a copy of it.
@@ -170,12 +174,18 @@ package struct TestLedger {
   }
 }
 
+private final class HeardNotices: Sendable {
+  let all = Mutex<[IndexNotice]>([])
+
+  func add(_ notice: IndexNotice) { all.withLock { $0.append(notice) } }
+}
+
 extension IndexBounds {
   /// Bounds that a few small blocks reach.
   package static var tiny: IndexBounds {
     var bounds = IndexBounds()
-    (bounds.spareNodes, bounds.neededNodes, bounds.unwrittenNodes) = (4, 12, 8)
-    (bounds.unwrittenLeaves, bounds.unwrittenBlocks) = (16, 6)
+    (bounds.spareLeaves, bounds.checkpointLeaves) = (8, 16)
+    (bounds.cachedPages, bounds.portionLeaves) = (2, 16)
     return bounds
   }
 }

@@ -28,8 +28,8 @@ CHAIN = {b"chain": bytes(32)}
 OTHER_FORMATS = {
     "an earlier format": ("in another format", {"meta": CHAIN, "transactions": {}}),
     "a later format": (
-        "has format 2, and this program reads format 1",
-        {"meta": CHAIN | {b"format": b"\2"}, "later": {}},
+        "has format 3, and this program reads format 2",
+        {"meta": CHAIN | {b"format": b"\3"}, "later": {}},
     ),
     "a format with other tables": ("in another format", {"later": {b"format": b"\3"}}),
 }
@@ -83,6 +83,7 @@ def check():
         shutil.rmtree(unused)
     code, said, changed = attempt(COMMANDS[0])
     expect("the released format passes the check", code == 0, said)
+    expect("the check announces the migration", "the only way back is a backup" in said, said)
     expect("the check writes nothing", not changed, changed)
 
     for what, (words, tables) in OTHER_FORMATS.items():

@@ -18,3 +18,7 @@ size_t sm3_lanes_cutoff(const size_t *lengths, size_t count);
 /// Hashes `count` messages that lie end to end in `bytes`, and writes 32 bytes for each, in order.
 /// Requires `sm3_lanes_available()`.
 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t count, void *digests);
+
+/// Hashes `domain ‖ left ‖ right` for `count` pairs of digests. Each digest, also each result, is
+/// four uint64_t, the most significant first. Requires `sm3_lanes_available()`.
+void sm3_lanes_hash_pairs(uint8_t domain, const void *pairs, size_t count, void *digests);

@@ -34,6 +34,9 @@ public struct Registers: Hashable, Sendable {
     return nil
   }
 
+  /// No later byte of a name decides about its register.
+  package var longestPrefix: Int { lengths.first ?? 0 }
+
   /// Whether one organisation acts for another: for itself, or as its successor.
   public func speaks(_ organisation: String, for other: String) -> Bool {
     organisation == other || successor(of: other) == organisation

@@ -2,22 +2,6 @@ internal import Cryptography
 internal import Merkle
 internal import Storage
 
-/// Reads index nodes from the store.
-struct IndexNodes: IndexNodeSource {
-  let store: any KeyValueStore
-
-  func node(_ key: NodeKey) throws(LedgerFault) -> IndexNode? {
-    let bytes: [UInt8]?
-    do { bytes = try store.get(Tables.nodes, key.encoded) } catch { throw .storage(error) }
-    guard let bytes else { return nil }
-    do {
-      return try IndexNode(decoding: bytes)
-    } catch {
-      throw .malformed(what: "index node", place: key.encoded.hex, reason: "\(error)")
-    }
-  }
-}
-
 /// Reads full log pages from the store.
 struct LogPages: LogPageSource {
   let store: any KeyValueStore

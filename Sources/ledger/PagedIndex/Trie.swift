@@ -1,0 +1,69 @@
+internal import Cryptography
+
+/// A page as one version has it. Entries that are appended later lie beyond its count.
+struct PageLink {
+  let number: UInt32
+  /// CRC-32C of the first `count` entries.
+  let checksum: UInt32
+  let count: UInt8
+}
+
+/// What lies below a prefix of keys.
+enum Link {
+  case empty
+  /// More keys than a page is given.
+  case node(UInt32)
+  case page(PageLink)
+}
+
+/// A link, and the hash of all keys below it.
+struct Branch {
+  static let empty: Branch = Branch(hash: .zero, link: .empty)
+
+  let hash: Digest
+  let link: Link
+}
+
+/// The nodes of the binary trie above the pages, of all versions.
+struct Trie {
+  struct Node {
+    let left: Branch
+    let right: Branch
+  }
+
+  /// Nodes lie in chunks, so that growing never moves many.
+  private static let chunkNodes: UInt32 = 16_384
+
+  private var chunks: [[Node]] = []
+
+  subscript(number: UInt32) -> Node {
+    chunks[Int(number / Self.chunkNodes)][Int(number % Self.chunkNodes)]
+  }
+
+  /// - Parameter number: One that was in use, or the lowest that never was.
+  mutating func put(_ node: Node, at number: UInt32) {
+    let (chunk, offset) = (Int(number / Self.chunkNodes), Int(number % Self.chunkNodes))
+    if chunk == chunks.count { chunks.append([]) }
+    if offset == chunks[chunk].count {
+      chunks[chunk].append(node)
+    } else {
+      chunks[chunk][offset] = node
+    }
+  }
+
+  /// Follows the first `bits` bits of a key, as far as there are nodes.
+  /// - Parameter passing: Gets the hash of each branch that is not taken.
+  @inline(__always)
+  func descend(
+    from root: Branch, to key: Digest, bits: Int = .max, passing: (Digest) -> Void = { _ in }
+  ) -> (branch: Branch, depth: Int) {
+    var (branch, depth) = (root, 0)
+    while depth < bits, case .node(let number) = branch.link {
+      let (node, isRight) = (self[number], key.bit(depth))
+      branch = isRight ? node.right : node.left
+      passing(isRight ? node.left.hash : node.right.hash)
+      depth += 1
+    }
+    return (branch, depth)
+  }
+}

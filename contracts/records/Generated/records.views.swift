@@ -1,0 +1,155 @@
+// DO NOT EDIT. Written by scripts/generate from records.proto.
+// swift-format-ignore-file
+
+internal import Wire
+
+/// The fields of an encoded `RecordContent`. They count only if it `isCanonical`.
+struct RecordContentView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  private let attachmentRange: Range<Int>
+  var attachment: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(attachmentRange) } }
+  private let commitmentRange: Range<Int>
+  var commitment: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(commitmentRange) } }
+  let schema: UInt32
+  private let ownerKeyRange: Range<Int>
+  var ownerKey: RecordWrappedKeyView { @_lifetime(copy self) get { RecordWrappedKeyView(bytes.extracting(ownerKeyRange)) } }
+  private let sealerRange: Range<Int>
+  var sealer: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(sealerRange) } }
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.attachmentRange = cursor.bytes(1, in: bytes)
+    self.commitmentRange = cursor.bytes(2, in: bytes)
+    self.schema = UInt32(cursor.number(3, upTo: UInt64(UInt32.max), in: bytes))
+    self.ownerKeyRange = cursor.message(4, in: bytes) ?? 0..<0
+    self.sealerRange = cursor.bytes(5, in: bytes)
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole && ownerKey.isCanonical && sealer.isUTF8 }
+}
+
+/// The fields of an encoded `RecordWrappedKey`. They count only if it `isCanonical`.
+struct RecordWrappedKeyView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  private let recipientRange: Range<Int>
+  var recipient: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(recipientRange) } }
+  private let keyIDRange: Range<Int>
+  var keyID: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(keyIDRange) } }
+  private let wrappedRange: Range<Int>
+  var wrapped: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(wrappedRange) } }
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.recipientRange = cursor.bytes(1, in: bytes)
+    self.keyIDRange = cursor.bytes(2, in: bytes)
+    self.wrappedRange = cursor.bytes(3, in: bytes)
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole && recipient.isUTF8 }
+}
+
+/// The fields of an encoded `RecordSubjects`. They count only if it `isCanonical`.
+struct RecordSubjectsView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  private let subjectsStart: Int
+  private(set) var subjectsCount: Int = 0
+  @_lifetime(copy self)
+  func subjects(_ index: Int) -> RecordSubjectView {
+    var cursor = FieldCursor(at: subjectsStart)
+    for _ in 0..<index { _ = cursor.message(1, in: bytes) }
+    return RecordSubjectView(bytes.extracting(cursor.message(1, in: bytes) ?? 0..<0))
+  }
+  private var subjectsAreCanonical: Bool {
+    var cursor = FieldCursor(at: subjectsStart)
+    while let range = cursor.message(1, in: bytes) {
+      guard RecordSubjectView(bytes.extracting(range)).isCanonical else { return false }
+    }
+    return true
+  }
+  private let elementsRange: Range<Int>
+  var elements: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(elementsRange) } }
+  private let byRange: Range<Int>
+  var by: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(byRange) } }
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.subjectsStart = cursor.position
+    while cursor.message(1, in: bytes) != nil { subjectsCount += 1 }
+    self.elementsRange = cursor.bytes(2, in: bytes)
+    self.byRange = cursor.bytes(3, in: bytes)
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole && subjectsAreCanonical && by.isUTF8 }
+}
+
+/// The fields of an encoded `RecordSubject`. They count only if it `isCanonical`.
+struct RecordSubjectView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  let part: UInt64
+  private let tagRange: Range<Int>
+  var tag: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(tagRange) } }
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.part = cursor.number(1, upTo: 4, in: bytes)
+    self.tagRange = cursor.bytes(2, in: bytes)
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole }
+}
+
+enum RecordHeadField {
+  static let owner: Int = 1
+  static let contents: Int = 2
+  static let readers: Int = 3
+  static let origin: Int = 4
+  static let copies: Int = 5
+  static let openings: Int = 6
+  static let version: Int = 7
+  static let hands: Int = 8
+  static let after: Int = 9
+  static let destinations: Int = 10
+}
+
+enum RecordContentField {
+  static let attachment: Int = 1
+  static let commitment: Int = 2
+  static let schema: Int = 3
+  static let ownerKey: Int = 4
+  static let sealer: Int = 5
+}
+
+enum RecordSubjectsField {
+  static let subjects: Int = 1
+  static let elements: Int = 2
+  static let by: Int = 3
+}
+
+enum RecordTotalsField {
+  static let records: Int = 1
+  static let fen: Int = 2
+}
+
+enum RecordListedField {
+  static let record: Int = 1
+}
