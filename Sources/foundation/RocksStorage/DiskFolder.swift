@@ -49,7 +49,10 @@ private final class DiskFile: RandomAccessFile {
 
   /// - Parameter descriptor: The result of the system call that just opened the file.
   init(_ descriptor: Int32, path: String) throws(StorageFault) {
-    guard descriptor >= 0 else { throw StorageFault(errnoAt: path).whenOpening(path) }
+    guard descriptor >= 0 else {
+      let remedy = "this user must be able to write a file there, with no folder in its place"
+      throw .cannotOpen(path: path, reason: "\(String(cString: strerror(errno))): \(remedy)")
+    }
     (self.descriptor, self.path) = (descriptor, path)
     posix_fadvise(descriptor, 0, 0, POSIX_FADV_RANDOM)
   }

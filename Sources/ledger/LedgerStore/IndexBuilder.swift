@@ -164,12 +164,8 @@ private struct Pass {
   }
 
   mutating func add(_ segment: [UInt8], number: UInt64) throws(LedgerFault) {
-    var offset = 0
-    while offset < min(segment.count, ValueAddress.segmentBytes) {
-      let address = ValueAddress(segment: number, offset: offset)
-      let stored = try StoredValue(in: segment, at: address)
+    for (address, stored) in try StoredValue.all(in: segment, number: number) {
       add(stored.key, stored.value, at: address)
-      offset = stored.content.endIndex
     }
   }
 
@@ -187,6 +183,6 @@ private struct Pass {
     waiting.removeAll(keepingCapacity: true)
     guard percent >= reported + Self.percentStep else { return }
     reported = percent
-    report?(.progress(percent: percent, leaves: count))
+    report?(.progress(percent: percent))
   }
 }

@@ -21,9 +21,11 @@ package enum IndexNotice: Hashable, Sendable {
   case migrating
   case rebuilding(reason: String)
   /// Of one pass over the stored values; a build has up to two.
-  case progress(percent: Int, leaves: Int)
+  case progress(percent: Int)
   case migrated
   case rebuilt
+  case migrationFailed
+  case rebuildFailed(reason: String)
   /// Nothing is lost, but the next start has more to do.
   case checkpointFailed(reason: String)
 }

@@ -46,9 +46,20 @@ extension Ledger {
       examine { () throws(LedgerFault) in
         let positions = try positions(of: height)
         try check(try records(positions), at: positions)
+        try readValues(ofBlockAt: positions)
       }
     }
     return damage
+  }
+
+  /// No peer repairs these, but the operator should hear of damage before a new index needs them.
+  private func readValues(ofBlockAt positions: Range<UInt64>) throws(LedgerFault) {
+    let segments = KeyRange(
+      from: positions.lowerBound.bigEndianBytes, to: positions.upperBound.bigEndianBytes)
+    try store.each(Tables.values, in: segments) { (key, segment) throws(LedgerFault) in
+      _ = try StoredValue.all(in: segment, number: UInt64(bigEndian: key) ?? 0)
+      return true
+    }
   }
 
   /// Takes out of the store what cannot be read of a block, its content and its log records: then

@@ -43,7 +43,10 @@ final class LedgerIndex: Sendable {
       guard !builder.store.isReadOnly else { return writing.deferred = provable }
       if try isFormer() {
         options.report(.migrating)
-        try build(provable, &writing)
+        do throws(LedgerFault) { try build(provable, &writing) } catch {
+          options.report(.migrationFailed)
+          throw error
+        }
         return options.report(.migrated)
       }
       guard !isNew else { return try build(provable, &writing) }
@@ -79,6 +82,7 @@ final class LedgerIndex: Sendable {
     options.report(.rebuilding(reason: fault.indexDamage ?? "\(fault)"))
     do { try build(provable, &writing) } catch {
       writing.failure = error
+      options.report(.rebuildFailed(reason: "\(error)"))
       throw error
     }
     options.report(.rebuilt)
@@ -115,7 +119,9 @@ final class LedgerIndex: Sendable {
         guard provable.last?.version.index === first.version.index else { return }
         try rebuild(provable.map(\.executed), because: error, &writing)
       }
-      guard let again = try self.state(at: state?.height) else { throw error }
+      guard let again = try self.state(at: state?.height) else {
+        throw .notAvailable(what: "state of height \(first.height)")
+      }
       return try body(again)
     }
   }

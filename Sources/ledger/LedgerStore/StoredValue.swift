@@ -84,6 +84,20 @@ struct StoredValue {
     }
   }
 
+  static func all(
+    in segment: [UInt8], number: UInt64
+  ) throws(LedgerFault) -> [(address: ValueAddress, value: StoredValue)] {
+    var all: [(address: ValueAddress, value: StoredValue)] = []
+    var offset = 0
+    while offset < min(segment.count, ValueAddress.segmentBytes) {
+      let address = ValueAddress(segment: number, offset: offset)
+      let value = try StoredValue(in: segment, at: address)
+      all.append((address, value))
+      offset = value.content.endIndex
+    }
+    return all
+  }
+
   var transaction: Digest? {
     content.count == Self.transactionBytes ? Digest(content.prefix(Digest.byteCount)) : nil
   }

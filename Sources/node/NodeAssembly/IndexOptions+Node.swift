@@ -11,7 +11,7 @@ extension IndexOptions {
 
 extension IndexNotice {
   static let noWayBack: String =
-    "Release 0.2.0 cannot open it afterwards: the only way back is a backup ('yilian node backup')"
+    "Release 0.2.0 cannot open it afterwards: only a backup or other nodes lead back"
 
   fileprivate func log(to logger: Logger) {
     switch self {
@@ -23,13 +23,16 @@ extension IndexNotice {
         """)
     case .rebuilding(let reason):
       logger.warning(
-        "the index is built anew from the stored values: nothing is lost, but blocks wait for it",
+        "the index is built anew from the stored values: blocks wait for it",
         metadata: ["reason": "\(reason)"])
-    case .progress(let percent, let leaves):
-      logger.notice(
-        "building the index", metadata: ["percent": "\(percent)", "values": "\(leaves)"])
+    case .progress(let percent):
+      logger.notice("building the index", metadata: ["percent of this pass": "\(percent)"])
+    case .migrationFailed:
+      logger.error("the migration has failed: release 0.2.0 can go on with this data directory")
+    case .rebuildFailed(let reason):
+      logger.critical("cannot build the index: the node stops", metadata: ["reason": "\(reason)"])
     case .migrated: logger.notice("the data directory has format 2")
-    case .rebuilt: logger.notice("the index is built")
+    case .rebuilt: logger.notice("the index is built: nothing is lost")
     case .checkpointFailed(let reason):
       logger.error(
         "cannot write a checkpoint of the index: nothing is lost, but the next start takes longer",

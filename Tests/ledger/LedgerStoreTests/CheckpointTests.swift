@@ -161,6 +161,16 @@ struct CheckpointTests {
     expectOneRebuild(sample, because: "newer store")
   }
 
+  @Test("An index that cannot be built anew is reported once, and no block follows")
+  func failedRebuild() throws {
+    var sample = try grown()
+    try sample.store.remove("values", UInt64(0).bigEndianBytes)
+    try sample.store.files.open("index")?.write([UInt8](repeating: 0, count: 1 << 18), at: 0)
+    #expect(throws: LedgerFault.self) { try sample.everything(at: sample.anchor) }
+    #expect(throws: (any Error).self) { try sample.put() }
+    #expect(sample.notices.count { "\($0)".hasPrefix("rebuildFailed") } == 1)
+  }
+
   @Test("Pages that go bad under a running ledger change no answer", arguments: 0..<3)
   func badPages(metBy reader: Int) throws {
     var (sample, twin) = (try grown(), try grown())

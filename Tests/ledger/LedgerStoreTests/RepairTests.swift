@@ -66,6 +66,12 @@ struct RepairTests {
     }
   }
 
+  @Test("Values that cannot be read are damage at the height of their block")
+  func values() throws {
+    try store.change("values", sample.results[3].logStart.bigEndianBytes) { $0.removeLast() }
+    #expect(damaged.damage(in: 1...4).map(\.height) == [3])
+  }
+
   @Test("A content that cannot be found by its digest is damage, and the repair ends it")
   func finder() throws {
     let before = try store.contents()

@@ -83,7 +83,7 @@ def check():
         shutil.rmtree(unused)
     code, said, changed = attempt(COMMANDS[0])
     expect("the released format passes the check", code == 0, said)
-    expect("the check announces the migration", "the only way back is a backup" in said, said)
+    expect("the check announces the migration", "cannot open it afterwards" in said, said)
     expect("the check writes nothing", not changed, changed)
 
     for what, (words, tables) in OTHER_FORMATS.items():
