@@ -15,7 +15,11 @@ struct PersonClues: Sendable {
 
   /// Whether the number can be that of an identity card, of either generation.
   var hasCardNumber: Bool {
-    number?.wholeMatch(of: #/[0-9]{15}|[0-9]{17}[0-9Xx]/#) != nil
+    // A regular expression would be compiled anew for each file.
+    guard let bytes = number?.utf8, bytes.count == 15 || bytes.count == 18 else { return false }
+    let hasLetter = bytes.count == 18 && "Xx".utf8.contains { $0 == bytes.last }
+    let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
+    return bytes.dropLast(hasLetter ? 1 : 0).allSatisfy { digits.contains($0) }
   }
 
   /// The name, unless it is masked or has lost a character: such a name agrees with none.
