@@ -166,7 +166,8 @@ struct CheckpointTests {
     var sample = try grown()
     try sample.store.remove("values", UInt64(0).bigEndianBytes)
     try sample.store.files.open("index")?.write([UInt8](repeating: 0, count: 1 << 18), at: 0)
-    #expect(throws: LedgerFault.self) { try sample.everything(at: sample.anchor) }
+    let keys = (0..<60).map { Notes.asset("note-\($0)").indexKey(sample.world.suite) }
+    #expect(throws: StateFault.self) { try sample.ledger.assets(keys) }
     #expect(throws: (any Error).self) { try sample.put() }
     #expect(sample.notices.count { "\($0)".hasPrefix("rebuildFailed") } == 1)
   }
