@@ -154,7 +154,7 @@ package final class SimulatedDisk: KeyValueStore {
     state.withLock { $0.unsynced = sync ? [] : $0.unsynced + [undos] }
   }
 
-  private func checkAlive() throws(StorageFault) {
+  func checkAlive() throws(StorageFault) {
     if isDead { throw Self.dead }
   }
 

@@ -238,6 +238,8 @@ extension Simulation {
             ? EpochEnd(epoch: header.epoch, executedHeight: header.executed.height) : nil,
           state: ledger)
         try ledger.commit(result, of: block.block, sync: !block.isDurable)
+        // A ledger outlives a checkpoint that fails, but a crash in one ends the node.
+        try node.disk.checkAlive()
         note(
           node.number,
           "executes height \(header.height) of view \(header.view): "
