@@ -60,7 +60,7 @@ public struct IndexNode: Hashable, Sendable {
   package init() {}
 
   /// The child of half-byte `nibble`, 0 ..< 16.
-  public package(set) subscript(nibble: Int) -> Child? {
+  package(set) public subscript(nibble: Int) -> Child? {
     get { occupied & bit(nibble) == 0 ? nil : children[position(nibble)] }
     set {
       precondition(newValue != nil, "the index only grows")
