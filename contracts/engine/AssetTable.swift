@@ -26,7 +26,7 @@ package struct AssetTable: Sendable {
   package struct Cause: Sendable {
     package let transactionID: Digest
     package let callIndex: Int
-    /// Of `values`.
+    /// A range of `values`.
     package let actor: Range<Int>
   }
 
@@ -34,7 +34,7 @@ package struct AssetTable: Sendable {
     /// Position in `assets`.
     package let asset: Int
     package let cause: Cause
-    /// Of `values`.
+    /// A range of `values`.
     package let operation: Range<Int>
     package let details: Range<Int>
     /// In the operation log.

@@ -51,7 +51,7 @@ package final class BulkForm: Sendable {
   }
 }
 
-/// What a bulk form knows of a call beside its arguments.
+/// The context that a bulk form gets with the arguments of a call.
 struct BulkCall {
   let caller: BulkCaller
   /// The numbers of its assets, in the order in which it named them.
@@ -69,7 +69,7 @@ package final class BulkCaller {
   }
 
   package let member: Member
-  /// Of a data key that is wrapped to a member.
+  /// The size of a data key that is wrapped to a member.
   let wrappedKeyBytes: Int
   let longestPrefix: Int
   /// Has no assets, and no block.

@@ -51,7 +51,7 @@ struct BulkPutBlue: Sendable {
     let list = subjects.subjectsCount > 0 ? named.popFirst() : nil
     let keys = table.names.bytes
     let name = keys.span.extracting(table.key(of: invoice, in: Self.invoices))
-    // What is left are the shared name and the settlement's number.
+    // The remaining assets are the shared name and the settlement's number.
     guard table[invoice] == nil, named.allSatisfy({ table[$0] == nil }),
       !isReserving || subjects.bytes.isEmpty || call.caller.member.isKeeper,
       call.mayRecord(name, of: InvoiceContract.name, in: facts.region),

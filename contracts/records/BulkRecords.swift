@@ -2,7 +2,7 @@ internal import Cryptography
 internal import LedgerModel
 internal import Wire
 
-// What bulk forms share for records of any kind. The plain twins are in Checks and RecordKind.
+// Steps of bulk forms for records of any kind. The plain twins are in Checks and RecordKind.
 
 extension Span<UInt8> {
   /// As `String.checkElement`.

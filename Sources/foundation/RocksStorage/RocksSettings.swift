@@ -12,7 +12,7 @@ struct RocksSettings: ~Copyable {
   let large: OwnedPointer
   /// Of tables with sealed values.
   let sealed: OwnedPointer
-  /// Of tables without values.
+  /// Options of tables without values.
   let keys: OwnedPointer
 
   init(_ options: RocksOptions) {

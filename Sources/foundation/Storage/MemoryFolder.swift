@@ -46,7 +46,7 @@ package final class MemoryFolder: StoreFolder {
 private final class MemoryFile: RandomAccessFile {
   private struct Content {
     var bytes: [UInt8] = []
-    /// What each write since the last sync found in each of its sectors, oldest first.
+    /// The bytes that each unsynced write found in each of its sectors, oldest first.
     var replaced: [Int: [[UInt8]]] = [:]
   }
 

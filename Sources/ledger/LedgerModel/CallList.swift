@@ -6,9 +6,9 @@ package struct CallList: Sendable {
   package struct Entry: Sendable {
     package let contract: String
     package let method: String
-    /// Of the body.
+    /// A range of the body.
     package let arguments: Range<Int>
-    /// Of `digests`.
+    /// A range of `digests`.
     package let attachments: Range<Int>
   }
 
@@ -16,7 +16,7 @@ package struct CallList: Sendable {
   static let field: Int = 7
 
   package private(set) var entries: [Entry] = []
-  /// Of the attachments of all calls, in order.
+  /// Digests of the attachments of all calls, in order.
   package private(set) var digests: [Digest] = []
 
   /// Appends calls to the body that is being written.

@@ -4,7 +4,7 @@ package import Wire
 /// Messages that are written end to end into one buffer, and hashed together where they lie.
 package struct HashQueue: Sendable {
   private var writer: WireWriter
-  /// Of the messages that wait, each with its domain byte.
+  /// Lengths of the messages that wait, each with its domain byte.
   private var lengths: [Int] = []
   private var hashedBytes: Int = 0
 

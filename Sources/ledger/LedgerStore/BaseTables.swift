@@ -5,7 +5,7 @@ internal import Storage
 /// The tables that are keyed by hashes, as of one state. Format 1 or a snapshot has filled them,
 /// and no block adds to them.
 struct BaseTables {
-  /// What the tables have from blocks after the state.
+  /// The entries that the tables have from blocks after the state.
   struct Later {
     var assets: [Digest] = []
     var transactions: [(key: Digest, id: Digest, receipts: ReceiptPlace)] = []
@@ -72,7 +72,7 @@ struct BaseTables {
     return later
   }
 
-  /// What the block of this state set, out of what came later than an earlier state.
+  /// The values that the block of this state set, which are among the later entries.
   func values(after parent: ExecutedState, among later: Later) throws(LedgerFault) -> BlockValues {
     let earlier = BaseTables(store: store, state: parent)
     var (changes, bytes): ([ChangedAssets.Change], [UInt8]) = ([], [])

@@ -15,12 +15,12 @@ package struct IndexBounds: Sendable {
   package init() {}
 }
 
-/// What an operator should know of the index.
+/// An event of the index that an operator should know of.
 package enum IndexNotice: Hashable, Sendable {
   /// A store of format 1 is about to become one of format 2.
   case migrating
   case rebuilding(reason: String)
-  /// Of one pass over the stored values; a build has up to two.
+  /// The progress of one pass over the stored values; a build has up to two.
   case progress(percent: Int)
   case migrated
   case rebuilt
@@ -30,7 +30,7 @@ package enum IndexNotice: Hashable, Sendable {
   case checkpointFailed(reason: String)
 }
 
-/// What a program hands to a ledger for its index.
+/// The bounds and services that a program hands to a ledger for its index.
 package struct IndexOptions: Sendable {
   package var bounds: IndexBounds
   package var report: @Sendable (IndexNotice) -> Void

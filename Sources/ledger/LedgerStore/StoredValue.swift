@@ -28,7 +28,7 @@ struct ValueAddress: Hashable {
   var offset: Int { Int(number % UInt64(Self.segmentBytes)) }
 }
 
-/// What a leaf of the index stands for.
+/// The value that a leaf of the index stands for.
 enum LeafValue {
   /// An `AssetState`, encoded.
   case asset([UInt8])

@@ -30,7 +30,7 @@ package struct IndexChange {
   struct PageDraft {
     /// The page that gets further entries; `nil` for a new one.
     let base: PageLink?
-    /// Of `entryBytes`.
+    /// A range of `entryBytes`.
     let appended: Range<Int>
     let depth: Int
   }

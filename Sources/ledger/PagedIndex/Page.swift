@@ -1,7 +1,7 @@
 package import Cryptography
 internal import Storage
 
-/// What the index keeps of one key.
+/// One key with its leaf's hash and its value's address.
 package struct IndexEntry: Hashable, Sendable {
   static let byteCount: Int = 72
 

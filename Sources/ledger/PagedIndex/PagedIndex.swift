@@ -71,7 +71,7 @@ package final class PagedIndex: Sendable {
     return Version(of: index, number: 0, top: .empty)
   }
 
-  /// What all versions and the checkpoint occupy together.
+  /// The nodes and pages that all versions and the checkpoint occupy together.
   package var used: (nodes: Int, pages: Int) {
     memory.withLock { ($0.nodes.usedCount, $0.pages.usedCount) }
   }

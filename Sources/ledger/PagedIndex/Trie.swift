@@ -8,7 +8,7 @@ struct PageLink {
   let count: UInt8
 }
 
-/// What lies below a prefix of keys.
+/// The subtree below a prefix of keys.
 enum Link {
   case empty
   /// More keys than a page is given.

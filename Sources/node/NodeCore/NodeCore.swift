@@ -397,7 +397,7 @@ public struct NodeCore {
     return actions
   }
 
-  /// Of the batches that the next `flush` writes.
+  /// Bytes of the batches that the next `flush` writes.
   package var bytesToStore: Int { toStore.flatMap(\.batches).reduce(0) { $0 + $1.byteCount } }
 
   /// What time alone brings about, and what became possible by the event.

@@ -96,7 +96,7 @@ extension HomeProcess {
     }
   }
 
-  /// What a node logs while it builds its index, which takes minutes on a large ledger.
+  /// Phrases that a node logs while it builds its index, which takes minutes on a large ledger.
   private static let longWork: [String] = ["migrating the data", "built anew", "building the index"]
 
   /// That the program did not start, after its own words on standard error.

@@ -76,7 +76,7 @@ struct TreeSoundnessTests {
 
   @Test("The values of each block since the checkpoint must be there, whole and unaltered")
   func values() throws {
-    // Of the first key, and of its leaf.
+    // A byte of the first key, and one of its leaf.
     for index in [31, 100] {
       try ledger.expectContradiction(
         of: "index root", at: "height 4", expected: "\(tip.indexRoot)"

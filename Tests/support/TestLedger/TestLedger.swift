@@ -22,7 +22,7 @@ package struct TestLedger {
   private let bounds: IndexBounds
   package let rules: RuleBook
   private let heard = HeardNotices()
-  /// What the ledger has reported since it was opened.
+  /// The notices that the ledger has reported since it was opened.
   package var notices: [IndexNotice] { heard.all.withLock { $0 } }
 
   package init(

@@ -11,7 +11,7 @@ struct ReplayFault: Error, CustomStringConvertible {
   let description: String
 }
 
-/// What a validator does with the batches of another, on one thread and without links or votes.
+/// A validator's work on the batches of another, on one thread and without links or votes.
 struct Follower {
   static let blockRecords = 1_024
 
