@@ -8,6 +8,7 @@ from harness import RELEASES, ROOT, digest, expect
 # The SHA-256 of each list, so that a fixture cannot be rewritten together with its checksum.
 # A new release adds a line. No line ever changes.
 LISTS = {
+    "4ac7929": "aacbf53e942b1b21ff68903a2b602699fc18b898341d3b50d2a8afeffa056f77",
     "c3bef3d": "cf4ea0533f24b4f8e7efa3ecf3ef0925ae307de6149680cd88ba9c7730e94e46",
 }
 
