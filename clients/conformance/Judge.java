@@ -23,6 +23,7 @@ final class Judge {
     String bundle;
     Map<String, Integer> limits;
     String[] about;
+    boolean legacy;
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -40,7 +41,8 @@ final class Judge {
         : new Limits(given.get("bytes"), given.get("items"), given.get("signatures"));
     try {
       var verifier = new Verifier(Base64.getDecoder().decode(question.genesis), limits);
-      var proven = verifier.verify(Base64.getDecoder().decode(question.bundle));
+      byte[] bundle = Base64.getDecoder().decode(question.bundle);
+      var proven = question.legacy ? verifier.verifyLegacy(bundle) : verifier.verify(bundle);
       String[] about = question.about;
       return Map.of("proven", plain(about == null ? proven : proven.about(about[0], about[1])));
     } catch (NotProven error) {
@@ -66,6 +68,7 @@ final class Judge {
       String name = field.getName().replaceAll("[A-Z]", "_$0").toLowerCase(ROOT);
       fields.put(name, plain(field.getAccessor().invoke(thing)));
     }
+    fields.remove("legacy", false);
     return fields;
   }
 }

@@ -11,12 +11,16 @@ from base64 import b64encode
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import legacy
 import mutants
 import oracle
 import vectors
 
 JUDGES = {
     "Python": [sys.executable, "-B", "conformance/judge.py"],
+    "Python without Botan": [
+        sys.executable, "-B", "-c",
+        "import runpy, sys; sys.modules['botan2'] = None; runpy.run_path('conformance/judge.py')"],
     "JavaScript": ["node", "conformance/judge.mjs"],
     "Java": ["java", "-XX:TieredStopAtLevel=1", "Judge"],
 }
@@ -93,7 +97,17 @@ def check_vectors(yilian, cases):
     for title, command in JUDGES.items():
         answers = zip(cases, ask(command, cases), strict=True)
         yield report(title, [(case["name"], found, case["verdict"]) for case, found in answers])
+    yield from check_legacy(yilian, list(legacy.cases()))
     yield report("examples", list(example_results(named["sm/trail"])))
+
+
+def check_legacy(yilian, cases):
+    shown = [oracle.judge(yilian, case) for case in cases]
+    for title, command in JUDGES.items():
+        answers = zip(cases, ask(command, cases), shown, strict=True)
+        yield report(f"{title} and yilian verify, legacy proofs", [
+            (case["name"], (legacy.kinds(found), oracle.as_shown(found)), (case["verdict"], swift))
+            for case, found, swift in answers])
 
 
 def check_mutants(yilian, cases, count, seed):

@@ -28,7 +28,7 @@ for question in map(json.loads, sys.stdin):
     try:
         limits = yilian.Limits(**question.get("limits", {}))
         verifier = yilian.Verifier(b64decode(question["genesis"]), limits)
-        proven = verifier.verify(b64decode(question["bundle"]))
+        proven = verifier.verify(b64decode(question["bundle"]), legacy=bool(question.get("legacy")))
         answer = proven.about(*question["about"]) if "about" in question else proven
         print(json.dumps({"proven": plain(answer)}))
     except yilian.NotProven as error:

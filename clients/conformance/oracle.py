@@ -30,6 +30,7 @@ def judge(yilian, case):
     with tempfile.TemporaryDirectory() as folder:
         genesis, bundle = vectors.unpack(case, Path(folder))
         command = [yilian, "verify", bundle, "--genesis", genesis, "--json"]
+        command += ["--legacy"] if case.get("legacy") else []
         run = subprocess.run(command, capture_output=True, encoding="utf-8", timeout=120)
     if run.returncode == 0:
         shown = json.loads(run.stdout)
@@ -41,7 +42,7 @@ def judge(yilian, case):
         for fault, words in FAULTS.items():
             if re.match(f"yilian: NOT PROVEN: ({words})", run.stderr):
                 return {"refused": fault}
-        if re.match("yilian: [Gg]enesis", run.stderr):
+        if re.match("yilian: ([Gg]enesis|.* is of a later release)", run.stderr):
             return {"refused": "badGenesis"}
     return {"failed": run.returncode, "output": (run.stdout + run.stderr)[:300]}
 

@@ -4,9 +4,14 @@ export class Verifier {
   /** Trusts a genesis file, given byte for byte. Rejects with `NotProven` for any other file. */
   static trust(genesis: Uint8Array, suites: Suites, limits?: Limits): Promise<Verifier>;
   readonly chainId: Uint8Array;
-  /** Returns what a binary `ProofBundle` proves. Rejects with `NotProven` if any part fails. */
-  verify(bundle: Uint8Array): Promise<Proven>;
+  /**
+   * Returns what a binary `ProofBundle` proves. Rejects with `NotProven` if any part fails.
+   * Pass `legacy` only if you know that the chain runs the programs of commit 4ac7929.
+   */
+  verify(bundle: Uint8Array, options?: Format): Promise<Proven>;
 }
+
+export interface Format { legacy?: boolean }
 
 /** The most that one bundle may have; by default 32 MiB, 65,536 items and 10,000 signatures. */
 export interface Limits { bytes?: number; items?: number; signatures?: number }
@@ -44,6 +49,8 @@ export function nist(libraries: { subtle: SubtleCrypto }): Suite;
 export interface Proven {
   header: Header;
   facts: Fact[];
+  /** Whether values and details are in the schemas of commit 4ac7929. */
+  legacy?: boolean;
   /** Returns the first fact about an asset; a bundle about others throws `NotProven`. */
   about(namespace: string, key: string): Value | Absence | Trail;
 }

@@ -18,6 +18,9 @@ static const unsigned char file_static_Checker_attachments_js[] = {
 static const unsigned char file_static_Checker_dropped_js[] = {
 #embed "files/Checker/dropped.js"
 };
+static const unsigned char file_static_Checker_legacy_js[] = {
+#embed "files/Checker/legacy.js"
+};
 static const unsigned char file_static_Checker_main_js[] = {
 #embed "files/Checker/main.js"
 };
@@ -349,6 +352,7 @@ static const struct {
     {"/index.html", file_index_html, sizeof file_index_html},
     {"/static/Checker/attachments.js", file_static_Checker_attachments_js, sizeof file_static_Checker_attachments_js},
     {"/static/Checker/dropped.js", file_static_Checker_dropped_js, sizeof file_static_Checker_dropped_js},
+    {"/static/Checker/legacy.js", file_static_Checker_legacy_js, sizeof file_static_Checker_legacy_js},
     {"/static/Checker/main.js", file_static_Checker_main_js, sizeof file_static_Checker_main_js},
     {"/static/Checker/page.html", file_static_Checker_page_html, sizeof file_static_Checker_page_html},
     {"/static/Checker/panel.js", file_static_Checker_panel_js, sizeof file_static_Checker_panel_js},

@@ -181,6 +181,25 @@ class Checker(Story):
         outsider.sees(GENUINE)
         self.assertEqual(requests, [page.as_uri()])
 
+    def test_proofs_of_a_legacy_chain_verify_and_forged_ones_do_not(self):
+        release = network.FIXTURES / "releases/4ac7929"
+        visitor = self.clerk(address(), "en")
+        visitor.page.goto("/verify")
+
+        def checks(file, *words):
+            chooses(visitor, file.with_name("genesis.json"))
+            visitor.sees("Your genesis file counts now")
+            chooses(visitor, file)
+            visitor.sees(*words)
+
+        for name in "value", "absence", "trail", "record", "consistency", "all":
+            checks(release / f"golden/golden-{name}", "The proof is valid")
+        checks(release / "proofs/trail.bundle", GENUINE, "is complete", "292.90", "H46010000012")
+        for file in release.glob("proofs/absence-*"):
+            checks(file)
+            expect(visitor.front).to_contain_text(re.compile("no such record|only if the chain"))
+        checks(network.FIXTURES / "forged/absence-0.bundle", REFUSED)
+
     def test_a_certificate_and_a_reading_give_an_operator_nothing_of_another(self):
         key = "46060225:4666342777"
         path = f"/v1/invoice/{key}"

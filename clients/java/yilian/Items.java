@@ -47,15 +47,35 @@ final class Items {
   private final List<Fact> facts = new ArrayList<>();
   /** The trail of the item before, or null. */
   private OpenTrail trail;
+  private final boolean legacy;
+  private boolean hasShownLegacy;
 
-  Items(Suite suite, Epochs epochs, Header header) {
+  Items(Suite suite, Epochs epochs, Header header, boolean legacy) {
+    this.legacy = legacy;
     this.suite = suite;
     this.epochs = epochs;
     this.header = header;
     trees = new Trees(suite, header.executed());
   }
 
-  List<Fact> prove(List<byte[]> items) throws NotProven {
+  /** Items that fail in today's format count in the legacy one, if they show it (P11). */
+  Proven proveInAnyFormat(List<byte[]> items) throws NotProven {
+    try {
+      return new Proven(header, prove(items), legacy);
+    } catch (NotProven error) {
+      if (legacy) throw error;
+      var older = new Items(suite, epochs, header, true);
+      try {
+        List<Fact> found = older.prove(items);
+        if (older.hasShownLegacy) return new Proven(header, found, true);
+      } catch (NotProven other) {
+        if (older.hasShownLegacy) throw other;
+      }
+      throw error;
+    }
+  }
+
+  private List<Fact> prove(List<byte[]> items) throws NotProven {
     for (byte[] item : items) {
       boolean isTaken = Reader.decode(item, this::take);
       MALFORMED.unless(isTaken, "an item has no proof");
@@ -98,16 +118,16 @@ final class Items {
     byte[] node = suite.hash(Domain.INDEX_LEAF_NODE, asset.place, leafDigest);
     boolean isThere = trees.isInIndex(asset.place, node, path.siblings);
     Fault.NOT_IN_INDEX.unless(isThere, asset + " is not in the index as claimed");
-    var numbers = ByteBuffer.wrap(sized(encoded, 80));
-    var leaf = new Fact.Leaf(
-        numbers.getLong(), numbers.getLong(),
-        Arrays.copyOfRange(encoded, 16, 48), Arrays.copyOfRange(encoded, 48, 80));
+    boolean mayBeLegacy = encoded.length != 80 && closed.length + closedDigest.length == 0;
+    MALFORMED.unless(mayBeLegacy || !legacy, "a value is not in the legacy format");
+    var leaf = legacy ? Reader.decode(encoded, Items::legacyLeaf) : leaf(sized(encoded, 80));
+    hasShownLegacy |= legacy;
     MALFORMED.unless(leaf.sequence() + 1 != 0, "a leaf has too many events");
     if (closedDigest.length > 0) {
       MALFORMED.unless(closed.length == 0, "a closed part comes with its digest");
       MALFORMED.unless(!Arrays.equals(sized(closedDigest, 32), ZERO), "a closed digest is zero");
       closed = null;
-    } else {
+    } else if (!legacy) {
       closedDigest = closed.length > 0 ? suite.hash(Domain.CLOSED_PART, asset.place, closed) : ZERO;
     }
     byte[] digest = suite.hash(Domain.VALUE, closedDigest, value);
@@ -116,19 +136,40 @@ final class Items {
     return new Fact.Value(asset.namespace, asset.key, leaf, value, closed);
   }
 
+  private static Fact.Leaf leaf(byte[] encoded) {
+    var numbers = ByteBuffer.wrap(encoded);
+    return new Fact.Leaf(
+        numbers.getLong(), numbers.getLong(),
+        Arrays.copyOfRange(encoded, 16, 48), Arrays.copyOfRange(encoded, 48, 80));
+  }
+
+  private static Fact.Leaf legacyLeaf(Reader r) throws NotProven {
+    long sequence = r.uint64(1);
+    byte[] head = r.digest(2);
+    byte[] valueDigest = r.digest(3);
+    return new Fact.Leaf(sequence, r.uint64(4), head, valueDigest);
+  }
+
   private Fact absence(Reader r) throws NotProven {
     Asset asset = asset(r);
     IndexPath path = r.message(3, IndexPath::read);
-    String reason = asset + " may exist";
+    ABSENCE_NOT_SHOWN.unless(lacks(asset.place, path), asset + " may exist");
+    // Every state of today's format has the settings under this key.
+    if (legacy && lacks(trees.indexKey("governance.settings", "current", false), path)) {
+      hasShownLegacy = true;
+    }
+    return new Fact.Absence(asset.namespace, asset.key);
+  }
+
+  private boolean lacks(byte[] place, IndexPath path) throws NotProven {
     byte[] node = ZERO;
     if (path.hasLeaf()) {
       node = suite.hash(Domain.INDEX_LEAF_NODE, sized(path.leafKey, 32), sized(path.leafValue, 32));
-      ABSENCE_NOT_SHOWN.unless(!Arrays.equals(path.leafKey, asset.place), reason);
-      List<Boolean> sides = Trees.indexSides(asset.place, path.siblings.size());
-      ABSENCE_NOT_SHOWN.unless(Trees.indexSides(path.leafKey, sides.size()).equals(sides), reason);
+      List<Boolean> sides = Trees.indexSides(place, path.siblings.size());
+      boolean isBeside = Trees.indexSides(path.leafKey, sides.size()).equals(sides);
+      if (Arrays.equals(path.leafKey, place) || !isBeside) return false;
     }
-    ABSENCE_NOT_SHOWN.unless(trees.isInIndex(asset.place, node, path.siblings), reason);
-    return new Fact.Absence(asset.namespace, asset.key);
+    return trees.isInIndex(place, node, path.siblings);
   }
 
   private Fact logged(Reader r) throws NotProven {
@@ -166,7 +207,7 @@ final class Items {
       // Absence can be proven of any name, also of one that looks like another when shown.
       MALFORMED.unless(!CONTROL.matcher(part).find(), "a name has control characters");
     }
-    return new Asset(namespace, key, trees.indexKey(namespace, key));
+    return new Asset(namespace, key, trees.indexKey(namespace, key, legacy));
   }
 
   private static List<byte[]> path(Reader r, int number) throws NotProven {

@@ -2,8 +2,15 @@ package yilian;
 
 import java.util.List;
 
-/** Facts that hold in the state that the header names as executed. Every long is unsigned. */
-public record Proven(Header header, List<Fact> facts) {
+/**
+ * Facts that hold in the state that the header names as executed. Every long is unsigned.
+ * With {@code legacy}, values and details are in the schemas of commit 4ac7929.
+ */
+public record Proven(Header header, List<Fact> facts, boolean legacy) {
+  public Proven(Header header, List<Fact> facts) {
+    this(header, facts, false);
+  }
+
   /**
    * Returns the first fact about an asset (P7).
    *

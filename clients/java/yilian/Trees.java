@@ -17,10 +17,11 @@ record Trees(Suite suite, Header.Executed state) {
       "(registry|governance|public)\\..*|relay\\.(client|epoch|header|channel|identity)");
 
   /** Returns an asset's place in the index; public assets lie in the first half (S1). */
-  byte[] indexKey(String namespace, String key) {
+  byte[] indexKey(String namespace, String key, boolean legacy) {
     byte[] encoded = namespace.getBytes(UTF_8);
     byte[] length = {(byte) encoded.length};
     byte[] place = suite.hash(Domain.ASSET_KEY, length, encoded, key.getBytes(UTF_8));
+    if (legacy) return place;
     place[0] = (byte) (PUBLIC.matcher(namespace).matches() ? place[0] & 0x7f : place[0] | 0x80);
     return place;
   }

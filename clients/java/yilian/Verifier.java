@@ -28,6 +28,7 @@ public final class Verifier {
   private final Suite suite;
   private final Epoch first;
   private final byte[] chainId;
+  private final boolean mayBeLegacy;
 
   /** Trusts a genesis file, with the standard limits. */
   public Verifier(byte[] genesis) throws NotProven {
@@ -45,7 +46,12 @@ public final class Verifier {
     var validators = new ArrayList<Epoch.Validator>();
     try {
       JsonObject document = JsonParser.parseString(new String(genesis, UTF_8)).getAsJsonObject();
-      BAD_GENESIS.unless(document.get("format").getAsString().equals("1"), "the format is not 1");
+      String due = document.has("predecessor") ? "2" : "1";
+      boolean isKnown = document.get("format").getAsString().equals(due);
+      BAD_GENESIS.unless(isKnown, "the format is not " + due);
+      boolean namesRules = document.get("settings") instanceof JsonObject settings
+          && (settings.has("rules_version") || settings.has("rulesVersion"));
+      mayBeLegacy = due.equals("1") && !document.has("registers") && !namesRules;
       suite = Suite.named(document.get("suite").getAsString());
       for (JsonElement record : document.getAsJsonArray("validators")) {
         validators.add(validator(record.getAsJsonObject()));
@@ -73,6 +79,16 @@ public final class Verifier {
    * @throws NotProven if any part of it fails
    */
   public Proven verify(byte[] bytes) throws NotProven {
+    return verify(bytes, false);
+  }
+
+  /** The same, only for a chain that you know to run the programs of commit 4ac7929 (P11). */
+  public Proven verifyLegacy(byte[] bytes) throws NotProven {
+    BAD_GENESIS.unless(mayBeLegacy, "it is of a later release");
+    return verify(bytes, true);
+  }
+
+  private Proven verify(byte[] bytes, boolean legacy) throws NotProven {
     TOO_LARGE.unless(bytes.length <= limits.bytes(), "the bundle has " + bytes.length + " bytes");
     Bundle bundle = Reader.decode(bytes, this::readBundle);
     MALFORMED.unless(!bundle.items.isEmpty(), "the bundle proves nothing");
@@ -80,7 +96,7 @@ public final class Verifier {
     for (byte[] link : bundle.links) Reader.decode(link, epochs::follow);
     Header header = epochs.prove(List.of(Reader.decode(bundle.signed, epochs::readSigned)));
     MALFORMED.unless(header.epoch() == epochs.newest(), "the links lead beyond the header");
-    return new Proven(header, new Items(suite, epochs, header).prove(bundle.items));
+    return new Items(suite, epochs, header, legacy).proveInAnyFormat(bundle.items);
   }
 
   private Bundle readBundle(Reader r) throws NotProven {

@@ -1,7 +1,7 @@
 // Proves a bundle's items against its header, which is proven (P2 to P6).
 
 import { equal, integer, ZERO } from './bytes.js';
-import { check } from './errors.js';
+import { check, NotProven } from './errors.js';
 import { decodeRecord, readEvent, readItem, readReceipt } from './messages.js';
 import { Domain, hash } from './suites.js';
 import { checkConsistency, checkInclusion, indexKey, indexRoot, indexSides } from './trees.js';
@@ -12,6 +12,21 @@ const PROVERS = {
   value: proveValue, absence: proveAbsence, trail: proveTrail, log: proveRecord,
   consistency: proveConsistency,
 };
+
+/** Items that fail in today's format count in the legacy one, if they show it (P11). */
+export async function proveInAnyFormat(trusted, items, legacy) {
+  try {
+    return { facts: await proveItems({ ...trusted, legacy }, items), legacy };
+  } catch (error) {
+    if (legacy || !(error instanceof NotProven)) throw error;
+    const older = { ...trusted, legacy: true, hasShownLegacy: false };
+    const facts = await proveItems(older, items).catch((other) => {
+      throw older.hasShownLegacy ? other : error;
+    });
+    if (!older.hasShownLegacy) throw error;
+    return { facts, legacy: true };
+  }
+}
 
 /** Returns the facts of encoded items; `trusted` has the suite, the epochs and the header. */
 export async function proveItems(trusted, items) {
@@ -29,26 +44,37 @@ export async function proveItems(trusted, items) {
   return facts;
 }
 
-async function proveValue({ suite, header }, proof) {
+const readLeaf = (encoded) => ({
+  sequence: integer(encoded.subarray(0, 8)), position: integer(encoded.subarray(8, 16)),
+  head: encoded.subarray(16, 48), valueDigest: encoded.subarray(48, 80),
+});
+
+function readLegacyLeaf({ leaf, closed, closedDigest }) {
+  const isLegacy = leaf.length !== 80 && closed.length + closedDigest.length === 0;
+  check(isLegacy, 'malformed', 'a value is not in the legacy format');
+  return decode(leaf, (r) => ({
+    sequence: r.uint64(1), head: r.digest(2), valueDigest: r.digest(3), position: r.uint64(4),
+  }));
+}
+
+async function proveValue(trusted, proof) {
+  const { suite, header, legacy } = trusted;
   const { namespace, key, value } = proof;
   check(!proof.other, 'malformed', "a value's path has a leaf of its own");
-  const place = await indexKey(suite, namespace, key);
+  const place = await indexKey(suite, namespace, key, legacy);
   const digest = await hash(suite, Domain.indexLeaf, proof.leaf);
   const node = await hash(suite, Domain.indexLeafNode, place, digest);
   const isThere = equal(await indexRoot(suite, place, node, proof.path), header.executed.indexRoot);
   check(isThere, 'notInIndex', `'${namespace}/${key}' is not in the index as claimed`);
-  const encoded = sized(proof.leaf, 80);
-  const leaf = {
-    sequence: integer(encoded.subarray(0, 8)), position: integer(encoded.subarray(8, 16)),
-    head: encoded.subarray(16, 48), valueDigest: encoded.subarray(48, 80),
-  };
+  const leaf = legacy ? readLegacyLeaf(proof) : readLeaf(sized(proof.leaf, 80));
+  if (legacy) trusted.hasShownLegacy = true;
   check(leaf.sequence + 1n < 1n << 64n, 'malformed', 'a leaf has too many events');
   let { closed, closedDigest } = proof;
   if (closedDigest.length > 0) {
     check(closed.length === 0, 'malformed', 'a closed part comes with its digest');
     check(!equal(sized(closedDigest, 32), ZERO), 'malformed', 'a closed digest is zero');
     closed = null;
-  } else {
+  } else if (!legacy) {
     closedDigest = closed.length > 0 ? await hash(suite, Domain.closedPart, place, closed) : ZERO;
   }
   const isSame = equal(await hash(suite, Domain.value, closedDigest, value), leaf.valueDigest);
@@ -56,17 +82,26 @@ async function proveValue({ suite, header }, proof) {
   return { kind: 'value', namespace, key, leaf, value, closed };
 }
 
-async function proveAbsence({ suite, header }, { namespace, key, path, other }) {
-  const place = await indexKey(suite, namespace, key);
-  const [fault, reason] = ['absenceNotShown', `'${namespace}/${key}' may exist`];
+async function proveAbsence(trusted, proof) {
+  const [{ suite, legacy }, { namespace, key }] = [trusted, proof];
+  const isAbsent = await lacks(trusted, await indexKey(suite, namespace, key, legacy), proof);
+  check(isAbsent, 'absenceNotShown', `'${namespace}/${key}' may exist`);
+  if (legacy) {
+    // Every state of today's format has the settings under this key.
+    const settings = await indexKey(suite, 'governance.settings', 'current');
+    trusted.hasShownLegacy ||= await lacks(trusted, settings, proof);
+  }
+  return { kind: 'absence', namespace, key };
+}
+
+async function lacks({ suite, header }, place, { path, other }) {
   let node = ZERO;
   if (other) {
-    check(!equal(other.place, place), fault, reason);
-    check(equal(indexSides(other.place, path), indexSides(place, path)), fault, reason);
+    const isBeside = equal(indexSides(other.place, path), indexSides(place, path));
+    if (equal(other.place, place) || !isBeside) return false;
     node = await hash(suite, Domain.indexLeafNode, other.place, other.digest);
   }
-  check(equal(await indexRoot(suite, place, node, path), header.executed.indexRoot), fault, reason);
-  return { kind: 'absence', namespace, key };
+  return equal(await indexRoot(suite, place, node, path), header.executed.indexRoot);
 }
 
 async function proveTrail(trusted, proof) {

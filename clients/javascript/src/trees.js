@@ -7,9 +7,10 @@ import { Domain, hash } from './suites.js';
 const PUBLIC = /^(registry|governance|public)\.|^relay\.(client|epoch|header|channel|identity)$/;
 
 /** Returns an asset's place in the index; public assets lie in the first half (S1). */
-export async function indexKey(suite, namespace, key) {
+export async function indexKey(suite, namespace, key, legacy = false) {
   const encoded = utf8(namespace);
   const digest = await hash(suite, Domain.assetKey, [encoded.length], encoded, utf8(key));
+  if (legacy) return digest;
   return join([PUBLIC.test(namespace) ? digest[0] & 0x7f : digest[0] | 0x80], digest.subarray(1));
 }
 

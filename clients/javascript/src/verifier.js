@@ -2,13 +2,14 @@
 
 import { Epochs, makeEpoch } from './epochs.js';
 import { check, NotProven } from './errors.js';
-import { proveItems } from './items.js';
+import { proveInAnyFormat } from './items.js';
 import { readBundle, readLink } from './messages.js';
 import { Domain, hash } from './suites.js';
 import { decode } from './wire.js';
 
 const GENESIS_BYTES_MAX = 4 << 20;
 const ITEMS_MAX = 65_536;
+const LATER_FIELDS = ['predecessor', 'registers', 'rules_version', 'rulesVersion'];
 const SUITE_NUMBERS = new Map([['sm', 1], ['intl', 2], ['nist', 3]]);
 
 export class Verifier {
@@ -23,9 +24,10 @@ export class Verifier {
   static async trust(genesis, suites, limits) {
     requireBytes(genesis);
     check(genesis.length <= GENESIS_BYTES_MAX, 'badGenesis', 'the file is too large');
-    const { format, suiteName, validators } = parseGenesis(genesis);
+    const { format, suiteName, validators, fields } = parseGenesis(genesis);
     const suiteNumber = SUITE_NUMBERS.get(suiteName);
-    check(format === '1', 'badGenesis', 'the format is not 1');
+    const due = fields.includes('predecessor') ? '2' : '1';
+    check(format === due, 'badGenesis', `the format is not ${due}`);
     check(suiteNumber, 'badGenesis', 'the suite is unknown');
     const suite = suites[suiteName];
     if (!suite) throw new TypeError(`the chain uses the suite '${suiteName}': pass it in 'suites'`);
@@ -33,15 +35,18 @@ export class Verifier {
     const first = await makeEpoch(suite, 0n, validators, 0n).catch((error) => {
       throw error instanceof NotProven ? new NotProven('badGenesis', error.reason) : error;
     });
-    return new Verifier({ id, suite, suiteNumber, first }, limits);
+    const mayBeLegacy = !LATER_FIELDS.some((field) => fields.includes(field));
+    return new Verifier({ id, suite, suiteNumber, first, mayBeLegacy }, limits);
   }
 
   get chainId() {
     return new Uint8Array(this.#chain.id);
   }
 
-  async verify(bundle) {
+  async verify(bundle, options) {
     requireBytes(bundle);
+    const legacy = options?.legacy === true;
+    check(this.#chain.mayBeLegacy || !legacy, 'badGenesis', 'it is of a later release');
     const limits = this.#limits;
     check(bundle.length <= limits.bytes, 'tooLarge', `the bundle has ${bundle.length} bytes`);
     // The facts point into these bytes, so the caller must be free to change its own.
@@ -52,14 +57,14 @@ export class Verifier {
     for (const link of links) await epochs.follow(decode(link, readLink));
     const header = await epochs.prove([signed]);
     check(header.epoch === epochs.newest, 'malformed', 'the links lead beyond the header');
-    const facts = await proveItems({ suite: this.#chain.suite, epochs, header }, items);
-    return new Proven(header, facts);
+    const trusted = { suite: this.#chain.suite, epochs, header };
+    return new Proven(header, await proveInAnyFormat(trusted, items, legacy));
   }
 }
 
 class Proven {
-  constructor(header, facts) {
-    Object.assign(this, { header, facts });
+  constructor(header, { facts, legacy }) {
+    Object.assign(this, { header, facts }, legacy && { legacy });
   }
 
   about(namespace, key) {
@@ -85,7 +90,8 @@ function parseGenesis(genesis) {
       const key = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
       return { name: String(record.name ?? ''), key };
     });
-    return { format: String(document.format), suiteName: document.suite, validators };
+    const fields = Object.keys({ ...document, ...document.settings });
+    return { format: String(document.format), suiteName: document.suite, validators, fields };
   } catch {
     throw new NotProven('badGenesis', 'the file is not a genesis document');
   }

@@ -69,10 +69,14 @@ class Consistency:
 
 @dataclass(frozen=True)
 class Proven:
-    """Facts that hold in the state of height `header.executed.height`."""
+    """Facts that hold in the state of height `header.executed.height`.
+
+    With `legacy`, values and details are in the schemas of commit 4ac7929.
+    """
 
     header: Header
     facts: tuple[Value | Absence | Trail | LoggedEvent | LoggedReceipt | Consistency, ...]
+    legacy = False
 
     def about(self, namespace: str, key: str) -> Value | Absence | Trail:
         """Returns the first fact about an asset; a bundle about others is `NotProven` (P7)."""
@@ -82,3 +86,7 @@ class Proven:
                 if (named.namespace, named.key) == (namespace, key):
                     return fact
         raise NotProven(Fault.OTHER_ANSWER, f"the bundle says nothing about '{namespace}/{key}'")
+
+
+class LegacyProven(Proven):
+    legacy = True

@@ -4,8 +4,9 @@ import re
 from struct import unpack
 
 from . import trees
-from .errors import Fault
-from .facts import Absence, Consistency, Leaf, LoggedEvent, LoggedReceipt, Trail, Value
+from .errors import Fault, NotProven
+from .facts import (
+    Absence, Consistency, Leaf, LegacyProven, LoggedEvent, LoggedReceipt, Proven, Trail, Value)
 from .messages import Event, Receipt, decode_record
 from .suites import Domain
 from .wire import decode, sized
@@ -20,10 +21,29 @@ CONTROL = re.compile(
     r"\ufff9-\ufffb\U000e0000-\U000e0fff]")
 
 
+def prove(suite, epochs, header, items, legacy):
+    """Items that fail in today's format count in the legacy one, if they show it (P11)."""
+    try:
+        return Items(suite, epochs, header, legacy).prove(items)
+    except NotProven as error:
+        if legacy:
+            raise
+        older = Items(suite, epochs, header, legacy=True)
+        try:
+            proven = older.prove(items)
+        except NotProven as other:
+            raise (other if older.has_shown_legacy else error) from None
+        if not older.has_shown_legacy:
+            raise
+        return proven
+
+
 class Items:
     """The items of one bundle, whose header is proven."""
 
-    def __init__(self, suite, epochs, header):
+    def __init__(self, suite, epochs, header, legacy=False):
+        self.has_shown_legacy = False
+        self._legacy = legacy
         self._suite = suite
         self._epochs = epochs
         self._header = header
@@ -33,7 +53,8 @@ class Items:
         facts = []
         for item in items:
             decode(item, lambda r: self._take(r, facts))
-        return tuple(fact.finish() if isinstance(fact, OpenTrail) else fact for fact in facts)
+        facts = tuple(fact.finish() if isinstance(fact, OpenTrail) else fact for fact in facts)
+        return (LegacyProven if self._legacy else Proven)(self._header, facts)
 
     def _take(self, r, facts):
         fact = (
@@ -57,13 +78,19 @@ class Items:
         node = suite.hash(Domain.INDEX_LEAF_NODE, place, suite.hash(Domain.INDEX_LEAF, encoded))
         is_there = trees.index_root(suite, place, node, path) == self._state.index_root
         Fault.NOT_IN_INDEX.unless(is_there, f"'{namespace}/{key}' is not in the index as claimed")
-        leaf = Leaf(*unpack(">QQ32s32s", sized(encoded, 80)))
+        if self._legacy:
+            is_legacy = len(encoded) != 80 and not closed and not closed_digest
+            Fault.MALFORMED.unless(is_legacy, "a value is not in the legacy format")
+            leaf = decode(encoded, _legacy_leaf)
+            self.has_shown_legacy = True
+        else:
+            leaf = Leaf(*unpack(">QQ32s32s", sized(encoded, 80)))
         Fault.MALFORMED.unless(leaf.sequence + 1 < 1 << 64, "a leaf has too many events")
         if closed_digest:
             Fault.MALFORMED.unless(not closed, "a closed part comes with its digest")
             Fault.MALFORMED.unless(sized(closed_digest, 32) != ZERO, "a closed digest is zero")
             closed = None
-        else:
+        elif not self._legacy:
             closed_digest = suite.hash(Domain.CLOSED_PART, place, closed) if closed else ZERO
         is_same = suite.hash(Domain.VALUE, closed_digest, value) == leaf.value_digest
         Fault.WRONG_VALUE.unless(is_same, f"'{namespace}/{key}' has another value on the ledger")
@@ -72,17 +99,23 @@ class Items:
     def _absence(self, r):
         namespace, key, place = self._asset(r)
         path, other = r.message(3, _index_path)
-        fault, reason = Fault.ABSENCE_NOT_SHOWN, f"'{namespace}/{key}' may exist"
+        is_absent = self._lacks(place, path, other)
+        Fault.ABSENCE_NOT_SHOWN.unless(is_absent, f"'{namespace}/{key}' may exist")
+        if self._legacy:
+            # Every state of today's format has the settings under this key.
+            settings = trees.index_key(self._suite, "governance.settings", "current")
+            self.has_shown_legacy |= self._lacks(settings, path, other)
+        return Absence(namespace, key)
+
+    def _lacks(self, place, path, other):
         node = ZERO
         if other:
             other_place, digest = other
-            fault.unless(other_place != place, reason)
             sides = trees.index_sides(place, len(path))
-            fault.unless(trees.index_sides(other_place, len(path)) == sides, reason)
+            if other_place == place or trees.index_sides(other_place, len(path)) != sides:
+                return False
             node = self._suite.hash(Domain.INDEX_LEAF_NODE, other_place, digest)
-        root = trees.index_root(self._suite, place, node, path)
-        fault.unless(root == self._state.index_root, reason)
-        return Absence(namespace, key)
+        return trees.index_root(self._suite, place, node, path) == self._state.index_root
 
     def _trail(self, r):
         current, events, earlier = r.message(1, self._value), self._events(r, 2), r.integer(3)
@@ -122,7 +155,7 @@ class Items:
             Fault.MALFORMED.unless(len(part.encode()) <= NAME_BYTES_MAX, "a name is too long")
             # Absence can be proven of any name, also of one that looks like another when shown.
             Fault.MALFORMED.unless(not CONTROL.search(part), "a name has control characters")
-        return namespace, key, trees.index_key(self._suite, namespace, key)
+        return namespace, key, trees.index_key(self._suite, namespace, key, self._legacy)
 
     def _events(self, r, number):
         return [
@@ -154,6 +187,10 @@ class OpenTrail:
     def finish(self):
         events = tuple(reversed(self._events))
         return Trail(self._current, events, complete=events[0].sequence == 0)
+
+
+def _legacy_leaf(r):
+    return Leaf(r.integer(1), head=r.digest(2), value_digest=r.digest(3), position=r.integer(4))
 
 
 def _path(r, number):

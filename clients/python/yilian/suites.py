@@ -1,11 +1,19 @@
-"""The three suites: hashes from OpenSSL, Ed25519 from libsodium, SM2 and ECDSA from Botan."""
+"""The three suites: hashes from OpenSSL, Ed25519 from libsodium, SM2 and ECDSA from Botan.
+
+PyPI has no Botan, so the package `ecdsa` stands in where it is missing.
+"""
 
 import hashlib
 from enum import IntEnum
 
-import botan2 as botan
 import nacl.bindings
 import nacl.exceptions
+
+try:
+    import botan2 as botan
+except ImportError:
+    from . import curves
+    botan = None
 
 
 class Domain(IntEnum):
@@ -60,6 +68,8 @@ class Weierstrass(Suite):
     def is_key(self, key):
         if len(key) != 65 or key[0] != 4:
             return False
+        if not botan:
+            return curves.is_on_curve(self._curve, key)
         try:
             # Botan checks that a point is on its curve only when it reads an encoded key.
             botan.PublicKey.load(self._key(key).to_der())
@@ -68,17 +78,20 @@ class Weierstrass(Suite):
         return True
 
     def is_signed(self, key, message, signature):
+        if not botan:
+            return curves.is_signed(self._curve, key, message, signature)
         public = self._key(key)  # It must outlive the operation, which points into it.
         operation = botan.PKVerify(public, self._scheme)
         operation.update(message)
         return operation.check_signature(signature)
 
     def _key(self, key):
-        return self._load(self._curve, "0x" + key[1:33].hex(), "0x" + key[33:].hex())
+        load = getattr(botan.PublicKey, self._load)
+        return load(self._curve, "0x" + key[1:33].hex(), "0x" + key[33:].hex())
 
 
 SUITES = {
-    "sm": Weierstrass(1, "sm3", botan.PublicKey.load_sm2, "sm2p256v1", "1234567812345678,SM3"),
+    "sm": Weierstrass(1, "sm3", "load_sm2", "sm2p256v1", "1234567812345678,SM3"),
     "intl": Edwards(2, "sha256"),
-    "nist": Weierstrass(3, "sha256", botan.PublicKey.load_ecdsa, "secp256r1", "EMSA1(SHA-256)"),
+    "nist": Weierstrass(3, "sha256", "load_ecdsa", "secp256r1", "EMSA1(SHA-256)"),
 }

@@ -8,10 +8,12 @@ PUBLIC_NAMESPACES = {
     "relay.client", "relay.epoch", "relay.header", "relay.channel", "relay.identity"}
 
 
-def index_key(suite, namespace, key):
+def index_key(suite, namespace, key, legacy=False):
     """Returns an asset's place in the index; public assets lie in the first half (S1)."""
     encoded = namespace.encode()
     digest = suite.hash(Domain.ASSET_KEY, bytes([len(encoded)]), encoded, key.encode())
+    if legacy:
+        return digest
     is_public = namespace.startswith(PUBLIC_PREFIXES) or namespace in PUBLIC_NAMESPACES
     return bytes([digest[0] & 0x7F if is_public else digest[0] | 0x80]) + digest[1:]
 

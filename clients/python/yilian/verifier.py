@@ -7,13 +7,14 @@ from dataclasses import dataclass
 from .epochs import Epoch, Epochs
 from .errors import Fault, NotProven
 from .facts import Proven
-from .items import Items
+from .items import prove
 from .suites import SUITES, Domain
 from .wire import decode
 
 GENESIS_BYTES_MAX = 4 << 20
 ITEMS_MAX = 65_536
 LINKS_MAX = 10_000
+LATER_FIELDS = ("predecessor", "registers", "rules_version", "rulesVersion")
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,10 @@ class Verifier:
         try:
             Fault.BAD_GENESIS.unless(len(genesis) <= GENESIS_BYTES_MAX, "the file is too large")
             document = json.loads(genesis.decode())
-            Fault.BAD_GENESIS.unless(str(document["format"]) == "1", "the format is not 1")
+            due = "2" if "predecessor" in document else "1"
+            Fault.BAD_GENESIS.unless(str(document["format"]) == due, f"the format is not {due}")
+            fields = {*document, *(document.get("settings") or {})}
+            self._may_be_legacy = fields.isdisjoint(LATER_FIELDS)
             self._suite = SUITES[document["suite"]]
             validators = [_validator(record) for record in document["validators"]]
             self._first = Epoch(self._suite, 0, validators, after=0)
@@ -46,8 +50,12 @@ class Verifier:
             raise NotProven(Fault.BAD_GENESIS, "the file is not a genesis document") from error
         self.chain_id = self._suite.hash(Domain.GENESIS, genesis)
 
-    def verify(self, bundle: bytes) -> Proven:
-        """Returns what a binary `ProofBundle` proves. Raises `NotProven` if any part fails."""
+    def verify(self, bundle: bytes, *, legacy: bool = False) -> Proven:
+        """Returns what a binary `ProofBundle` proves. Raises `NotProven` if any part fails.
+
+        Pass `legacy` only if you know that the chain runs the programs of commit 4ac7929 (P11).
+        """
+        Fault.BAD_GENESIS.unless(self._may_be_legacy or not legacy, "it is of a later release")
         limits = self._limits
         Fault.TOO_LARGE.unless(len(bundle) <= limits.bytes, f"the bundle has {len(bundle)} bytes")
         epochs = Epochs(self._suite, self.chain_id, self._first, limits.signatures)
@@ -63,7 +71,7 @@ class Verifier:
             decode(link, epochs.follow)
         header = epochs.prove([decode(signed, epochs.read_header)])
         Fault.MALFORMED.unless(header.epoch == epochs.newest, "the links lead beyond the header")
-        return Proven(header, Items(self._suite, epochs, header).prove(items))
+        return prove(self._suite, epochs, header, items, legacy)
 
 
 def _validator(record):

@@ -7,6 +7,7 @@ import { button } from '../typed.js';
 import { NotProven } from '../verifier/index.js';
 import { t } from '../words.js';
 import { FILE_BYTES_MAX, proofIn, toBase64 } from './attachments.js';
+import { absentIfLegacy } from './legacy.js';
 import { chainSection, limitsSection, provenSections, recordsIn, sentence } from './report.js';
 import { readSheet } from './sheet.js';
 import * as verdicts from './verdicts.js';
@@ -109,7 +110,9 @@ export class Panel {
     } catch (error) {
       if (!(error instanceof NotProven)) throw error;
       const { fault } = /** @type {any} */ (error);
-      this.verdict = () => verdicts.refused(name, fault);
+      const [absent] = fault === 'absenceNotShown' ? await absentIfLegacy(bundle) : [];
+      this.verdict = () =>
+        (absent ? verdicts.onlyIfLegacy(name, absent) : verdicts.refused(name, fault));
     }
   }
 

@@ -7,6 +7,7 @@ import { badge, note, pairs, recorded, section, signedBy, table } from '../parts
 import { chain } from '../Proofs/ledger.js';
 import { decode } from '../Proofs/schemas.js';
 import { counted, happened, t, time, word } from '../words.js';
+import { legacyInvoice } from './legacy.js';
 import { publicKey } from './sheet.js';
 
 /** The proof of a list may have a thousand records, and a trail many more events. */
@@ -26,7 +27,8 @@ export const kindOf = (namespace) =>
 export const recordsIn = (facts) => facts.filter(({ namespace }) => kindOf(namespace))
   .map(({ namespace, key, value, events = [], complete, proof }) => {
     const kind = kindOf(namespace);
-    return { kind, key, events, complete, proof, value: value ? decode(kind.value, value) : null };
+    const read = () => (proof.legacy ? legacyInvoice(value) : decode(kind.value, value));
+    return { kind, key, events, complete, proof, value: value ? read() : null };
   });
 
 /** @param {{ kind: any, key: string }} record */

@@ -26,6 +26,13 @@ export const refused = (name, fault) => verdict('bad',
     : t('证明被改过或已损坏。请向出具单位重新索取。', 'The proof was altered or damaged. Ask for it again.'),
   ' ', h('code', fault));
 
+/** @param {string} name @param {string} asset */
+export const onlyIfLegacy = (name, asset) => verdict('wait',
+  t('只有这条链仍用旧程序（4ac7929）时，证明才成立。', 'It holds only if the chain runs the programs of 4ac7929.'),
+  named(name), t('请向链的运营方核实；否则它是伪造的。它声称不存在的记录：',
+    "Ask the chain's operators; otherwise it is forged. It claims the absence of "),
+  h('code', asset));
+
 /** @param {string} name */
 export const withoutProof = (name) => verdict('wait',
   t('文件里没有证明，什么也没有核验。', 'The file has no proof; nothing was checked.'), named(name),

@@ -194,6 +194,7 @@ export const invoice = {
     matchPayer: ['按手机号匹配交款人', 'Match the payer', 'Payer matched by phone'],
     confirmPayer: ['确认交款人', 'Confirm the payer', 'Payer confirmed'],
     confirmEvidence: ['已核验来源链的证据', "Its origin's evidence checked"],
+    supply: ['已补统筹基金支付金额', "Fund's share supplied"],
     pass: ['转交开票链', 'Passed on to the origin'],
     replace: ['由来源链的票据取代', "Replaced by its origin's"],
     transferPostings: ['向来源链移交入账', 'Send postings to the origin'],

@@ -33,12 +33,12 @@ function demand(condition, reason) {
 export async function prove(encoded) {
   demand(typeof encoded === 'string', 'the answer has no proof');
   const bytes = fromBase64(encoded);
-  const { header, facts } = await chain.verifier.verify(bytes);
+  const { header, facts, legacy } = await chain.verifier.verify(bytes);
   const { signed, links } = decodeWire(bytes, (reader) => readBundle(reader, Infinity));
   const { validators } = links.length ? decodeWire(links.at(-1), readLink) : chain.genesis;
   const timeMs = Number(header.timeMs);
   const proof = {
-    bytes, timeMs, height: Number(header.height), digest: hex(header.hash),
+    bytes, timeMs, legacy, height: Number(header.height), digest: hex(header.hash),
     isOld: Date.now() - timeMs > AGE_MS_MAX, validators: validators.length,
     signers: signed.certificate.votes.map(({ signer }) => validators[signer].name),
   };
