@@ -181,9 +181,16 @@ let node = area(
         "RocksStorage", "Storage", "Listening", "NetworkLayout", "Wire", "Cryptography",
       ]),
     .target(
+      name: "Succession",
+      dependencies: [
+        "Backup", "BuiltinContracts", "LedgerStore", "LightVerifier", "LedgerModel", "Merkle",
+        "RocksStorage", "Storage", "NetworkLayout", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .target(
       name: "NodeAssembly",
       dependencies: [
-        "Buckets", "Clocks", "HTTPServer", "CMalloc",
+        "Backup", "Buckets", "Clocks", "HTTPServer", "CMalloc",
         "RocksStorage", "Storage", "LedgerStore", "BuiltinContracts",
         "Execution", "TransactionPool", "Consensus", "NodeCore", "Listening", "Transport",
         "NodeAPI", "LedgerModel", "NetworkLayout", "Telemetry", "Wire",
@@ -215,6 +222,7 @@ let documents = area(
     .systemLibrary(
       name: "CQREncode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
     .target(name: "Documents", dependencies: ["CLibXML2", "CLibZip"]),
+    .target(name: "EInvoice", dependencies: ["Documents"]),
     .target(name: "Layout", dependencies: ["Documents", "CLibZip", "CHarfBuzz", "CQREncode"]),
   ])
 
@@ -232,7 +240,7 @@ let client = area(
       name: "LedgerClient",
       dependencies: [
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "Wire", "Cryptography",
-        "Telemetry", "OutboundHTTP", "ForeignChains",
+        "Telemetry", "OutboundHTTP", "ForeignChains", "Clocks",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -397,11 +405,27 @@ let yilian = area(
       dependencies: [
         "Clocks", "Console", "Workflows", "LedgerClient", "RouterCore", "LightVerifier",
         "LedgerModel",
-        "Documents", "Backup", "Audit", "Layout", "ForeignChains",
+        "Documents", "Backup", "Succession", "Audit", "Layout", "ForeignChains",
         "BuiltinContracts", "NetworkLayout", "Wording", "Wire", "Cryptography",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-      ], path: "Sources/yilian")
+      ], path: "Sources/yilian"),
+    .target(
+      name: "Programs", dependencies: ["yilian", "yilian-node", "yilian-router", "yilian-desk"],
+      path: "packaging/Programs"),
+  ])
+
+// They have a package of their own too. Here the tests build them without a second checkout.
+let examples = area(
+  "clients/swift/Sources",
+  [
+    .executableTarget(
+      name: "QuickStart",
+      dependencies: [
+        "LedgerClient", "LightVerifier", "BuiltinContracts", "Documents", "LedgerModel", "Wire",
+        "Cryptography",
+      ]),
+    .executableTarget(name: "VerifyOnly", dependencies: ["LightVerifier", "LedgerModel", "Wire"]),
   ])
 
 let testSupport = area(
@@ -587,6 +611,12 @@ let nodeTests = area(
         "Buckets", "TestLedger", "LedgerStore", "LedgerModel", "Storage", "Wire", "Cryptography",
       ]),
     .testTarget(
+      name: "SuccessionTests",
+      dependencies: [
+        "Succession", "Backup", "Execution", "BuiltinContracts", "LedgerStore", "LedgerModel",
+        "RocksStorage", "Storage", "NetworkLayout", "TestSupport", "Wire", "Cryptography",
+      ]),
+    .testTarget(
       name: "BackupTests",
       dependencies: [
         "Backup", "TestLedger", "NodeCore", "Execution", "BuiltinContracts", "LedgerStore",
@@ -597,7 +627,8 @@ let nodeTests = area(
 let documentTests = area(
   "Tests/documents",
   [
-    .testTarget(name: "DocumentsTests", dependencies: ["TestSupport", "Documents", "CLibZip"]),
+    .testTarget(
+      name: "DocumentsTests", dependencies: ["TestSupport", "Documents", "EInvoice", "CLibZip"]),
     .testTarget(name: "LayoutTests", dependencies: ["TestSupport", "Layout", "Documents"]),
   ])
 
@@ -716,6 +747,11 @@ let package = Package(
     .library(name: "Documents", targets: ["Documents"]),
     .library(name: "LedgerModel", targets: ["LedgerModel"]),
     .library(name: "Merkle", targets: ["Merkle"]),
+    .library(name: "Wire", targets: ["Wire"]),
+    .library(name: "BuiltinContracts", targets: ["BuiltinContracts"]),
+    .library(name: "ForeignChains", targets: ["ForeignChains"]),
+    .library(name: "Storage", targets: ["Storage"]),
+    .library(name: "EInvoice", targets: ["EInvoice"]),
     // For the package in Tests/Fuzz.
     .library(name: "FuzzEntries", targets: ["FuzzEntries"]),
   ],
@@ -736,7 +772,7 @@ let package = Package(
   targets: Array(
     [
       foundation, ledger, contracts, runtime, node, documents, client, desk, relay, yilian,
-      testSupport, foundationTests, ledgerTests, contractTests, runtimeTests, nodeTests,
+      examples, testSupport, foundationTests, ledgerTests, contractTests, runtimeTests, nodeTests,
       documentTests, clientTests, deskTests, relayTests, systemTests,
     ].joined()),
   swiftLanguageModes: [.v6]

@@ -99,10 +99,9 @@ struct ConnectionOptions: ParsableArguments {
   /// The member who acts.
   /// - Parameter role: Without --as, the first member of the network folder with this purpose.
   func identity(default defaultMember: String? = nil) throws -> Identity {
+    let formers = formerKey.map { URL(filePath: $0) }
     if let key {
-      return try Identity.open(
-        URL(filePath: key), formers: formerKey.map { URL(filePath: $0) },
-        passphrase: try passphraseURL())
+      return try Identity.open(URL(filePath: key), formers: formers, passphrase: passphraseURL())
     }
     guard let dir else { throw Failure.usage("name the key file of the member with --key FILE") }
     let folder = NetworkFolder(dir)
@@ -110,7 +109,7 @@ struct ConnectionOptions: ParsableArguments {
       throw Failure.usage("name the acting member with --as MEMBER")
     }
     try Self.check(member, in: folder)
-    return try folder.identity(of: member, passphrase: try passphraseURL())
+    return try folder.identity(of: member, formers: formers, passphrase: try passphraseURL())
   }
 
   /// Opens another key file with the passphrase that was named.
@@ -232,8 +231,9 @@ extension Genesis {
 
 extension NetworkFolder {
   /// A member with the key files that it has here, former ones included.
-  func identity(of member: String, passphrase: URL) throws -> Identity {
-    try Identity.open(key(of: member), formers: formerKeys(of: member), passphrase: passphrase)
+  func identity(of member: String, formers: [URL] = [], passphrase: URL) throws -> Identity {
+    try Identity.open(
+      key(of: member), formers: formerKeys(of: member) + formers, passphrase: passphrase)
   }
 }
 

@@ -16,7 +16,7 @@ struct LogFollower: Sendable {
   init(
     _ service: String, _ member: String, _ connection: ConnectionOptions, of ledger: RemoteLedger
   ) {
-    let name = "\(service)-\(member)-\(ledger.genesis.chainID.hex.prefix(16))"
+    let name = "\(service)-\(member)-\(ledger.genesis.lineageID.hex.prefix(16))"
     cursor = connection.outbox.map { LogCursor(file: $0.folder.appending(path: name)) }
     self.ledger = ledger
   }

@@ -37,7 +37,8 @@ extension NodeCommand {
         if let obstacle = obstacle(path, configuration) {
           throw Failure.usage("--to is \(path), \(obstacle)")
         }
-        if let archive = configuration.archive, archive.folder != path,
+        let stored = URL(filePath: path).path(fromHome: folder)
+        if let archive = configuration.archive, ![path, stored].contains(archive.folder),
           hasBegun(archive.folder, configuration)
         {
           throw Failure.refused(
@@ -57,8 +58,8 @@ extension NodeCommand {
         }
         let file = bucket.map { URL(filePath: $0).absoluteURL.standardizedFileURL }
         let location = try file.map { try NodeHome(folder).checkArchive(inBucket: $0) }
-        var archive = NodeConfiguration.Archive(folder: path, keepBlocks: keepBlocks)
-        archive.bucket = file?.path ?? configuration.archive?.bucket
+        var archive = NodeConfiguration.Archive(folder: stored, keepBlocks: keepBlocks)
+        archive.bucket = file?.path(fromHome: folder) ?? configuration.archive?.bucket
         configuration.archive = archive
         try configuration.write(home: folder)
         Terminal.print(

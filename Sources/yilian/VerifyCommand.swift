@@ -20,6 +20,9 @@ struct VerifyCommand: ParsableCommand {
   @Option(help: "The chain's genesis document.")
   var genesis: String
 
+  @Flag(help: "The chain runs the programs of commit 4ac7929. Give it to check an absence there.")
+  var legacy = false
+
   @Flag(help: .json) var json = false
 
   struct Result: Encodable {
@@ -27,13 +30,18 @@ struct VerifyCommand: ParsableCommand {
     var chain: String
     var epoch: UInt64
     var state: ProvenState
+    var height: UInt64
+    var headerHash: String
     var facts: [Words]
     var trails: [TrailView]
   }
 
   func run() throws {
     do {
-      let document = try Genesis(document: Files.read(URL(filePath: genesis)))
+      let document = try Genesis(document: Files.read(URL(filePath: genesis)), admitsLegacy: true)
+      guard
+        let verifier = legacy ? LightVerifier(legacy: document) : LightVerifier(genesis: document)
+      else { throw Failure.usage("\(genesis) is of a later release: leave out --legacy") }
       let bytes = try Files.read(URL(filePath: file))
       let bundle: WireProofBundle
       do {
@@ -43,7 +51,11 @@ struct VerifyCommand: ParsableCommand {
       }
       let verified: VerifiedBundle
       do {
-        verified = try LightVerifier(genesis: document).verify(bundle)
+        verified = try verifier.verify(bundle)
+      } catch _ where (try? LightVerifier(legacy: document)?.verify(bundle)) != nil {
+        throw Failure.refused(
+          "NOT PROVEN: it does not show the absence in today's format. Give --legacy only if the "
+            + "chain's operators say that it runs the programs of commit 4ac7929")
       } catch {
         throw Failure.refused("NOT PROVEN: \(error)")
       }
@@ -60,7 +72,8 @@ struct VerifyCommand: ParsableCommand {
     }
     let result = Result(
       proven: true, chain: genesis.chainID.hex, epoch: verified.header.epoch,
-      state: ProvenState(verified.header), facts: verified.facts.map(Self.sentence),
+      state: ProvenState(verified.header), height: verified.header.executed.height,
+      headerHash: verified.header.hash.hex, facts: verified.facts.map(Self.sentence),
       trails: trails)
     if json { return try Terminal.json(result) }
     for trail in trails { trail.show() }

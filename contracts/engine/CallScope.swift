@@ -6,6 +6,8 @@ public import Wire
 /// What a method can see and do: its declared assets, its caller, and the block's height and time.
 public struct CallScope: Sendable {
   public let chainID: Digest
+  /// The chain's name towards other chains, which a successor keeps.
+  public let lineageID: Digest
   /// Who signed: a member, or a validator by itself.
   public private(set) var caller: Member
   public let height: UInt64
@@ -31,10 +33,11 @@ public struct CallScope: Sendable {
   public init(
     chainID: Digest, caller: Member, height: UInt64, timeMs: UInt64, attachments: [Digest],
     suite: any CryptoSuite, standing: Standing = Standing(), contracts: [String: Contract] = [:],
-    touches: [AssetID],
+    lineageID: Digest? = nil, touches: [AssetID],
     read: @escaping @Sendable (AssetID) -> AssetValue?
   ) {
     self.chainID = chainID
+    self.lineageID = lineageID ?? chainID
     self.caller = caller
     self.height = height
     self.timeMs = timeMs

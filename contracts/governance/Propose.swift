@@ -36,11 +36,7 @@ extension GovernanceContract {
       try scope.append(to: asset, "propose", value: proposal, details: call)
       try scope.open(call.proposal, proposal)
     }
-  ).widened(in: 2) { (call: WirePropose) in
-    call.changes.contains {
-      $0.setSettings.namesSafeguards || $0.setRegister.namesHub || !$0.setChannel.trustRoot.isEmpty
-    }
-  }
+  ).widened(in: 2) { (call: WirePropose) in call.changes.contains(where: \.hasLaterFields) }
 
   /// V6. The proposing organisation takes back a proposal that is not decided.
   static let withdraw = Method(
@@ -115,6 +111,14 @@ extension CallScope {
   }
 }
 
+extension WireChange {
+  /// Whether it has a field that version 1 of the rules does not know.
+  var hasLaterFields: Bool {
+    setSettings.namesSafeguards || setRegister.namesHub || !setChannel.trustRoot.isEmpty
+      || !trustChain.successor.isEmpty
+  }
+}
+
 extension WireProposal.Status {
   /// Receipts are hashed, so these words stay.
   fileprivate var word: String {
@@ -164,7 +168,7 @@ extension CallScope {
   /// A channel leaves from this chain; messages of a type that is not known would have no effect
   /// and no compensation.
   fileprivate func check(_ terms: WireChannelRecord, _ index: Int) throws(Refusal) {
-    guard terms.localChain.octets == chainID.bytes else {
+    guard terms.localChain.octets == lineageID.bytes else {
       throw Refusal(
         GovernanceContract.malformed, field: "changes[\(index)].set_channel.local_chain",
         value: terms.localChain.octets.prefix(40).hex)

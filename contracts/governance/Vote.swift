@@ -44,7 +44,7 @@ extension GovernanceContract {
       if proposal.status == .approved { try scope.decide(call) }
     }
   ).widened(in: 2) { (call: WireCastVote) in
-    call.changes.contains(where: \.setSettings.namesSafeguards)
+    call.changes.contains(where: \.hasLaterFields)
   }
 }
 

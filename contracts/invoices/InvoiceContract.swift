@@ -3,7 +3,7 @@ public import LedgerModel
 
 /// Medical fiscal e-invoices: recorded once, reversed once, reimbursed never above their amount.
 ///
-/// Rules I1 to I34 are in docs/spec/07-invoices.md; README.md lists methods, roles and limits.
+/// Rules I1 to I35 are in docs/spec/07-invoices.md; README.md lists methods, roles and limits.
 public enum InvoiceContract {
   /// What calls name.
   public static let name = "invoice"
@@ -48,8 +48,8 @@ public enum InvoiceContract {
     name,
     methods: [
       reservingPutBlue, namingPutRed, putDetail, print, exchangePaper, lock, unlock, post, unpost,
-      annul, ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence,
-    ] + invoices.common, codes: codes + relayedCodes + [notMatched, notVerified],
+      annul, ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply,
+    ] + invoices.common, codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown],
     assets: invoices.assets + messageAssets + [questions, names] + matchAssets,
     registers: [(name, issuer)],
     messages: [

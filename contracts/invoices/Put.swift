@@ -109,7 +109,7 @@ extension CallScope {
   }
 
   /// J5. Without the index key a member can only make tags up.
-  fileprivate func checkKeeper(naming subjects: RecordSubjects) throws(Refusal) {
+  func checkKeeper(naming subjects: RecordSubjects) throws(Refusal) {
     guard caller.isKeeper || subjects.subjects.isEmpty && subjects.elements.isEmpty else {
       throw Refusal(Records.notKeeper, field: "subjects", value: caller.id)
     }
@@ -128,7 +128,7 @@ extension CallScope {
     if let known, known.status != .annulled {
       // Commitments are deterministic for one submitter, so equal content is recognised sealed.
       // What is found of its signatures changes with the certificates that the chain trusts.
-      var before = known.facts
+      var before = known.facts(completedBy: facts)
       before.signed = facts.signed
       let isSame =
         before.encoded == facts.encoded

@@ -124,6 +124,7 @@ extension CallScope {
     }
     try invoice.checkUsable()
     try checkKeptHere(invoice)
+    try invoice.checkShareKnown()
     try checkSubject(invoice)
     if unit.chain.isEmpty, invoice.needsVerifying(by: unit.id) {
       throw Refusal(InvoiceContract.notVerified, field: "organisation", value: unit.id)

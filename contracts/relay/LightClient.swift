@@ -27,7 +27,7 @@ extension RelayContract {
       let record = try scope.chain(call.header)
       let client = try scope.client(of: record)
       let link = try WireEpochLink(relayed: call.link.octets, field: "link")
-      let proven = try scope.named(call, link.last, record.suiteOfHeaders)
+      let proven = try scope.named(call, link.last, record)
       let known = scope.value(of: Self.header(call.header), as: WireProvenHeader.self)
       guard known?.header != link.last.header else {
         throw Refusal(knownHeader, field: "header.height", value: "\(call.header.height)")
@@ -124,16 +124,16 @@ extension CallScope {
 extension CallScope {
   /// The header, which must be the one that the call names.
   fileprivate func named(
-    _ call: RelayUpdate, _ wire: WireProvenHeader, _ suite: any CryptoSuite
+    _ call: RelayUpdate, _ wire: WireProvenHeader, _ record: WireChainRecord
   ) throws(Refusal) -> ProvenHeader {
     let proven: ProvenHeader
     do {
-      proven = try ProvenHeader(wire, suite: suite)
+      proven = try ProvenHeader(wire, suite: record.suiteOfHeaders)
     } catch {
       throw Refusal(RelayContract.notProven, field: "link.last", value: error.word)
     }
     let header = proven.header
-    guard header.chainID.bytes == call.header.chainID.octets else {
+    guard header.chainID.bytes == record.idOfHeaders else {
       throw Refusal(RelayContract.notProven, field: "link.last", value: "other_chain")
     }
     guard header.height == call.header.height, header.epoch == call.epoch else {

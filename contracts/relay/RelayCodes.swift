@@ -26,7 +26,8 @@ extension RelayContract {
     "the other chain finalized conflicting headers: a governance proposal must trust it again")
   static let clientExpired = Refusal.Code(
     "relay.client_expired",
-    "no header arrived within the trusting period: renew the trust by a governance proposal")
+    "no header arrived within the trusting period: renew the trust with 'yilian chain link "
+      + "--again'")
   static let knownHeader = Refusal.Code(
     "relay.known_header", "nothing to do: the header is known")
   static let unknownHeader = Refusal.Code(

@@ -111,7 +111,8 @@ public struct AuditExporter {
   /// AU5. The records of the period, with the one before it and the one after it.
   private mutating func segment() async throws -> AuditSegment {
     let scope = body.scope
-    let first = max(try await firstPosition { !scope.isBeforePeriod($0) }, 1) - 1
+    let start = try await firstPosition { !scope.isBeforePeriod($0) }
+    let first = try await dated(atOrBefore: max(start, 1) - 1).position
     let last = min(try await firstPosition(where: scope.isAfterPeriod), evidence.logSize - 1)
     guard first <= last else { throw AuditFault.brokenLog }
     guard last - first <= AuditLimits.logRecords else { throw AuditFault.tooLarge }
@@ -151,10 +152,23 @@ public struct AuditExporter {
   }
 
   private mutating func time(at position: UInt64) async throws -> UInt64 {
-    switch try await logRecord(at: position).fact {
+    switch try await dated(atOrBefore: position).fact {
     case .event(let event): event.timeMs
     case .receipt(let receipt):
       try evidence.header(await source.proveHeader(at: receipt.height)).timeMs
+    }
+  }
+
+  /// The record at a position; for a predecessor's receipt, which has no header, the event before.
+  private mutating func dated(
+    atOrBefore position: UInt64
+  ) async throws -> (position: UInt64, fact: AuditEntry.Fact) {
+    var position = position
+    while true {
+      let fact = try await logRecord(at: position).fact
+      guard case .receipt(let receipt) = fact, receipt.height == 0, position > receipt.callIndex
+      else { return (position, fact) }
+      position -= UInt64(receipt.callIndex) + 1
     }
   }
 

@@ -44,13 +44,17 @@ extension Evidence {
     let (first, facts) = try facts(of: segment)
     // Receipts have a height but no time.
     var times: [UInt64: UInt64] = [:]
-    for case .event(let event) in facts { times[event.height] = event.timeMs }
+    for case .event(let event) in facts where event.height > 0 {
+      times[event.height] = event.timeMs
+    }
     for bytes in segment.headers {
       let header = try header(WireHeaderProof(part: bytes.octets, counts: .headerProof))
       times[header.height] = header.timeMs
     }
     var entries: [AuditEntry] = []
     for (position, fact) in zip(first..., facts) {
+      // All records of a predecessor have height 0. A receipt is dated by the event before it.
+      if case .event(let event) = fact, event.height == 0 { times[0] = event.timeMs }
       guard let time = times[fact.height] else { throw .missingTime(height: fact.height) }
       entries.append(AuditEntry(position: position, timeMs: time, fact: fact))
     }

@@ -111,6 +111,8 @@ extension RemoteLedger {
     -> Bool
   {
     if newest.logRoot == mark.logRoot { return true }
+    // A successor's log has all records of its predecessor's, at the same positions.
+    if let predecessor = genesis.predecessor, mark.logSize <= predecessor.logSize { return true }
     // A restored chain makes headers that are later than all lost ones.
     guard newest.timeMs > mark.timeMs else {
       throw LedgerClientFault.notProven(.tooOld(wanted: mark.height, proven: newest.height))

@@ -59,7 +59,8 @@ public struct Rehearsal: Sendable {
       let scope = CallScope(
         chainID: ledger.genesis.chainID, caller: caller, height: header.height + 1, timeMs: timeMs,
         attachments: call.attachments, suite: ledger.suite, standing: standing,
-        contracts: contracts, touches: decoded.touches + derived,
+        contracts: contracts, lineageID: ledger.genesis.lineageID,
+        touches: decoded.touches + derived,
         read: { [assets] in assets[$0] ?? nil })
       for event in try decoded.run(scope) { apply(event) }
       return nil

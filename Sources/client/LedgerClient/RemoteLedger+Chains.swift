@@ -95,7 +95,8 @@ extension WireChainRecord {
   /// known.
   public init(first genesis: Genesis) {
     self.init()
-    chainID = genesis.chainID.bytes.data
+    chainID = genesis.lineageID.bytes.data
+    if genesis.predecessor != nil { successor = genesis.chainID.bytes.data }
     name = genesis.name
     suite = genesis.suiteID.name
     headerFormat = TrustedChain.headerFormat

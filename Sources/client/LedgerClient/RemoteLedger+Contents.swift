@@ -102,7 +102,7 @@ extension RemoteLedger {
     }
     do {
       let (content, blinding) = try SealedContent.open(
-        ciphertext, readable.content, of: record, chainID: genesis.chainID, key: key,
+        ciphertext, readable.content, of: record, chainID: genesis.lineageID, key: key,
         reader: identity.member, grantor: readable.wrapper, suite: suite)
       return OpenedRecord(value: value, bundle: response.bundle, files: [(content, blinding)])
     } catch {

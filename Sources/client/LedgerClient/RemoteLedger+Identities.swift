@@ -57,7 +57,7 @@ extension RemoteLedger {
   public func prepareUpdates(
     to header: WireProvenHeader, of other: RemoteLedger
   ) async throws(LedgerClientFault) -> (name: RelayHeaderName, calls: [PreparedCall])? {
-    let id = other.genesis.chainID
+    let id = other.genesis.lineageID
     guard let record = try await trustedChain(id).record else {
       throw .refused(
         code: "relay.unknown_chain", field: "chain", value: id.hex,
@@ -65,7 +65,7 @@ extension RemoteLedger {
     }
     let target = try read(header, of: other)
     guard target.height > record.after, target.timeMs > record.timeMs else { return nil }
-    let name = RelayHeaderName(target, revision: record.revision)
+    let name = RelayHeaderName(target, of: record)
     let known = RelayContract.header(id.bytes, revision: record.revision, height: target.height)
     guard try await value(of: known).fact == nil else { return (name, []) }
     let client = try await message(
@@ -87,7 +87,7 @@ extension RemoteLedger {
       // The epoch may have ended since the header was proven.
       guard header.height <= target.height else { continue }
       var update = RelayUpdate()
-      update.header = RelayHeaderName(header, revision: record.revision)
+      update.header = RelayHeaderName(header, of: record)
       update.epoch = header.epoch
       update.link = link.encoded.data
       calls.append(prepareRelay("update", update))
@@ -115,10 +115,10 @@ extension RemoteLedger {
 }
 
 extension RelayHeaderName {
-  fileprivate init(_ header: BlockHeader, revision: UInt64) {
+  fileprivate init(_ header: BlockHeader, of record: WireChainRecord) {
     self.init()
-    chainID = header.chainID.bytes.data
-    self.revision = revision
+    chainID = record.chainID
+    revision = record.revision
     height = header.height
   }
 }

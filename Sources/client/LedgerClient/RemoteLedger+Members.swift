@@ -69,7 +69,7 @@ extension RemoteLedger {
     for (generation, key) in sealed.prefix(Int(newest.generation)).enumerated() {
       do {
         formers.append(
-          try newest.former(key, generation: UInt8(generation), on: genesis.chainID))
+          try newest.former(key, generation: UInt8(generation), on: genesis.lineageID))
       } catch {
         throw .refused(
           code: "registry.index_key_differs", field: "former", value: "\(generation)",

@@ -129,7 +129,7 @@ extension RemoteLedger {
     for content in contents {
       do {
         let next = try SealedContent(
-          sealing: content.bytes, schema: content.schema, of: record, chainID: genesis.chainID,
+          sealing: content.bytes, schema: content.schema, of: record, chainID: genesis.lineageID,
           by: identity, suite: suite)
         call.draft.contents.append(try next.wire(owner: owner, suite: suite))
         sealed.append(next)

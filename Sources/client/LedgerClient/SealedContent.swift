@@ -22,7 +22,7 @@ extension SealingFault: CustomStringConvertible {
     case .noKey(let member): "no key of this content is wrapped to \(member): ask the owner"
     case .wrongKey(let member, let grantor):
       "the key that \(grantor) wrapped for \(member) does not open the content: "
-        + "ask \(grantor) to revoke and authorise again"
+        + "name a former key with --former-key, or ask \(grantor) to revoke and authorise again"
     case .otherContent(let digest): "the node sent something else than content \(digest)"
     case .otherCommitment: "the content does not match its commitment on the ledger"
     case .cryptography(let fault): "\(fault)"

@@ -95,7 +95,7 @@ public final class Desk: Service {
       logger.warning("PostgreSQL is not authenticated: add sslmode=verify-full to 'postgresql'")
     }
     projection = try Projection(
-      database, source: "\(genesis.chainID.hex):\(identity.member)",
+      database, source: "\(genesis.lineageID.hex):\(identity.member)",
       tables: Self.projectedTables)
     renderer = LayoutRenderer(
       styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
@@ -109,7 +109,7 @@ public final class Desk: Service {
     ).asked(by: Asker(nowMs: nowMs) { identity })
     self.ledger = ledger
     watch = LogWatch(
-      ledger, file: home.resolving("positions/log-\(genesis.chainID.hex.prefix(8))"),
+      ledger, file: home.resolving("positions/log-\(genesis.lineageID.hex.prefix(8))"),
       logger: logger)
     provider = try configuration.provider.map { try IdentityProvider($0, home: home) }
     // Left by a desk that was killed.

@@ -60,7 +60,7 @@ struct Create: ParsableCommand {
     func path(_ name: String) throws -> String {
       let file = URL(filePath: name).absoluteURL
       _ = try Files.read(file)
-      return file.path
+      return file.path(fromHome: home.url)
     }
     try DeskConfiguration(
       genesis: path(genesis), key: path(key), passphrase: path(passphraseFile), nodes: node,

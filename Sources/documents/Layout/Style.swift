@@ -54,7 +54,7 @@ struct Style {
   var width = 210.0
   var height = 297.0
   var margin = 12.0
-  var font = "/usr/share/fonts/truetype/lxgw-wenkai/LXGWWenKai-Regular.ttf"
+  var font = StandardFont.path
   /// The size of letters.
   var size = 3.2
   /// The colour of fixed words and lines; values are black.

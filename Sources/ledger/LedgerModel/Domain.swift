@@ -35,6 +35,7 @@ public enum Domain: UInt8, CaseIterable, Sendable {
   case document = 0x3b
   case closedPart = 0x3c
   case formerIndexKey = 0x3d
+  case firstState = 0x3e
 }
 
 extension CryptoSuite {

@@ -16,6 +16,11 @@ public struct Genesis: Sendable {
   public let members: [Member]
   public let settings: ChainSettings
   public let registers: Registers
+  /// The chain that this one continues. Its organisations, members, settings and registers are then
+  /// those with which the first chain of the line was founded.
+  public let predecessor: Predecessor?
+  /// Whether the programs of commit 4ac7929 can read the document.
+  public let mayBeLegacy: Bool
   /// Hash of the document's bytes; every signed message covers it.
   public let chainID: Digest
   /// The document as received.
@@ -25,6 +30,12 @@ public struct Genesis: Sendable {
 
   /// Reads a genesis document: the protobuf JSON form of `Genesis`, hashed byte for byte.
   public init(document: [UInt8]) throws(ModelFault) {
+    try self.init(document: document, admitsLegacy: false)
+  }
+
+  /// - Parameter admitsLegacy: Whether to pass over the settings and index keys that only commit
+  ///   4ac7929 accepted. That serves to verify its chain, not to run it.
+  public init(document: [UInt8], admitsLegacy: Bool) throws(ModelFault) {
     guard document.count <= Limits.genesisBytes else {
       throw .wire(
         .tooLarge(message: "Genesis", bytes: document.count, limit: Limits.genesisBytes))
@@ -38,10 +49,14 @@ public struct Genesis: Sendable {
         remedy: "it is not a genesis document (\(error)): use the file that the chain was made from"
       )
     }
-    guard wire.format == 1 else {
+    guard wire.format == (wire.hasPredecessor ? 2 : 1) else {
       throw .invalid(
-        field: "genesis.format", value: "\(wire.format)", remedy: "this version reads format 1")
+        field: "genesis.format", value: "\(wire.format)",
+        remedy: "this version reads format 1, and format 2 with a predecessor")
     }
+    predecessor = wire.hasPredecessor ? try Predecessor(wire.predecessor) : nil
+    mayBeLegacy = wire.format == 1 && wire.registers.isEmpty && wire.settings.rulesVersion == 0
+    let isLenient = admitsLegacy && mayBeLegacy
     guard let suiteID = SuiteID(name: wire.suite) else {
       throw .invalid(field: "genesis.suite", value: wire.suite, remedy: "use sm, intl or nist")
     }
@@ -101,7 +116,8 @@ public struct Genesis: Sendable {
       members.append(member)
     }
     let keepers = members.count { !$0.wrappedIndexKey.isEmpty }
-    guard keepers <= BlindIndexKey.keepersMax, members.allSatisfy({ $0.indexGeneration == 0 })
+    guard keepers <= BlindIndexKey.keepersMax || isLenient || wire.hasPredecessor,
+      members.allSatisfy({ $0.indexGeneration == 0 })
     else {
       throw .invalid(
         field: "genesis.members.wrapped_index_key", value: "\(keepers) members",
@@ -110,7 +126,7 @@ public struct Genesis: Sendable {
     }
     self.members = members
     registers = try Registers(genesis: wire.registers) { names.contains($0) }
-    settings = wire.hasSettings ? try ChainSettings(wire.settings) : .standard
+    settings = wire.hasSettings && !isLenient ? try ChainSettings(wire.settings) : .standard
   }
 
   /// Writes a document that `init(document:)` reads.

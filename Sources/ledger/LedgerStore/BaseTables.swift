@@ -2,8 +2,8 @@ internal import Cryptography
 internal import LedgerModel
 internal import Storage
 
-/// The tables that are keyed by hashes, as of one state. Format 1 or a snapshot has filled them,
-/// and no block adds to them.
+/// The tables that are keyed by hashes, as of one state. Format 1, a snapshot or a first state has
+/// filled them, and no block adds to them.
 struct BaseTables {
   /// The entries that the tables have from blocks after the state.
   struct Later {

@@ -76,6 +76,17 @@ struct IndexBuilder: Sendable {
     return states
   }
 
+  /// Builds the index of a successor's first state, which the base tables have.
+  func begin(logRoot: Digest, logSize: UInt64) throws(LedgerFault) -> ExecutedState {
+    func state(_ root: Digest) -> ExecutedState {
+      ExecutedState(height: 0, indexRoot: root, logRoot: logRoot, logSize: logSize)
+    }
+    let pass = try readBase(into: try empty(), asOf: state(.zero)).pass
+    let first = state(pass.version.root)
+    try save(IndexState(executed: first, version: pass.version, leaves: pass.count), base: 0)
+    return first
+  }
+
   /// The height whose state the base tables have; `nil` if `values` has all since genesis.
   func base() throws(LedgerFault) -> UInt64? {
     try store.value(Tables.meta, Meta.base).flatMap { UInt64(bigEndian: $0) }
@@ -98,6 +109,13 @@ struct IndexBuilder: Sendable {
   private func fill(
     _ empty: IndexState, with executed: ExecutedState
   ) throws(LedgerFault) -> (state: IndexState, later: BaseTables.Later) {
+    let (pass, later) = try readBase(into: empty, asOf: executed)
+    return (try checked(pass.version, is: executed, leaves: pass.count), later)
+  }
+
+  private func readBase(
+    into empty: IndexState, asOf executed: ExecutedState
+  ) throws(LedgerFault) -> (pass: Pass, later: BaseTables.Later) {
     var pass = Pass(from: empty, suite: suite, report: options.report)
     let later = try BaseTables(store: store, state: executed)
       .readAll(portion: options.bounds.portionLeaves) { (values) throws(LedgerFault) in
@@ -106,7 +124,7 @@ struct IndexBuilder: Sendable {
         let reached = Int(values.first?.key.bytes[0] ?? 0) - 128
         try pass.set(percent: 100 * reached / 128)
       }
-    return (try checked(pass.version, is: executed, leaves: pass.count), later)
+    return (pass, later)
   }
 
   private func follow(

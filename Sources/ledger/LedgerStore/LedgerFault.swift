@@ -46,7 +46,7 @@ extension LedgerFault: CustomStringConvertible {
         + "chain's genesis document, or another data directory"
     case .otherFormat:
       "another version wrote the data directory, in another format: continue with the programs "
-        + "that wrote it, and read 'Format changes' in CHANGELOG.md"
+        + "that wrote it, or carry the chain over with 'yilian chain succeed'"
     case .unknownFormat(let found):
       "the data directory has format \(found), and this program reads format "
         + "\(StoreFormat.text(StoreFormat.current)): use the later release that wrote it"

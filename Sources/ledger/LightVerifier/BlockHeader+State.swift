@@ -11,17 +11,8 @@ extension BlockHeader {
     let suite = suite.suite
     let asset = try ProofParts.asset(proof.namespace, proof.key)
     let leafBytes = proof.leaf.octets
-    let path = try ProofParts.path(proof.path)
-    guard proof.path.leafKey.isEmpty, proof.path.leafValue.isEmpty else {
-      throw .malformedPart("a value's path has no leaf of its own")
-    }
     let key = asset.indexKey(suite)
-    let digest = suite.hash(.indexLeaf, leafBytes)
-    let index = IndexProof(leaf: IndexLeaf(key: key, value: digest), siblings: path)
-    guard
-      index.verifyInclusion(
-        key: key, value: digest, root: executed.indexRoot, suite: suite)
-    else { throw .notInIndex(asset) }
+    try checkLeaf(of: proof, asset, at: key)
     let leaf: AssetLeaf
     do {
       leaf = try AssetLeaf(decoding: leafBytes)
@@ -36,6 +27,19 @@ extension BlockHeader {
     return ProvenValue(
       asset: asset, leaf: leaf, value: value,
       closed: proof.closedDigest.isEmpty ? proof.closed.octets : nil)
+  }
+
+  /// The index has the proof's leaf under this key.
+  func checkLeaf(of proof: WireValueProof, _ asset: AssetID, at key: Digest) throws(ProofFault) {
+    let suite = suite.suite
+    let path = try ProofParts.path(proof.path)
+    guard proof.path.leafKey.isEmpty, proof.path.leafValue.isEmpty else {
+      throw .malformedPart("a value's path has no leaf of its own")
+    }
+    let digest = suite.hash(.indexLeaf, proof.leaf.octets)
+    let index = IndexProof(leaf: IndexLeaf(key: key, value: digest), siblings: path)
+    guard index.verifyInclusion(key: key, value: digest, root: executed.indexRoot, suite: suite)
+    else { throw .notInIndex(asset) }
   }
 
   /// The digest of the value's closed part, which is here itself or left out.
@@ -55,18 +59,20 @@ extension BlockHeader {
   public func verify(_ proof: WireAbsenceProof) throws(ProofFault) -> AssetID {
     let suite = suite.suite
     let asset = try ProofParts.asset(proof.namespace, proof.key)
+    guard try lacks(asset.indexKey(suite), by: proof.path) else { throw .absenceNotShown(asset) }
+    return asset
+  }
+
+  /// Whether a path shows that the index has nothing under this key.
+  func lacks(_ key: Digest, by path: WireIndexPath) throws(ProofFault) -> Bool {
     var leaf: IndexLeaf?
-    if !proof.path.leafKey.isEmpty || !proof.path.leafValue.isEmpty {
-      guard let key = Digest(proof.path.leafKey.octets),
-        let value = Digest(proof.path.leafValue.octets)
-      else { throw .malformedPart("the other leaf has no key and value of 32 bytes") }
+    if !path.leafKey.isEmpty || !path.leafValue.isEmpty {
+      guard let key = Digest(path.leafKey.octets), let value = Digest(path.leafValue.octets) else {
+        throw .malformedPart("the other leaf has no key and value of 32 bytes")
+      }
       leaf = IndexLeaf(key: key, value: value)
     }
-    let index = IndexProof(leaf: leaf, siblings: try ProofParts.path(proof.path))
-    guard
-      index.verifyAbsence(
-        key: asset.indexKey(suite), root: executed.indexRoot, suite: suite)
-    else { throw .absenceNotShown(asset) }
-    return asset
+    return IndexProof(leaf: leaf, siblings: try ProofParts.path(path))
+      .verifyAbsence(key: key, root: executed.indexRoot, suite: suite.suite)
   }
 }

@@ -9,9 +9,9 @@ extension LightVerifier {
   /// P4. A trail has as many events as the leaf says, here and before, each names the one before,
   /// and the last is the leaf's head.
   func verify(
-    _ proof: WireTrailProof, _ header: BlockHeader
+    _ proof: WireTrailProof, _ state: inout StateReading
   ) throws(ProofFault) -> ProvenTrail {
-    let current = try header.verify(proof.current)
+    let current = try state.verify(proof.current)
     let (count, overflow) = UInt64(proof.events.count).addingReportingOverflow(proof.earlier)
     guard !overflow, !proof.events.isEmpty, count - 1 == current.leaf.sequence else {
       throw .brokenTrail(

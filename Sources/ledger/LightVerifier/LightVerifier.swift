@@ -6,7 +6,7 @@ public import Wire
 /// Judges proofs with nothing but the genesis document and the links that lead on from it. A pure
 /// function of its arguments and the epochs it has been led to.
 ///
-/// - Source: docs/spec/05-proofs.md, rules P1 to P10.
+/// - Source: docs/spec/05-proofs.md, rules P1 to P11.
 public struct LightVerifier: Sendable {
   /// The epochs whose headers can be judged without further links.
   public private(set) var epochs: TrustedEpochs
@@ -15,9 +15,19 @@ public struct LightVerifier: Sendable {
   /// one, and its certificate is most of what judging them costs.
   private var remembered: [(wire: WireProvenHeader, header: BlockHeader)] = []
   private static let rememberedMax = 4
+  private var isLegacy = false
 
   public init(genesis: Genesis) {
     self.init(epochs: TrustedEpochs(genesis: genesis))
+  }
+
+  /// P11. For a chain that the caller knows to run the programs of commit 4ac7929. Only then can
+  /// all its proofs of absence be told from forged ones.
+  /// - Returns: `nil` if those programs cannot read the genesis document.
+  public init?(legacy genesis: Genesis) {
+    guard genesis.mayBeLegacy else { return nil }
+    self.init(genesis: genesis)
+    isLegacy = true
   }
 
   /// Begins with epochs that are trusted for another reason than a genesis document.
@@ -125,19 +135,35 @@ public struct LightVerifier: Sendable {
     if let previous, header.epoch != previous + 1 {
       throw .malformedPart("links to epoch \(previous + 1), a header of \(header.epoch)")
     }
-    return VerifiedBundle(header: header, facts: try led.facts(of: bundle.items, header))
+    return try led.verify(bundle.items, header)
   }
 
-  private func facts(
-    of items: [WireProofItem], _ header: BlockHeader
-  ) throws(ProofFault) -> [ProvenFact] {
+  /// P11. Items that fail in today's format count in the legacy one, if they show that the state
+  /// has that format.
+  private func verify(
+    _ items: [WireProofItem], _ header: BlockHeader
+  ) throws(ProofFault) -> VerifiedBundle {
+    var state = StateReading(header, isLegacy: isLegacy)
+    do { return try verify(items, in: &state) } catch {
+      guard !isLegacy else { throw error }
+      state = StateReading(header, isLegacy: true)
+      let legacy = Result { () throws(ProofFault) in try verify(items, in: &state) }
+      guard state.hasShownLegacy else { throw error }
+      return try legacy.get()
+    }
+  }
+
+  private func verify(
+    _ items: [WireProofItem], in state: inout StateReading
+  ) throws(ProofFault) -> VerifiedBundle {
+    let header = state.header
     var facts: [ProvenFact] = []
     var recent = RecentLogNodes(suite: suite)
     for item in items {
       switch item.proof {
-      case .value(let proof): facts.append(.value(try header.verify(proof)))
-      case .absence(let proof): facts.append(.absence(try header.verify(proof)))
-      case .trail(let proof): facts.append(.trail(try verify(proof, header)))
+      case .value(let proof): facts.append(.value(try state.verify(proof)))
+      case .absence(let proof): facts.append(.absence(try state.verify(proof)))
+      case .trail(let proof): facts.append(.trail(try verify(proof, &state)))
       case .page(let page):
         guard case .trail(var trail)? = facts.popLast() else {
           throw .malformedPart("a page that continues no trail")
@@ -149,6 +175,6 @@ public struct LightVerifier: Sendable {
       case nil: throw .malformedPart("an item without a proof")
       }
     }
-    return facts
+    return VerifiedBundle(header: header, facts: facts, isLegacy: state.isLegacy)
   }
 }

@@ -5,8 +5,11 @@ public struct VerifiedBundle: Sendable {
   /// The finalised header. The facts hold in the state of `header.executed.height`.
   public let header: BlockHeader
   public let facts: [ProvenFact]
+  /// Whether values and details are in the schemas of commit 4ac7929, which today's would misread.
+  public let isLegacy: Bool
 
-  init(header: BlockHeader, facts: [ProvenFact]) {
+  init(header: BlockHeader, facts: [ProvenFact], isLegacy: Bool) {
+    self.isLegacy = isLegacy
     self.header = header
     self.facts = facts
   }

@@ -28,6 +28,7 @@ extension BackupFolder {
       guard try index == nil || files.read(Self.genesisName) == genesis.document else {
         throw damage(in: Self.genesisName, reason: "it is not the genesis document of this chain")
       }
+      try loadFirstState(into: store, genesis: genesis, key: key)
       let ledger = try Ledger(
         store: store, genesis: genesis, genesisState: BlockExecutor.genesisState(genesis))
       var found = Index(of: genesis, key: key.publicKey)
@@ -52,6 +53,24 @@ extension BackupFolder {
       return found
     }
   }
+
+  /// The backup of a successor chain begins with its first state, or with a later one.
+  private func loadFirstState(
+    into store: any KeyValueStore, genesis: Genesis, key: PrivateKey
+  ) throws {
+    guard var loader = try FirstStateLoader(into: store, genesis: genesis) else { return }
+    var frames = try FrameReader(files, number: 1, of: genesis, with: key)
+    var frame = try frames.next()
+    guard frame?.kind != .state else { return }
+    while let entry = frame, entry.kind == .firstState {
+      try loader.take(entry.payload)
+      frame = try frames.next()
+    }
+    guard loader.isComplete else {
+      throw BackupFault.damaged(file: frames.file, reason: "its state is not the chain's")
+    }
+    try loader.finish()
+  }
 }
 
 /// Judges the frames of one file and writes them to a ledger.
@@ -72,6 +91,7 @@ private struct Replay {
   mutating func take(_ frame: Frame) throws {
     switch (frame.kind, snapshot) {
     case (.block, nil): try execute(frame.payload)
+    case (.firstState, nil) where ledger.tip == nil && ledger.genesis.predecessor != nil: break
     case (.state, nil) where ledger.tip == nil: try begin(frame.payload)
     case (.statePart, let snapshot?): try take(part: frame.payload, of: snapshot)
     default: throw damage(reason: "its frames are in the wrong order")

@@ -80,6 +80,8 @@ private struct Run {
       if index.files == 0, ledger.heldFrom > 1 {
         parent = try writeState(to: &file)
         index.firstHeight = (parent?.height ?? 0) + 1
+      } else if index.files == 0 {
+        try ledger.readFirstState { try file.write(.firstState, $0) }
       }
       var block: StoredBlock
       // Every file ends with a certificate, so the backup is proven wherever the run stops.

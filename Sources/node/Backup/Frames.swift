@@ -13,6 +13,8 @@ struct Frame {
     case statePart
     /// Nothing follows in this file.
     case end
+    /// An entry of a successor's first state.
+    case firstState
   }
 
   /// The largest block, with its kind and the cipher's tag.

@@ -1,11 +1,10 @@
 internal import Buckets
-internal import BuiltinContracts
 public import Cryptography
 internal import Execution
 public import Foundation
 internal import Glibc
 public import LedgerModel
-internal import LedgerStore
+package import LedgerStore
 internal import Listening
 internal import NetworkLayout
 internal import RocksStorage
@@ -25,6 +24,11 @@ public struct NodeHome: Sendable {
 
   /// Reads `node.json` and the genesis document, and refuses a data directory of another format.
   public init(_ url: URL) throws(BackupFault) {
+    try self.init(ofAnyRelease: url)
+    try Self.checkFormat(of: data)
+  }
+
+  package init(ofAnyRelease url: URL) throws(BackupFault) {
     func file(_ path: String) -> URL {
       URL(filePath: path, relativeTo: url).absoluteURL.resolvingSymlinksInPath()
     }
@@ -32,12 +36,11 @@ public struct NodeHome: Sendable {
     (genesis, data, archive, bucketFile) = try BackupFault.catching(in: url) {
       let configuration = try NodeConfiguration(home: url)
       return (
-        try Genesis(document: try Files.read(file(configuration.genesis))),
+        try Genesis(document: try Files.read(file(configuration.genesis)), admitsLegacy: true),
         file(configuration.data), configuration.archive.map { file($0.folder) },
         configuration.archive?.bucket.map(file)
       )
     }
-    try Self.checkFormat(of: data)
   }
 
   /// Refuses a data directory of another format, and changes nothing in it.
@@ -95,7 +98,7 @@ public struct NodeHome: Sendable {
     var triesLeft = Self.tries
     while true {
       do throws(BackupFault) {
-        let ledger = try BackupFault.catching(in: data) { try readOnlyLedger() }
+        let ledger = try BackupFault.catching(in: data) { try self.ledger(readOnlyStore()) }
         return try body(ledger)
       } catch {
         // If the node replaced a file during the opening, the view has gaps or is too old.
@@ -105,9 +108,9 @@ public struct NodeHome: Sendable {
     }
   }
 
-  private func readOnlyLedger() throws -> Ledger {
+  private func readOnlyStore(_ tables: [Table] = Tables.all) throws -> any KeyValueStore {
     try requireData()
-    let recent = try RocksStore(reading: data.path, tables: Tables.all)
+    let recent = try RocksStore(reading: data.path, tables: tables)
     var store: any KeyValueStore = recent
     // The archive is opened later, so it has all that had left the other store by then (L12).
     if let archive, try ArchivedPart.noted(in: recent) != nil {
@@ -117,7 +120,7 @@ public struct NodeHome: Sendable {
         isReadOnly: true)
       store = try ArchivingStore(recent: recent, archive: old.store)
     }
-    return try ledger(store)
+    return store
   }
 
   private func ledger(_ store: any KeyValueStore) throws -> Ledger {
@@ -127,10 +130,31 @@ public struct NodeHome: Sendable {
   }
 
   private func requireData() throws {
-    guard RocksStore.isPresent(at: data.path) else {
+    guard hasData else {
       throw BackupFault.refused(
         reason: "\(data.path) holds no ledger that this user can read: run this as the node's user")
     }
+  }
+
+  // MARK: Succession
+
+  /// The data directory, and the archive's folder if there is one.
+  package var storeFolders: [URL] { [data] + (archive.map { [$0] } ?? []) }
+  package var hasData: Bool { RocksStore.isPresent(at: data.path) }
+
+  /// Whether another process has the store open for writing.
+  package var isInUse: Bool {
+    guard let lock = try? FileHandle(forReadingFrom: data.appending(path: "LOCK")) else {
+      return false
+    }
+    defer { try? lock.close() }
+    return lockf(lock.fileDescriptor, F_TEST, 0) != 0
+  }
+
+  package func stoppedLedger() throws -> StoppedLedger {
+    _ = try? OpenFiles.connections(wanted: 0, reserve: 0)
+    let store = try readOnlyStore(StoppedLedger.tables)
+    return try StoppedLedger(store, genesis: genesis) { try ledger(store) }
   }
 
   // MARK: Restore
@@ -211,7 +235,6 @@ extension BackupFolder {
   ) throws -> Index {
     try replay(
       into: RocksStore(path: data.path, tables: Tables.all, options: .ledger), genesis: genesis,
-      executor: BlockExecutor(suite: genesis.suite, rules: BuiltinContracts.rules), key: key,
-      progress: progress)
+      executor: BlockExecutor(for: genesis), key: key, progress: progress)
   }
 }

@@ -27,6 +27,14 @@ public struct BlockExecutor: Sendable {
   private let lastStanding: LastStanding = LastStanding()
   /// Tests turn this off, to compare each bulk form with its plain method.
   package var usesBulkForms: Bool = true
+  /// Set on a successor chain: see `Genesis.lineageID`.
+  package var lineageID: Digest?
+
+  /// For a chain with the built-in contracts.
+  package init(for genesis: Genesis) {
+    self.init(suite: genesis.suite, rules: BuiltinContracts.rules)
+    lineageID = genesis.predecessor?.lineageID
+  }
 
   public init(suite: any CryptoSuite, rules: RuleBook) {
     self.suite = suite
@@ -228,7 +236,8 @@ public struct BlockExecutor: Sendable {
       CallScope(
         chainID: transaction.chainID, caller: caller, height: block.height, timeMs: block.timeMs,
         attachments: Array(transaction.callList.digests[call.attachments]), suite: suite,
-        standing: standing, contracts: block.contracts, touches: touches, read: assets.reader))
+        standing: standing, contracts: block.contracts, lineageID: lineageID, touches: touches,
+        read: assets.reader))
   }
 
   private static func rolledBack(

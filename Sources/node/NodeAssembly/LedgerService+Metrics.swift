@@ -88,6 +88,15 @@ extension LedgerService {
     page.counter(
       "yilian_stage_cpu_seconds_total", "CPU time by stage.",
       nanoseconds.mapValues { Duration.nanoseconds($0) }.samples(by: "stage"))
+    page.counter(
+      "yilian_stage_cpu_nanoseconds_total", "Legacy form of yilian_stage_cpu_seconds_total.",
+      nanoseconds.samples(by: "stage"))
+    page.counter(
+      "yilian_cpu_milliseconds_total", "Legacy form of process_cpu_seconds_total.",
+      ProcessUsage.cpuMs)
+    page.gauge(
+      "yilian_resident_bytes", "Legacy name of process_resident_memory_bytes.",
+      ProcessUsage.residentBytes)
   }
 
   private func addStore(_ status: WireStatusResponse, to page: inout Exposition) {
@@ -116,6 +125,8 @@ extension LedgerService {
     page.gauge(
       "yilian_view_age_seconds", "Time in the current view.",
       Duration.milliseconds(overview.viewAgeMs))
+    page.gauge(
+      "yilian_view_age_milliseconds", "Legacy form of yilian_view_age_seconds.", overview.viewAgeMs)
     page.gauge("yilian_quorum", "Votes that make a certificate.", overview.quorum)
     page.gauge(
       "yilian_validators_reachable", "Validators linked, this one counted.", overview.reachable)

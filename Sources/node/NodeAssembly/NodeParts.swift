@@ -1,3 +1,4 @@
+internal import Backup
 internal import Buckets
 internal import BuiltinContracts
 internal import Cryptography
@@ -33,7 +34,7 @@ struct NodeParts {
     // Chains of other suites check SM2 signatures too, in the proofs of their channels.
     let verification: SM2Verification = configuration.sm2Tables == false ? .openSSL : .tables
     verification.adopt()
-    executor = BlockExecutor(suite: genesis.suite, rules: BuiltinContracts.rules)
+    executor = BlockExecutor(for: genesis)
     let (api, links) = Self.addresses(configuration)
     let operators = Self.operatorAddress(configuration).map { [$0] } ?? []
     if let (at, reason) = ListeningAddress.obstacle([api, links] + operators) {
@@ -48,6 +49,8 @@ struct NodeParts {
       throw .ledger(.storage(error))
     }
     Self.logTornTails(of: store, to: logger)
+    try Self.loadFirstState(
+      into: store, genesis: genesis, beside: Self.file(configuration.genesis, in: home), logger)
     let neverVoted = NeverVoted(home: home)
     do throws(LedgerFault) {
       let whole: any KeyValueStore
@@ -101,6 +104,21 @@ struct NodeParts {
       }
     } catch {
       throw .ledger(error)
+    }
+  }
+
+  private static func loadFirstState(
+    into store: RocksStore, genesis: Genesis, beside document: URL, _ logger: Logger
+  ) throws(NodeFault) {
+    let file = FirstStateFile(besideGenesis: document)
+    do {
+      try file.load(into: store, genesis: genesis, options: IndexOptions(logger: logger)) {
+        logger.notice("loading the first state", metadata: ["percent": "\($0)"])
+      }
+    } catch let fault as LedgerFault {
+      throw .ledger(fault)
+    } catch {
+      throw .layout(error as? LayoutFault ?? .unreadable(path: file.url.path, reason: "\(error)"))
     }
   }
 

@@ -60,7 +60,7 @@ package struct ConnectorHome: Sendable {
     try Files.write(Array(peer.pem.utf8), to: routerKeys)
     try Folders(in: url).create()
     try Files.encode(
-      Settings(chain: chain.chainID.hex, host: host, port: port, systemPort: port + 1),
+      Settings(chain: chain.lineageID.hex, host: host, port: port, systemPort: port + 1),
       to: settingsFile)
   }
 

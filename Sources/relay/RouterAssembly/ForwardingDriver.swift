@@ -168,7 +168,7 @@ actor ForwardingDriver {
   private func files(
     of lane: Forwarder.Lane, on ledger: RemoteLedger
   ) -> (position: URL, history: URL) {
-    let name = ledger.genesis.chainID.bytes + Array(lane.name.utf8)
+    let name = ledger.genesis.lineageID.bytes + Array(lane.name.utf8)
     let file = folder.appending(path: String(ledger.suite.hash(name.span).hex.prefix(32)))
     return (file, file.appendingPathExtension("history"))
   }

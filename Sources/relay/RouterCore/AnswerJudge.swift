@@ -154,7 +154,7 @@ extension AnswerJudge {
     } catch {
       throw .malformed(field: field, value: "\(error)")
     }
-    guard header.chainID.bytes == view.chain.chainID.octets else {
+    guard header.chainID.bytes == view.chain.idOfHeaders else {
       throw .otherAnswer(field: "\(field).chain_id", value: header.chainID.hex)
     }
     return header

@@ -36,7 +36,7 @@ public struct YilianGateway: Gateway {
     name = "\(nodes.genesis.name)/\(channel)"
     self.channel = channel
     packets = PlacePackets(
-      chain: nodes.genesis.chainID, suite: nodes.suite, channel: channel, member: member,
+      chain: nodes.genesis.lineageID, suite: nodes.suite, channel: channel, member: member,
       sealing: sealing)
     self.nowMs = nowMs
   }

@@ -38,12 +38,15 @@ struct ShowEvidence: LedgerCommand {
 
     var lies: [Lie]
     var proven: ProvenState
+    var provenHeight: UInt64
+    var headerHash: String
   }
 
   func run(on ledger: RemoteLedger) async throws {
     let (lies, answer) = try await ledger.evidence()
     let view = View(
-      lies: try lies.map(View.Lie.init), proven: ProvenState(answer.header))
+      lies: try lies.map(View.Lie.init), proven: ProvenState(answer.header),
+      provenHeight: answer.header.executed.height, headerHash: answer.header.hash.hex)
     if json { try Terminal.json(view) } else { show(view) }
   }
 

@@ -1,5 +1,7 @@
 internal import ArgumentParser
+internal import Cryptography
 internal import LedgerClient
+internal import LedgerModel
 internal import Wire
 internal import Wording
 internal import Workflows
@@ -40,6 +42,8 @@ struct ShowPending: LedgerCommand {
 
     var decisions: [Decision]
     var proven: ProvenState
+    var provenHeight: UInt64
+    var headerHash: String
   }
 
   func run(on ledger: RemoteLedger) async throws {
@@ -49,7 +53,8 @@ struct ShowPending: LedgerCommand {
         View.Decision(
           proposal: $0.proposal, height: $0.height, changes: $0.changes.map(\.words))
       },
-      proven: ProvenState(answer.header))
+      proven: ProvenState(answer.header),
+      provenHeight: answer.header.executed.height, headerHash: answer.header.hash.hex)
     if json { try Terminal.json(view) } else { show(view) }
   }
 

@@ -97,7 +97,9 @@ extension HomeProcess {
   }
 
   /// Phrases that a node logs while it builds its index, which takes minutes on a large ledger.
-  private static let longWork: [String] = ["migrating the data", "built anew", "building the index"]
+  private static let longWork: [String] = [
+    "migrating the data", "built anew", "building the index", "loading the first state",
+  ]
 
   /// That the program did not start, after its own words on standard error.
   func notStarted(_ name: String) -> Failure {

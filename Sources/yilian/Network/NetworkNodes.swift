@@ -1,3 +1,4 @@
+internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -45,9 +46,11 @@ struct NetworkNodes {
         (process.node, Task { try await process.waitUntilUp(forOthers: Self.patience.joined) })
       }
     var failures: [Failure] = []
+    var waiting: [LocalNode] = []
     for (node, wait) in waits {
       do {
         if let why = try await wait.value {
+          waiting.append(node)
           Terminal.print("\(prefix)\(node.name) is up at \(node.url): \(why)")
         } else {
           Terminal.print("\(prefix)\(node.name) is up at \(node.url)")
@@ -55,6 +58,10 @@ struct NetworkNodes {
       } catch {
         failures.append(Failure(error))
       }
+    }
+    if let folder = first.first?.folder, !waiting.isEmpty {
+      let genesis = try Genesis(document: Files.read(folder.genesis))
+      try await Standstill(of: waiting, genesis: genesis)?.show(chain: genesis.name)
     }
     failures += faults.map { Failure($0) }
     for failure in failures.dropLast() { Terminal.error("yilian: \(failure.reason)") }

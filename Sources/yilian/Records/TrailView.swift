@@ -62,6 +62,8 @@ struct TrailView: Encodable {
     var details: Outline?
     /// The bank's results, such as 拨付失败.
     var outcome: String?
+    /// The id of the earlier chain on which it happened.
+    var predecessor: String?
   }
 
   var asset: String
@@ -70,6 +72,8 @@ struct TrailView: Encodable {
   /// Events on the ledger.
   var total: UInt64
   var proven: ProvenState
+  var provenHeight: UInt64
+  var headerHash: String
   var events: [Event]
 
   /// - Parameter most: Shows only so many of the newest events.
@@ -79,6 +83,7 @@ struct TrailView: Encodable {
     complete = shown.first?.sequence == 0
     total = trail.current.leaf.sequence + 1
     proven = ProvenState(header)
+    (provenHeight, headerHash) = (proven.height, proven.headerHash)
     // The digest of an event is what the next one names; the last one's is in the index.
     let digests = shown.dropFirst().map(\.previous) + [trail.current.leaf.head]
     events = zip(shown, digests).map { event, digest in
@@ -90,7 +95,7 @@ struct TrailView: Encodable {
         operation: event.operation, message: Self.message(of: event), actor: event.actor,
         transaction: event.transactionID.hex, digest: digest.hex, purpose: reason?.purpose,
         operator: reason?.operator, details: Self.details(of: event),
-        outcome: event.bankOutcome ?? event.checkOutcome)
+        outcome: event.bankOutcome ?? event.checkOutcome, predecessor: event.origin?.chainID.hex)
     }
   }
 
@@ -132,6 +137,10 @@ struct TrailView: Encodable {
       rows.append(row)
     }
     Terminal.print(table: rows)
+    for (event, next) in zip(events, events.dropFirst().map(\.predecessor) + [nil]) {
+      guard let chain = event.predecessor, chain != next else { continue }
+      Terminal.print("events up to \(event.sequence) were carried over from chain \(chain)")
+    }
     for event in events {
       let lines = OutlineText.lines(event.details ?? Outline())
       if !lines.isEmpty { Terminal.print("\(event.sequence) \(event.operation)") }

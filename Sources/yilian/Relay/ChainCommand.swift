@@ -10,8 +10,8 @@ internal import Workflows
 
 struct ChainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "chain", abstract: "Lets this chain trust another.",
-    subcommands: [LinkChain.self, InspectChain.self])
+    commandName: "chain", abstract: "Lets this chain trust another, or carries it over.",
+    subcommands: [LinkChain.self, InspectChain.self, SucceedChain.self])
 }
 
 /// A joint decision to believe another chain's headers.
@@ -36,8 +36,13 @@ struct LinkChain: LedgerCommand {
   @Option(help: "Days for which the newest known header of the other chain is trusted, 7 to 366.")
   var trustingDays = ChainTrust.standardDays
 
-  @Flag(help: "Trust it again, after it contradicted itself or expired.")
+  @Flag(
+    name: [.long, .customLong("anew")],
+    help: "Trust it again, after it contradicted itself or expired.")
   var again = false
+
+  @Option(help: "For a successor chain: the genesis document of the chain that it continues.")
+  var succeeds: String?
 
   @Option(help: "Hours for voting, at block time.")
   var deadline: UInt64 = 168
@@ -55,9 +60,10 @@ struct LinkChain: LedgerCommand {
 
   func run(on ledger: RemoteLedger) async throws {
     let genesis = try Genesis(document: Files.read(URL(filePath: chain)))
-    guard genesis.chainID != ledger.genesis.chainID else {
+    guard genesis.lineageID != ledger.genesis.lineageID else {
       throw Failure.usage("\(chain) is this chain's own genesis document: name another chain's")
     }
+    try checkPredecessor(of: genesis)
     guard let chainNode else { return try await link(ledger, genesis, nil) }
     let node = try NodeConnection(url: chainNode)
     do {
@@ -69,12 +75,29 @@ struct LinkChain: LedgerCommand {
     await node.close()
   }
 
+  /// A successor takes over the ranges and channels of its predecessor, and any document can claim
+  /// to be one. So the governor must name the predecessor.
+  private func checkPredecessor(of genesis: Genesis) throws {
+    let named = try succeeds.map {
+      try Genesis(document: Files.read(URL(filePath: $0)), admitsLegacy: true)
+    }
+    let claimed = genesis.predecessor
+    guard named?.chainID != claimed?.chainID || named?.lineageID != claimed?.lineageID else {
+      return
+    }
+    guard let claimed else { throw Failure.usage("\(chain) is no successor: leave out --succeeds") }
+    throw Failure.usage(
+      "\(chain) claims to continue chain \(claimed.chainID.hex): if that chain's founders confirm "
+        + "it, name its genesis document with --succeeds")
+  }
+
   private func link(
     _ ledger: RemoteLedger, _ genesis: Genesis, _ other: RemoteLedger?
   ) async throws {
-    let known = try await ledger.trustedChain(genesis.chainID).record
+    let known = try await ledger.trustedChain(genesis.lineageID).record
+    let isNext = genesis.predecessor != nil && known?.idOfHeaders != genesis.chainID.bytes
     var view: TrustView
-    if let known, !again {
+    if let known, !again, !isNext {
       view = TrustView(known)
       if !json {
         view.show()
@@ -92,7 +115,8 @@ struct LinkChain: LedgerCommand {
       view.decision = decision
     }
     if let other {
-      view.trustsBack = try await other.trustedChain(ledger.genesis.chainID).record != nil
+      let back = try await other.trustedChain(ledger.genesis.lineageID).record
+      view.trustsBack = back?.idOfHeaders == ledger.genesis.chainID.bytes
     }
     if json { return try Terminal.json(view) }
     if let missing = view.decision?.missing { Terminal.print(missing) }
@@ -114,6 +138,7 @@ struct TrustView: Encodable {
 
   var chain: String
   var chainID: String
+  var successor: String?
   var suite: String
   var revision: UInt64
   var epoch: UInt64
@@ -128,6 +153,7 @@ struct TrustView: Encodable {
   init(_ record: WireChainRecord, decision: DecisionView? = nil) {
     chain = record.name
     chainID = record.chainID.octets.hex
+    successor = record.successor.isEmpty ? nil : record.successor.octets.hex
     suite = record.suite
     revision = record.revision
     epoch = record.epoch
@@ -148,6 +174,7 @@ struct TrustView: Encodable {
       ["trusted", "from epoch \(epoch) on, above height \(after) of \(time)"],
       ["expires", "when no header of it is known for \(trustingDays) days"],
     ]
+    if let successor { rows.insert(["successor", "\(successor)"], at: 2) }
     for (index, validator) in validators.enumerated() {
       rows.append([index == 0 ? "validators" : "", "\(validator.name)  \(validator.key)"])
     }

@@ -89,6 +89,8 @@ struct ChannelView: Encodable {
   /// What the channel waits for; the first sentence is the most pressing.
   var why: [Words] = []
   var proven: ProvenState
+  var provenHeight: UInt64
+  var headerHash: String
 
   init(
     _ terms: TermsView, from chain: String, client: ClientView?, state: RelayChannelState?,
@@ -103,6 +105,7 @@ struct ChannelView: Encodable {
     open = state?.open ?? 0
     if terms.trust != nil, let count = state?.blamed, count > 0 { disputed = count }
     self.proven = proven
+    (provenHeight, headerHash) = (proven.height, proven.headerHash)
   }
 
   /// A router brings headers while packets are under way, so a client should not be older then.

@@ -34,11 +34,11 @@ struct OtherChainOptions: ParsableArguments {
       guard let dir, let folder = try Self.folder(of: chainID, beside: dir) else { return nil }
       ledger = try await folder.ledger()
     }
-    guard ledger.genesis.chainID.bytes == chainID else {
+    guard ledger.genesis.lineageID.bytes == chainID else {
       await ledger.connection.close()
       throw Failure.usage(
-        "\(other.joined(separator: " ")) is chain \(ledger.genesis.chainID.hex), the channel leads "
-          + "to \(chainID.hex)")
+        "\(other.joined(separator: " ")) is chain \(ledger.genesis.lineageID.hex), the channel "
+          + "leads to \(chainID.hex)")
     }
     return ledger
   }
@@ -51,7 +51,7 @@ struct OtherChainOptions: ParsableArguments {
     guard chains.isPresent else { return nil }
     for chain in try chains.readManifest().chains {
       let folder = chains.chain(chain.name)
-      if try Genesis(document: Files.read(folder.genesis)).chainID.bytes == chainID {
+      if try Genesis(document: Files.read(folder.genesis)).lineageID.bytes == chainID {
         return folder
       }
     }

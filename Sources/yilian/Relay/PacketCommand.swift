@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
@@ -46,6 +47,8 @@ struct ListPackets: LedgerCommand {
     var sent: [PacketView]
     var received: [PacketView]
     var proven: ProvenState
+    var provenHeight: UInt64
+    var headerHash: String
   }
 
   func validate() throws {
@@ -56,7 +59,9 @@ struct ListPackets: LedgerCommand {
     _ = try await ledger.existingTerms(channel)
     let (state, last) = try await ledger.message(
       RelayChannelState.self, of: RelayContract.channel(channel))
-    var view = View(sent: [], received: [], proven: ProvenState(last.header))
+    var view = View(
+      sent: [], received: [], proven: ProvenState(last.header),
+      provenHeight: last.header.executed.height, headerHash: last.header.hash.hex)
     let sent = (state?.sent ?? 0).newest(limit)
     view.sent = try await ledger.messages(
       RelaySentPacket.self, of: sent.map { RelayContract.sent(channel, $0) }
@@ -126,6 +131,7 @@ struct ShowPacket: LedgerCommand {
             + "\(header.stateInWords)")
     }
     view.proven = ProvenState(header)
+    (view.provenHeight, view.headerHash) = (header.executed.height, header.hash.hex)
     if json { try Terminal.json(view) } else { view.show() }
   }
 }

@@ -38,6 +38,8 @@ struct PacketTrace: Encodable {
   struct Proof: Encodable {
     var chain: String
     var state: ProvenState
+    var height: UInt64
+    var headerHash: String
   }
 
   var packet: PacketView

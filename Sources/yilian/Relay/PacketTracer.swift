@@ -54,7 +54,9 @@ struct PacketTracer {
     try await addRefusals(origin, received.part, to: &trace)
     for (chain, header) in [(source, sent.header), (destination, received.header)] {
       trace.proven.append(
-        PacketTrace.Proof(chain: chain.genesis.name, state: ProvenState(header)))
+        PacketTrace.Proof(
+          chain: chain.genesis.name, state: ProvenState(header), height: header.executed.height,
+          headerHash: header.hash.hex))
     }
     return trace
   }
@@ -113,10 +115,14 @@ extension PacketTracer {
       trace.add(
         "header known", update, on: there,
         "height \(headerName.height) of \(source.genesis.name), which proves the packet")
-      let own = try await source.provenHeader(at: headerName.height)
-      trace.expect(
-        "the header that proved it on \(there) is \(source.genesis.name)'s own",
-        own.encoded == header.value.header.octets)
+      // A successor does not have the headers of its predecessor.
+      let used = try BlockHeader(decoding: header.value.header.octets, suite: source.genesis.suite)
+      if used.chainID == source.genesis.chainID || origin.trail.events.first?.origin == nil {
+        let own = try await source.provenHeader(at: headerName.height)
+        trace.expect(
+          "the header that proved it on \(there) is \(source.genesis.name)'s own",
+          own.encoded == header.value.header.octets)
+      }
     }
     try await addRecords(arrival.value, of: origin.value, to: &trace)
     trace.add("received", received, on: there, arrivalWords(arrival))

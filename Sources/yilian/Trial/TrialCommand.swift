@@ -35,7 +35,9 @@ struct TrialCommand: AsyncParsableCommand {
 
   func run() async throws {
     if !ChainsFolder(dir).isPresent {
-      guard FileManager.default.fileExists(atPath: manifest) else {
+      let installed = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
+        .deletingLastPathComponent().appending(path: "../share/yilian/\(manifest)").path
+      guard let manifest = [manifest, installed].first(where: FileManager.default.fileExists) else {
         throw ValidationError(
           "There is no \(manifest): run this in the source folder, or give --manifest.")
       }

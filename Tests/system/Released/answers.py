@@ -113,9 +113,9 @@ def differences(old, new, path="", anchors=ANCHORS):
         yield f"{path} was {before}, and is {after}"
 
 
-def compare(group):
+def compare(group, anchors=ANCHORS):
     # A saved proof names the header that it was saved with.
-    anchors = () if group == "files" else ANCHORS
+    anchors = () if group == "files" else anchors
 
     def compare_one(query, old):
         found = []

@@ -1,4 +1,4 @@
-"""Checks programs against the release c3bef3d. The last line counts the checks.
+"""Checks programs against the releases. The last line counts the checks.
 
 Each part runs in an empty folder and in a network namespace of its own, because the stored
 networks have fixed ports.
@@ -21,10 +21,12 @@ import demo
 import frozen
 import harness
 import interface
+import moved
 import new_rules
 import self_test
 import stored_chains
 import stored_desks
+import successors
 import version
 
 # The slowest come first, so that the others run beside them.
@@ -34,6 +36,10 @@ PARTS = {
     "province": stored_chains.province,
     "chains": stored_chains.chains,
     "rules-chains": new_rules.chains,
+    "legacy-province": successors.province,
+    "legacy-chains": successors.chains,
+    "copied": moved.copied,
+    "succeeded": moved.succeeded,
     "desks": stored_desks.check,
     "intl": stored_chains.intl,
     "rules-new": new_rules.new,

@@ -752,10 +752,14 @@ extension Schema {
       15 revokedByUnit bool `revoked` has a bound for each unit
       20 copyLink yilian.invoices.v1.Link to the copy of another chain's settlement; it limits nothing
       21 evidence yilian.invoices.v1.Evidence 外链证据: of a copy from a foreign chain
+      22 lacksShare bool 待补统筹金额: from a legacy chain, until its owner calls `supply`
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
       1 REVERSED - 已冲红: a red invoice ended it
       2 ANNULLED - a joint decision ended it: its name is free
+    message yilian.invoices.v1.Supply
+      1 facts yilian.invoices.v1.Facts
+      2 subjects yilian.records.v1.Subjects if the owner has the index key
     message yilian.invoices.v1.Evidence
       1 sequence uint64 of the packet that brought the owner's file
       2 verifiedBy *string 已核验单位: organisations

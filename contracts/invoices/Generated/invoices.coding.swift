@@ -231,6 +231,7 @@ extension InvoiceState: WireMessage {
     if let value = reader.bool(15) { self.revokedByUnit = value }
     if let value = reader.message(20, InvoiceLink.self) { self.copyLink = value }
     if let value = reader.message(21, InvoiceEvidence.self) { self.evidence = value }
+    if let value = reader.bool(22) { self.lacksShare = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -251,6 +252,19 @@ extension InvoiceState: WireMessage {
     writer.bool(15, self.revokedByUnit)
     if self.hasCopyLink { writer.message(20, self.copyLink) }
     if self.hasEvidence { writer.message(21, self.evidence) }
+    writer.bool(22, self.lacksShare)
+  }
+}
+
+extension InvoiceSupply: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, InvoiceFacts.self) { self.facts = value }
+    if let value = reader.message(2, RecordSubjects.self) { self.subjects = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasFacts { writer.message(1, self.facts) }
+    if self.hasSubjects { writer.message(2, self.subjects) }
   }
 }
 

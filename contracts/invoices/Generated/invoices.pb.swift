@@ -550,6 +550,12 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
   /// Clears the value of `evidence`. Subsequent reads from it will return its default value.
   public mutating func clearEvidence() {_uniqueStorage()._evidence = nil}
 
+  /// 待补统筹金额: from a legacy chain, until its owner calls `supply`
+  public var lacksShare: Bool {
+    get {_storage._lacksShare}
+    set {_uniqueStorage()._lacksShare = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -597,6 +603,39 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The owner completes the facts of an invoice from a legacy chain, as its sealed file has them.
+public nonisolated struct InvoiceSupply: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var facts: InvoiceFacts {
+    get {_facts ?? InvoiceFacts()}
+    set {_facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {self._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {self._facts = nil}
+
+  /// if the owner has the index key
+  public var subjects: RecordSubjects {
+    get {_subjects ?? RecordSubjects()}
+    set {_subjects = newValue}
+  }
+  /// Returns true if `subjects` has been explicitly set.
+  public var hasSubjects: Bool {self._subjects != nil}
+  /// Clears the value of `subjects`. Subsequent reads from it will return its default value.
+  public mutating func clearSubjects() {self._subjects = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _facts: InvoiceFacts? = nil
+  fileprivate var _subjects: RecordSubjects? = nil
 }
 
 /// The checks of the evidence that came with a foreign chain's invoice.
@@ -1839,7 +1878,7 @@ nonisolated extension InvoicePayment: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1859,6 +1898,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _revokedByUnit: Bool = false
     var _copyLink: InvoiceLink? = nil
     var _evidence: InvoiceEvidence? = nil
+    var _lacksShare: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1886,6 +1926,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _revokedByUnit = source._revokedByUnit
       _copyLink = source._copyLink
       _evidence = source._evidence
+      _lacksShare = source._lacksShare
     }
   }
 
@@ -1921,6 +1962,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 15: try { try decoder.decodeSingularBoolField(value: &_storage._revokedByUnit) }()
         case 20: try { try decoder.decodeSingularMessageField(value: &_storage._copyLink) }()
         case 21: try { try decoder.decodeSingularMessageField(value: &_storage._evidence) }()
+        case 22: try { try decoder.decodeSingularBoolField(value: &_storage._lacksShare) }()
         default: break
         }
       }
@@ -1984,6 +2026,9 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       try { if let v = _storage._evidence {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 21)
       } }()
+      if _storage._lacksShare != false {
+        try visitor.visitSingularBoolField(value: _storage._lacksShare, fieldNumber: 22)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2010,6 +2055,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._revokedByUnit != rhs_storage._revokedByUnit {return false}
         if _storage._copyLink != rhs_storage._copyLink {return false}
         if _storage._evidence != rhs_storage._evidence {return false}
+        if _storage._lacksShare != rhs_storage._lacksShare {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -2021,6 +2067,45 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension InvoiceState.Status: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0RECORDED\0\u{1}REVERSED\0\u{1}ANNULLED\0")
+}
+
+nonisolated extension InvoiceSupply: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Supply"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}subjects\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._subjects) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._facts {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    try { if let v = self._subjects {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceSupply, rhs: InvoiceSupply) -> Bool {
+    if lhs._facts != rhs._facts {return false}
+    if lhs._subjects != rhs._subjects {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension InvoiceEvidence: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -114,4 +114,5 @@ enum InvoiceStateField {
   static let revokedByUnit: Int = 15
   static let copyLink: Int = 20
   static let evidence: Int = 21
+  static let lacksShare: Int = 22
 }

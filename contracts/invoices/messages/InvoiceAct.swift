@@ -80,6 +80,7 @@ extension InvoiceAct {
     guard first.sourceChain == packet.sourceChain || !invoice.head.hasOrigin else {
       throw invoice.isOfOtherChain
     }
+    if scope.rules > 1 { invoice.nameHoldersUnit(from: first) }
     try carryOut(act, &invoice, by: first.sourceChain.octets, first, scope)
     return invoice
   }

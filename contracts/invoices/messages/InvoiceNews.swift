@@ -47,6 +47,7 @@ enum ShareMessage: PlainMessage {
   ) throws(Refusal) {
     try packet.checkContent()
     let invoice = try scope.invoice(share.facts.code, share.facts.number).1
+    try invoice.checkShareKnown()
     if invoice.head.hasOrigin {
       guard scope.mayPassOn(invoice.head) else { throw invoice.isOfOtherChain }
       // Owning a copy is no ground.
@@ -108,7 +109,7 @@ enum ShareMessage: PlainMessage {
         to: asset(share.facts), Annulment.method, value: former, closed: RecordSubjects(),
         details: packet.name)
     } else if let before, before.head.hasOrigin || scope.rules == 1 {
-      let isSame = before.facts.encoded == share.facts.encoded
+      let isSame = before.facts(completedBy: share.facts).encoded == share.facts.encoded
       // The first share on a new path is a further one for the copy.
       let isAgain = share.again > 0 || before.head.origin.through != path.through
       guard isAgain, isSame, before.head.origin.chain == path.chain else {

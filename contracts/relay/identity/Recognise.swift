@@ -90,7 +90,7 @@ extension RelayContract {
 extension CallScope {
   /// R21. The statement is about the caller, on this chain, with its registered key.
   fileprivate func checkOwn(_ statement: RelayIdentityStatement) throws(Refusal) {
-    guard statement.localChain.octets == chainID.bytes else {
+    guard statement.localChain.octets == lineageID.bytes else {
       throw Refusal(
         RelayContract.otherChain, field: "statement.local_chain",
         value: statement.localChain.octets.prefix(40).hex)

@@ -76,10 +76,11 @@ enum DocumentMessage<Kind: DocumentKind>: PlainMessage {
     let firstChain = try scope.firstChain(of: packet)
     // Many chains ask the same, and a query replaces nothing.
     let before = Kind.act == .ask && scope.rules > 1 ? nil : before
-    // A document belongs to the organisation that sent it first.
+    // A document belongs to the organisation that sent it first. Legacy packets name none.
     let isOwn = before.map {
       $0.origin == packet.sourceChain && $0.firstChain.octets == firstChain
-        && $0.organisation.utf8.elementsEqual(packet.organisation.utf8)
+        && ($0.organisation.utf8.elementsEqual(packet.organisation.utf8)
+          || scope.rules > 1 && $0.organisation.isEmpty)
     }
     guard isOwn ?? scope.mayBegin(document, about: Kind.namedKind, from: packet) else {
       throw Refusal(

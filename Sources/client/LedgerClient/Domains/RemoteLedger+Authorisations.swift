@@ -101,7 +101,7 @@ extension RemoteLedger {
 // Consenting: the codes that persons show, and what a consent covers.
 extension RemoteLedger {
   /// How one-time codes of this chain begin: `yilian:1:CHAIN:MEMBER:SECRET`.
-  public var codePrefix: String { "yilian:1:\(genesis.chainID.hex.prefix(8)):" }
+  public var codePrefix: String { "yilian:1:\(genesis.lineageID.hex.prefix(8)):" }
 
   /// Registers a one-time code, as the registrar of an account.
   /// - Returns: What the person shows.

@@ -55,7 +55,7 @@ extension RemoteLedger {
   ) throws(LedgerClientFault) -> (content: SealedContent, message: RecordContent) {
     do {
       let content = try SealedContent(
-        sealing: file, schema: schema, of: asset, chainID: genesis.chainID, by: identity,
+        sealing: file, schema: schema, of: asset, chainID: genesis.lineageID, by: identity,
         suite: suite)
       return (content, try content.wire(owner: owner, suite: suite))
     } catch {
@@ -76,7 +76,7 @@ extension RemoteLedger {
       let content = try SealedContent(
         sealing: file, schema: SealedContent.invoiceFile,
         of: InvoiceContract.asset(code: state.facts.code, number: state.facts.number),
-        chainID: genesis.chainID, by: identity, suite: suite)
+        chainID: genesis.lineageID, by: identity, suite: suite)
       return content.commitment.bytes == state.head.contents.first?.commitment.octets
     } catch {
       throw .cryptography(error)

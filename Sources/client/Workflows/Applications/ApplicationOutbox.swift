@@ -58,7 +58,7 @@ package struct ApplicationOutbox: Sendable {
     self.session = session
     self.ways = ways
     sender = ApplicationSender(
-      chain: session.ledger.genesis.chainID.bytes,
+      chain: session.ledger.genesis.lineageID.bytes,
       organisation: try await session.member().organisation)
     registers = try await session.ledger.standing().registers
     provinces = registers.records.filter {

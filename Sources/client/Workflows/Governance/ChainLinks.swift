@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 internal import Clocks
 internal import Cryptography
 package import LedgerClient
@@ -11,6 +12,28 @@ package enum ChainTrust {
   package static let dayMs: UInt64 = 24 * 3_600_000
   package static let standardDays: UInt64 = 30
   package static let standardMs = standardDays * dayMs
+}
+
+extension RemoteLedger {
+  /// Whether the trust in a chain must move to its direct successor, or has expired. A chain that
+  /// contradicted itself is left to people.
+  func isDue(_ trust: WireChainRecord, for other: Genesis, atMs now: UInt64) async throws -> Bool {
+    let asset = RelayContract.client(trust.chainID.octets, revision: trust.revision)
+    let client = try await message(RelayClient.self, of: asset).message
+    guard client?.conflict.octets.isEmpty ?? true else { return false }
+    guard trust.idOfHeaders == other.chainID.bytes else {
+      return trust.idOfHeaders == other.predecessor?.chainID.bytes
+    }
+    return now - min(now, client?.timeMs ?? trust.timeMs) > trust.trustingMs
+  }
+
+  /// Refuses a successor chain under version 1 of the rules, which cannot name one.
+  func checkMayTrust(_ other: Genesis) async throws {
+    guard other.predecessor != nil, try await settings().rulesVersion == 1 else { return }
+    throw Objection(
+      "\(other.name) is a successor chain, and \(genesis.name) needs version 2 of the rules to "
+        + "trust it: 'yilian governance propose rules-2 --rules-version 2'")
+  }
 }
 
 // Decisions about other chains.
@@ -35,6 +58,7 @@ extension JointDecision {
       record.trustingMs = days * ChainTrust.dayMs
       return record
     }
+    try await ledger.checkMayTrust(genesis)
     return try await settle(
       "trust-\(genesis.name.prefix(24))-\(genesis.chainID.hex.prefix(8))-\(revision)",
       [WireChange(.trustChain(record(after: nil)))],

@@ -36,7 +36,7 @@ package struct ChannelChange {
     var terms = try before ?? new(id, from: genesis)
     terms.closed = false
     if let chain, before != nil {
-      guard chain.chainID.bytes == terms.remoteChain.octets else {
+      guard chain.lineageID.bytes == terms.remoteChain.octets else {
         throw Objection.usage(
           "channel \(id) leads to chain \(terms.remoteChain.octets.hex), not to \(chain.name): "
             + "open one with another id")
@@ -104,7 +104,7 @@ package struct ChannelChange {
   private func new(_ id: String, from genesis: Genesis) throws -> WireChannelRecord {
     var terms = WireChannelRecord()
     terms.id = id
-    terms.localChain = genesis.chainID.bytes.data
+    terms.localChain = genesis.lineageID.bytes.data
     terms.messageTypes = Array(RelayContract.messageTypeNames.prefix(Channel.messageTypesMax))
     terms.window = 1_024
     terms.maxTimeoutMs = 168 * 3_600_000
@@ -121,7 +121,7 @@ package struct ChannelChange {
         "there is no channel \(id) yet: name the other chain with --chain GENESIS, or an "
           + "external system with --place NAME --gateway MEMBER")
     }
-    terms.remoteChain = chain.chainID.bytes.data
+    terms.remoteChain = chain.lineageID.bytes.data
     terms.mechanism = ChainsManifest.mechanism
     terms.carriers =
       genesis.members.filter { $0.roles.contains(RelayContract.router) }.map(\.id)

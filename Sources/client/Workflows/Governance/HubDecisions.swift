@@ -29,8 +29,8 @@ extension JointDecision {
   ) async throws -> DecisionView? {
     try await checkRulesHaveHubs()
     let terms = try await ledger.existingTerms(channel)
-    let (own, id) = (try await ledger.registers().registers, origin.chainID)
-    guard !terms.leadsToPlace, terms.remoteChain.octets != id.bytes, id != ledger.genesis.chainID
+    let (own, id) = (try await ledger.registers().registers, origin.lineageID)
+    guard !terms.leadsToPlace, terms.remoteChain.octets != id.bytes, id != ledger.genesis.lineageID
     else {
       throw Objection.usage(
         "channel \(channel) leads to no hub between this chain and \(origin.name): name a channel "

@@ -19,7 +19,7 @@ extension RemoteLedger {
     let newest = BlindIndex(newOfGeneration: UInt8(formers.count), suite: suite)
     var replacement = WireIndexKeyReplacement()
     replacement.generation = UInt32(newest.generation)
-    replacement.former = try formers.map { try $0.sealed(with: newest, on: genesis.chainID).data }
+    replacement.former = try formers.map { try $0.sealed(with: newest, on: genesis.lineageID).data }
 
     var keepers = try await indexKey().keepers
     var sealingKeys: [String: [UInt8]] = [:]

@@ -30,7 +30,7 @@ package struct ManifestLinks {
     let decision = JointDecision(on: ledger, clock: clock) { _ in }
     try await decision.awaitOthers()
     let standIn = try await ledger.registration(of: manifest.standIn(in: folder))
-    for changes in try await (missing(chain, ledger, ledgers) + standIn).chunks(
+    for changes in try await (missing(chain, ledger, ledgers, clock) + standIn).chunks(
       of: Governance.changesPerProposal)
     {
       let id = "join-\(randomBytes(4).hex)"
@@ -43,22 +43,26 @@ package struct ManifestLinks {
     }
   }
 
-  /// Chains that this one does not trust yet and should, their ranges, channels that it does not
+  /// Chains that this one does not trust and should, their ranges, channels that it does not
   /// have yet, and then the ranges that come through the hub.
   private func missing(
-    _ chain: String, _ ledger: RemoteLedger, _ ledgers: [String: RemoteLedger]
+    _ chain: String, _ ledger: RemoteLedger, _ ledgers: [String: RemoteLedger],
+    _ clock: ProgramClock
   ) async throws -> [WireChange] {
     var links: [WireChange] = []
     var ranges: [String: Registers] = [:]
     for (name, remote) in ledgers { ranges[name] = try await remote.registers().registers }
     for other in manifest.chains.map(\.name)
     where !manifest.channels(between: chain, and: other).isEmpty {
-      guard let remote = ledgers[other],
-        try await ledger.trustedChain(remote.genesis.chainID).record == nil
-      else { continue }
+      guard let remote = ledgers[other] else { continue }
+      let known = try await ledger.trustedChain(remote.genesis.lineageID).record
+      if let known, try await !ledger.isDue(known, for: remote.genesis, atMs: clock.nowMs()) {
+        continue
+      }
+      try await ledger.checkMayTrust(remote.genesis)
       var record = try await remote.anchor()
-      record.revision = 1
-      record.trustingMs = ChainTrust.standardMs
+      record.revision = (known?.revision ?? 0) + 1
+      record.trustingMs = known?.trustingMs ?? ChainTrust.standardMs
       links.append(WireChange(.trustChain(record)))
     }
     let documents = ledgers.mapValues(\.genesis)
@@ -126,11 +130,12 @@ package struct ManifestLinks {
       }
       guard let genesis = documents[other], let theirs = ranges[other] else { continue }
       // Governors may have linked the two chains since the folder was made.
-      let isPassed = hub != nil && !before.followsDirectly(genesis.chainID.bytes)
+      let isPassed = hub != nil && !before.followsDirectly(genesis.lineageID.bytes)
       guard isPassed || !manifest.channels(between: chain, and: other).isEmpty else { continue }
       for register in try before.following(theirs, of: genesis, on: own, through: hub) {
         if let rival = after.rival(of: register) {
-          let first = documents.first { $0.value.chainID.bytes == rival.chain.octets }?.key ?? chain
+          let first =
+            documents.first { $0.value.lineageID.bytes == rival.chain.octets }?.key ?? chain
           throw Objection(
             "chains \(first) and \(other) both record \(register.kind) '\(register.prefix)…', and "
               + "\(chain) can take a range from one chain only: give each chain ranges of its own "
@@ -170,7 +175,7 @@ package struct ManifestLinks {
   ) throws -> WireChannelRecord {
     var terms = WireChannelRecord()
     terms.id = channel.id
-    terms.localChain = own.chainID.bytes.data
+    terms.localChain = own.lineageID.bytes.data
     terms.messageTypes = channel.messageTypes
     terms.window = channel.window
     terms.maxTimeoutMs = channel.maxTimeoutHours * 3_600_000
@@ -189,7 +194,7 @@ package struct ManifestLinks {
     _ own: Genesis, _ remote: Genesis
   ) throws -> WireChannelRecord {
     var terms = try terms(channel, from: chain, own)
-    terms.remoteChain = remote.chainID.bytes.data
+    terms.remoteChain = remote.lineageID.bytes.data
     terms.mechanism = channel.mechanismOrDefault
     terms.carriers = manifest.carriers(of: chain)
     terms.remoteRouters = try manifest.routers(of: other, for: channel).map { router in

@@ -120,7 +120,7 @@ extension WireChainRecord {
       "trusted for \(trustingMs) ms",
       "validators: \(validators.map(\.words.description).joined(separator: "; "))",
     ]
-    return parts.listed
+    return (parts + (successor.isEmpty ? [] : ["successor \(successor.octets.hex)"])).listed
   }
 }
 

@@ -57,7 +57,7 @@ extension Session {
 
   /// Each member has documents of its own, and keys are short.
   private var keyPrefix: String {
-    let name = ledger.genesis.chainID.bytes + Array(identity.member.utf8)
+    let name = ledger.genesis.lineageID.bytes + Array(identity.member.utf8)
     return "\(ledger.suite.hash(name.span).hex.prefix(8)):"
   }
 }

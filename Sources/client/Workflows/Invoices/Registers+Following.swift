@@ -24,10 +24,10 @@ extension Registers {
   package func following(
     _ other: Registers, of genesis: Genesis, on own: Genesis, through hub: WireChannelRecord? = nil
   ) throws -> [WireRegister] {
-    var missing = rerouting(genesis.chainID.bytes, through: hub)
+    var missing = rerouting(genesis.lineageID.bytes, through: hub)
     for range in other.recorded {
       let known = register(range.kind, for: range.prefix)
-      guard known?.chain.octets != genesis.chainID.bytes else { continue }
+      guard known?.chain.octets != genesis.lineageID.bytes else { continue }
       // The register without a prefix is of all invoices that no other one names.
       let isFree = known.map { $0.prefix.isEmpty && $0.chain.isEmpty && !range.prefix.isEmpty }
       let clash = recorded.first {
@@ -49,7 +49,7 @@ extension Registers {
         WireRegister.with {
           $0.kind = range.kind
           $0.prefix = range.prefix
-          $0.chain = genesis.chainID.bytes.data
+          $0.chain = genesis.lineageID.bytes.data
           $0.place = range.place
           $0.lead(through: hub)
         })

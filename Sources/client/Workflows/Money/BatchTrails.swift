@@ -49,9 +49,11 @@ extension Session {
     }
     let packet = PacketName(channel: arrived.channel, sequence: arrived.sequence)
     let content = try await ledger.document(in: packet, for: identity, timeMs: clock.nowMs())
+    let successor = try await ledger.trustedChain(Digest(arrived.origin.octets) ?? .zero).record?
+      .successor
     guard let parcel = try? JSONDecoder().decode(TrailParcel.self, from: Data(content.content)),
       let genesis = try? Genesis(document: Array(parcel.genesis)),
-      genesis.chainID.bytes == arrived.origin.octets,
+      [arrived.origin.octets, successor?.octets].contains(genesis.chainID.bytes),
       let bundle = try? WireProofBundle(
         strict: Array(parcel.proof), limit: Limits.proofFileBytes, counts: .bundle),
       let verified = try? LightVerifier(genesis: genesis).verify(bundle),

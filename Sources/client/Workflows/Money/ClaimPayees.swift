@@ -212,7 +212,7 @@ private struct PayeeClerk: Sendable {
     let suite = ledger.suite
     let sealed = try SealedContent(
       sealing: details.encoded, schema: ClaimContract.payeeSchema,
-      of: ClaimContract.payee(of: entry.claim), chainID: ledger.genesis.chainID, by: identity,
+      of: ClaimContract.payee(of: entry.claim), chainID: ledger.genesis.lineageID, by: identity,
       suite: suite)
     call.commitment = details.commitment(suite: suite).data
     call.sealed = try sealed.wire(owner: member, suite: suite)

@@ -182,13 +182,16 @@ extension MoneyCheck {
   /// A monthly claim equals the lists when it is approved. So what differs has changed since.
   private mutating func explainUnclaimed(_ month: InstitutionMonth, _ claims: [String]) async throws
   {
-    var newest: (claim: String, height: UInt64)?
+    var newest: (claim: String, height: UInt64, timeMs: UInt64)?
     for claim in claims {
       let events = try await books.events(of: Claims.asset(claim), since: 0)
-      let height = events.last { $0.operation == "approve" }?.height ?? 0
-      if height >= newest?.height ?? 0 { newest = (claim, height) }
+      let approval = events.last { $0.operation == "approve" }
+      let (height, time) = (approval?.height ?? 0, approval?.timeMs ?? 0)
+      if (height, time) >= (newest?.height ?? 0, newest?.timeMs ?? 0) {
+        newest = (claim, height, time)
+      }
     }
-    guard let (claim, height) = newest else {
+    guard let (claim, height, time) = newest else {
       return note(
         .open, Claims.name, words: "\(Fen(rawValue: month.unclaimedFen)) yuan are not claimed yet")
     }
@@ -196,7 +199,7 @@ extension MoneyCheck {
     let claimable = month.claimableFen("pooledFen")
     compare(record, "claimed", month.claimedFen, from: Settlements.name, claimable)
     let lists = month.days.map(\.list) + (month.held.map { [$0.list] } ?? [])
-    let changed = try await books.listed(in: lists, since: height)
+    let changed = try await books.listed(in: lists, since: height, fromMs: time)
     for (name, settlement) in try await books.read(
       SettlementState.self, changed.map(Settlements.asset))
     {

@@ -225,7 +225,7 @@ package struct PaymentResults: Sendable {
 
   /// The chain's id makes it differ from the same name of another province.
   private func digest(of name: String) -> String {
-    let bytes = session.ledger.genesis.chainID.bytes + Array(name.utf8)
+    let bytes = session.ledger.genesis.lineageID.bytes + Array(name.utf8)
     return session.ledger.suite.hash(bytes.span).hex
   }
 }

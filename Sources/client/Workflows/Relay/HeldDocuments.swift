@@ -49,7 +49,7 @@ extension Session {
     body.key = key
     body.version = held.version
     var packet = RelayPacket(kind.messageType, body)
-    packet.sourceChain = ledger.genesis.chainID.bytes.data
+    packet.sourceChain = ledger.genesis.lineageID.bytes.data
     packet.destinationChain = chain.data
     return try await lastPacket(
       of: kind.messageType, key: RelayContract.businessKey(of: packet) ?? "")

@@ -15,7 +15,7 @@ extension Session {
     being member: String, on other: RemoteLedger, scope: [String], days: UInt64
   ) async throws -> (statement: RelayIdentityStatement, message: RelayRecognise) {
     let own = try await self.member()
-    let chain = ledger.genesis.chainID.bytes
+    let chain = ledger.genesis.lineageID.bytes
     let known = try await other.identity(of: own.id, from: chain).identity?.version ?? 0
     guard known < .max else {
       throw Objection("\(own.id) has revoked all versions there: use another member of this chain")
@@ -25,7 +25,7 @@ extension Session {
     statement.remoteChain = chain.data
     statement.remoteMember = own.id
     statement.remoteKey = own.signingKey.data
-    statement.localChain = other.genesis.chainID.bytes.data
+    statement.localChain = other.genesis.lineageID.bytes.data
     statement.localMember = member
     statement.localKey = try await other.member(member).signingKey.data
     statement.scope = scope

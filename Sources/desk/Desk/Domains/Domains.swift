@@ -40,8 +40,9 @@ extension Kind {
     case InvoiceContract.name:
       (kind.importer, kind.hasLayout) = (.invoices, true)
       // These are about questions to a keeper, not about an invoice.
-      // Only opening an invoice checks its evidence, so only that confirms it.
-      let withoutRoute = ["ask", "reply", "confirmEvidence"]
+      // Only opening an invoice checks its evidence, so only that confirms it. The fund's share
+      // comes from the sealed file, and is never typed.
+      let withoutRoute = ["ask", "reply", "confirmEvidence", "supply"]
       kind.steps = steps.filter { !withoutRoute.contains($0.method.name) }.map(\.crossing)
         .map(\.tellingGrants)
       kind.furtherRoutes = [Desk.invoiceClaimsRoute]

@@ -150,7 +150,7 @@ extension Desk {
 
   /// The file of the home with a follower's place; without it, it begins with the log.
   func cursor(of name: String) -> LogCursor {
-    LogCursor(file: home.resolving("positions/\(name)-\(ledger.genesis.chainID.hex.prefix(8))"))
+    LogCursor(file: home.resolving("positions/\(name)-\(ledger.genesis.lineageID.hex.prefix(8))"))
   }
 
   /// The follower of a rule. After a restore it begins with the log again: what it did for a record

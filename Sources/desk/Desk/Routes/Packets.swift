@@ -106,7 +106,7 @@ struct Packets: Sendable {
       WireChainRecord.self, of: ids.map { TrustedChain.asset($0.bytes) })
     var chains = JSON(
       zip(ids, records).compactMap { id, record in record.map { (id.hex, .text($0.name)) } })
-    chains[desk.ledger.genesis.chainID.hex] = .text(desk.ledger.genesis.name)
+    chains[desk.ledger.genesis.lineageID.hex] = .text(desk.ledger.genesis.name)
     return chains
   }
 

@@ -1,4 +1,4 @@
-/// A way to write a date: `y M d` stand for one digit each, anything else for itself.
+/// A way to write a date: `y M d H m s` stand for one digit each, anything else for itself.
 struct DateFormat: Hashable, Sendable {
   private let pattern: String
 
@@ -16,7 +16,7 @@ struct DateFormat: Hashable, Sendable {
     var (year, month, day) = (0, 0, 0)
     for (letter, byte) in zip(pattern.utf8, text.utf8) {
       guard "yMd".utf8.contains(letter) else {
-        guard letter == byte else { return nil }
+        guard letter == byte || byte.isDigit && "Hms".utf8.contains(letter) else { return nil }
         continue
       }
       guard byte.isDigit else { return nil }

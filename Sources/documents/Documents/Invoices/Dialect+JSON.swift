@@ -1,5 +1,5 @@
 extension Dialect {
-  private static let limits = DocumentLimits(bytes: 65_536, elements: 5_000)
+  package static let limits = DocumentLimits(bytes: 65_536, elements: 5_000)
 
   /// Reads a dialect from a JSON text; only `name` is needed, and what is left out is as in
   /// `national`.
@@ -48,16 +48,34 @@ extension Dialect {
 private struct DialectForm {
   let document: Document
 
+  /// Today's name of each key of a legacy file; empty for a key that has no effect.
+  private static let legacyKeys = [
+    "root": "", "caseSensitive": "", "specification": "", "identifyingPaths": "identifyingPlaces",
+    "path": "place", "settlement.pooledFundAmount": "payment.pooledFund",
+    "settlement.accountAmount": "payment.account", "settlement.ownAmount": "payment.cash",
+    "settlement.selfPaidAmount": "payment.selfPaid", "settlement.otherAmount": "payment.other",
+  ]
+  /// Every dialect of commit 4ac7929 says whether case counts.
+  private let isLegacy: Bool
+
   init(_ document: Document) {
     self.document = document
+    isLegacy = !document.children(of: 0, named: "caseSensitive").isEmpty
+  }
+
+  private func key(of node: Int) -> String {
+    let name = document.name(of: node)
+    return isLegacy ? Self.legacyKeys[name] ?? name : name
   }
 
   func texts(_ key: String, of node: Int) -> [String] {
-    document.children(of: node, named: key).map(document.text).filter { !$0.isEmpty }
+    document.children(of: node).filter { self.key(of: $0) == key }.map(document.text)
+      .filter { !$0.isEmpty }
   }
 
   func checkKeys(of node: Int, _ known: [String]) throws(DocumentFault) {
-    for child in document.children(of: node) where !known.contains(document.name(of: child)) {
+    for child in document.children(of: node) where !known.contains(key(of: child)) {
+      if isLegacy, key(of: child).isEmpty { continue }
       throw .dialectKey(document.path(of: child, below: 0), value: "", allowed: known)
     }
   }
@@ -70,7 +88,7 @@ private struct DialectForm {
     for table in document.children(of: node, named: name) {
       try checkKeys(of: table, Key.allCases.map(\.rawValue))
       for child in document.children(of: table) {
-        guard let key = Key(rawValue: document.name(of: child)) else { continue }
+        guard let key = Key(rawValue: key(of: child)) else { continue }
         result[key, default: []].append(document.text(of: child))
       }
     }

@@ -15,6 +15,7 @@ extension WireGenesis: WireMessage {
     if let value = reader.message(8, WireSettings.self) { self.settings = value }
     while let value = reader.message(9, WireValidatorRecord.self) { self.observers.append(value) }
     while let value = reader.message(10, WireRegister.self) { self.registers.append(value) }
+    if let value = reader.message(11, WirePredecessor.self) { self.predecessor = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -28,6 +29,27 @@ extension WireGenesis: WireMessage {
     if self.hasSettings { writer.message(8, self.settings) }
     for value in self.observers { writer.message(9, value) }
     for value in self.registers { writer.message(10, value) }
+    if self.hasPredecessor { writer.message(11, self.predecessor) }
+  }
+}
+
+extension WirePredecessor: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.chainID = value }
+    if let value = reader.data(2) { self.lineageID = value }
+    if let value = reader.uint64(3) { self.height = value }
+    if let value = reader.data(4) { self.header = value }
+    if let value = reader.uint64(5) { self.logSize = value }
+    if let value = reader.data(6) { self.firstState = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.chainID)
+    writer.data(2, self.lineageID)
+    writer.uint64(3, self.height)
+    writer.data(4, self.header)
+    writer.uint64(5, self.logSize)
+    writer.data(6, self.firstState)
   }
 }
 
@@ -297,6 +319,7 @@ extension WireChainRecord: WireMessage {
     if let value = reader.uint64(8) { self.timeMs = value }
     while let value = reader.message(9, WireValidatorRecord.self) { self.validators.append(value) }
     if let value = reader.uint64(10) { self.trustingMs = value }
+    if let value = reader.data(11) { self.successor = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -310,6 +333,7 @@ extension WireChainRecord: WireMessage {
     writer.uint64(8, self.timeMs)
     for value in self.validators { writer.message(9, value) }
     writer.uint64(10, self.trustingMs)
+    writer.data(11, self.successor)
   }
 }
 

@@ -33,7 +33,7 @@ public nonisolated struct WireGenesis: @unchecked Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1
+  /// 1; 2 with a predecessor
   public var format: UInt32 {
     get {_storage._format}
     set {_uniqueStorage()._format = newValue}
@@ -91,11 +91,47 @@ public nonisolated struct WireGenesis: @unchecked Sendable {
     set {_uniqueStorage()._registers = newValue}
   }
 
+  public var predecessor: WirePredecessor {
+    get {_storage._predecessor ?? WirePredecessor()}
+    set {_uniqueStorage()._predecessor = newValue}
+  }
+  /// Returns true if `predecessor` has been explicitly set.
+  public var hasPredecessor: Bool {_storage._predecessor != nil}
+  /// Clears the value of `predecessor`. Subsequent reads from it will return its default value.
+  public mutating func clearPredecessor() {_uniqueStorage()._predecessor = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The stopped chain that a successor continues (39-successors.md).
+public nonisolated struct WirePredecessor: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var chainID: Data = Data()
+
+  /// of the first chain of the line
+  public var lineageID: Data = Data()
+
+  /// of its last header
+  public var height: UInt64 = 0
+
+  /// that header's hash
+  public var header: Data = Data()
+
+  public var logSize: UInt64 = 0
+
+  /// digest of the successor's first state
+  public var firstState: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 public nonisolated struct WireValidatorRecord: Sendable {
@@ -472,6 +508,9 @@ public nonisolated struct WireChainRecord: Sendable {
   /// how long its newest known header is believed
   public var trustingMs: UInt64 = 0
 
+  /// id of the chain that continues it; from version 2 of the rules on
+  public var successor: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -574,7 +613,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.v1"
 
 nonisolated extension WireGenesis: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Genesis"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}format\0\u{1}name\0\u{1}suite\0\u{3}time_ms\0\u{1}validators\0\u{1}organisations\0\u{1}members\0\u{1}settings\0\u{1}observers\0\u{1}registers\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}format\0\u{1}name\0\u{1}suite\0\u{3}time_ms\0\u{1}validators\0\u{1}organisations\0\u{1}members\0\u{1}settings\0\u{1}observers\0\u{1}registers\0\u{1}predecessor\0")
 
   fileprivate class _StorageClass {
     var _format: UInt32 = 0
@@ -587,6 +626,7 @@ nonisolated extension WireGenesis: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _settings: WireSettings? = nil
     var _observers: [WireValidatorRecord] = []
     var _registers: [WireRegister] = []
+    var _predecessor: WirePredecessor? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -607,6 +647,7 @@ nonisolated extension WireGenesis: SwiftProtobuf.Message, SwiftProtobuf._Message
       _settings = source._settings
       _observers = source._observers
       _registers = source._registers
+      _predecessor = source._predecessor
     }
   }
 
@@ -635,6 +676,7 @@ nonisolated extension WireGenesis: SwiftProtobuf.Message, SwiftProtobuf._Message
         case 8: try { try decoder.decodeSingularMessageField(value: &_storage._settings) }()
         case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._observers) }()
         case 10: try { try decoder.decodeRepeatedMessageField(value: &_storage._registers) }()
+        case 11: try { try decoder.decodeSingularMessageField(value: &_storage._predecessor) }()
         default: break
         }
       }
@@ -677,6 +719,9 @@ nonisolated extension WireGenesis: SwiftProtobuf.Message, SwiftProtobuf._Message
       if !_storage._registers.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._registers, fieldNumber: 10)
       }
+      try { if let v = _storage._predecessor {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -696,10 +741,66 @@ nonisolated extension WireGenesis: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._settings != rhs_storage._settings {return false}
         if _storage._observers != rhs_storage._observers {return false}
         if _storage._registers != rhs_storage._registers {return false}
+        if _storage._predecessor != rhs_storage._predecessor {return false}
         return true
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WirePredecessor: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Predecessor"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}chain_id\0\u{3}lineage_id\0\u{1}height\0\u{1}header\0\u{3}log_size\0\u{3}first_state\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.chainID) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.lineageID) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.height) }()
+      case 4: try { try decoder.decodeSingularBytesField(value: &self.header) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.logSize) }()
+      case 6: try { try decoder.decodeSingularBytesField(value: &self.firstState) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.chainID.isEmpty {
+      try visitor.visitSingularBytesField(value: self.chainID, fieldNumber: 1)
+    }
+    if !self.lineageID.isEmpty {
+      try visitor.visitSingularBytesField(value: self.lineageID, fieldNumber: 2)
+    }
+    if self.height != 0 {
+      try visitor.visitSingularUInt64Field(value: self.height, fieldNumber: 3)
+    }
+    if !self.header.isEmpty {
+      try visitor.visitSingularBytesField(value: self.header, fieldNumber: 4)
+    }
+    if self.logSize != 0 {
+      try visitor.visitSingularUInt64Field(value: self.logSize, fieldNumber: 5)
+    }
+    if !self.firstState.isEmpty {
+      try visitor.visitSingularBytesField(value: self.firstState, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: WirePredecessor, rhs: WirePredecessor) -> Bool {
+    if lhs.chainID != rhs.chainID {return false}
+    if lhs.lineageID != rhs.lineageID {return false}
+    if lhs.height != rhs.height {return false}
+    if lhs.header != rhs.header {return false}
+    if lhs.logSize != rhs.logSize {return false}
+    if lhs.firstState != rhs.firstState {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1422,7 +1523,7 @@ nonisolated extension WirePermission: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension WireChainRecord: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ChainRecord"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}chain_id\0\u{1}name\0\u{1}suite\0\u{3}header_format\0\u{1}revision\0\u{1}epoch\0\u{1}after\0\u{3}time_ms\0\u{1}validators\0\u{3}trusting_ms\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}chain_id\0\u{1}name\0\u{1}suite\0\u{3}header_format\0\u{1}revision\0\u{1}epoch\0\u{1}after\0\u{3}time_ms\0\u{1}validators\0\u{3}trusting_ms\0\u{1}successor\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1440,6 +1541,7 @@ nonisolated extension WireChainRecord: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.timeMs) }()
       case 9: try { try decoder.decodeRepeatedMessageField(value: &self.validators) }()
       case 10: try { try decoder.decodeSingularUInt64Field(value: &self.trustingMs) }()
+      case 11: try { try decoder.decodeSingularBytesField(value: &self.successor) }()
       default: break
       }
     }
@@ -1476,6 +1578,9 @@ nonisolated extension WireChainRecord: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if self.trustingMs != 0 {
       try visitor.visitSingularUInt64Field(value: self.trustingMs, fieldNumber: 10)
     }
+    if !self.successor.isEmpty {
+      try visitor.visitSingularBytesField(value: self.successor, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1490,6 +1595,7 @@ nonisolated extension WireChainRecord: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.timeMs != rhs.timeMs {return false}
     if lhs.validators != rhs.validators {return false}
     if lhs.trustingMs != rhs.trustingMs {return false}
+    if lhs.successor != rhs.successor {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -43,9 +43,9 @@ public struct ChainSettings: Hashable, Sendable {
   }
 
   /// What each may be: no setting stops the chain, and none asks more than a node can give.
-  enum Bounds {
+  package enum Bounds {
     /// From a tenth of a second to an hour.
-    static let heartbeatMs: ClosedRange<UInt64> = 100...100_000
+    package static let heartbeatMs: ClosedRange<UInt64> = 100...100_000
     /// A block holds at least the largest transaction (D15).
     static let blockCalls = UInt64(Limits.callsPerTransaction)...65_536
     static let blockBytes = UInt64(1 << 20)...UInt64(Limits.transactionBytes)

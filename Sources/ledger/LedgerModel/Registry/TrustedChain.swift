@@ -27,6 +27,7 @@ public struct TrustedChain: Sendable {
   /// - Throws: `ModelFault.invalid` for the first field that is not as it must be.
   public init(_ wire: WireChainRecord) throws(ModelFault) {
     id = try Digest(wire.chainID, field: "chain.chain_id")
+    _ = try Digest(wire.idOfHeaders.data, field: "chain.successor")
     name = try wire.name.checkedName(field: "chain.name")
     guard let suiteID = SuiteID(name: wire.suite) else {
       throw .invalid(field: "chain.suite", value: wire.suite, remedy: "use sm, intl or nist")

@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import RouterCore
 internal import Wire
 
@@ -16,8 +17,10 @@ extension LocalChain {
     else { return nil }
     let organisation = try await ledger.member(identity.member).organisation
     let room = view.state.room(for: organisation, window: view.terms.window)
+    // A request to the predecessor is for the invoices of the first state.
+    let isInherited = ledger.genesis.inherits(position: arrived.values[0]?.leaf.position ?? .max)
     return SharingCore.View(
-      request: request, height: packet.outcome.height, room: room,
+      request: request, height: isInherited ? 0 : packet.outcome.height, room: room,
       obstacle: view.obstacleToSending("invoice.share"), timeMs: view.timeMs,
       maxTimeoutMs: view.terms.maxTimeoutMs)
   }

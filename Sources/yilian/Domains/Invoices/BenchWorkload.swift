@@ -107,7 +107,7 @@ struct BenchWorkload: Sendable {
     let asset = InvoiceContract.asset(code: put.facts.code, number: put.facts.number)
     let content = try SealedContent(
       sealing: randomBytes(payload), schema: SealedContent.invoiceFile, of: asset,
-      chainID: ledger.genesis.chainID, by: identity, suite: ledger.suite)
+      chainID: ledger.genesis.lineageID, by: identity, suite: ledger.suite)
     put.content = try content.wire(owner: owner, suite: ledger.suite)
     let call = Transaction.Call(
       contract: InvoiceContract.name, method: "putBlue", arguments: put.encoded,

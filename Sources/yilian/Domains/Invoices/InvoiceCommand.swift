@@ -14,7 +14,7 @@ struct InvoiceCommand: ParsableCommand {
       LockInvoice.self, UnlockInvoice.self, PostInvoice.self, UnpostInvoice.self,
       ReportPayment.self, CheckInvoice.self, CompareInvoices.self, TransferPostings.self,
       PrintInvoice.self, ExchangePaper.self, AnnulInvoice.self, AuthoriseInvoice.self,
-      RevokeInvoice.self, AttributeInvoice.self, ConfirmPayer.self,
+      RevokeInvoice.self, AttributeInvoice.self, ConfirmPayer.self, SupplyShares.self,
       ShareInvoices.self, RefuseInvoice.self, RequestInvoices.self, DialectCommand.self,
     ])
 }

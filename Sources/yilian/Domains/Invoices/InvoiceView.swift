@@ -47,6 +47,8 @@ struct InvoiceView: Encodable {
   var lockExpires: String?
   /// What the pooled fund paid when the treatment was settled.
   var fundYuan: String?
+  /// Set while the owner has yet to supply the fund's share.
+  var lacksShare: Bool?
   var postedYuan: String
   /// What can still be posted.
   var remainingYuan: String
@@ -59,6 +61,8 @@ struct InvoiceView: Encodable {
   var postings: [Posting]
   var readers: [String]
   var proven: ProvenState
+  var provenHeight: UInt64
+  var headerHash: String
   /// The packet in which another chain shared it.
   var origin: String?
   /// For a copy that came through a hub: the chain ids of its origin and of the hub.
@@ -92,6 +96,7 @@ struct InvoiceView: Encodable {
       lockPurpose = hold.purpose
       lockExpires = isoTime(hold.expiresMs)
     }
+    if state.lacksShare { lacksShare = true }
     if state.fundFen > 0 { fundYuan = "\(Fen(rawValue: state.fundFen))" }
     postedYuan = "\(Fen(rawValue: state.postedFen))"
     remainingYuan = "\(Fen(rawValue: state.remainingFen))"
@@ -128,6 +133,7 @@ struct InvoiceView: Encodable {
       }
     }
     proven = ProvenState(header)
+    (provenHeight, headerHash) = (proven.height, proven.headerHash)
   }
 
   /// Whose members or units these are, if they are another chain's.
@@ -156,6 +162,9 @@ struct InvoiceView: Encodable {
       rows.append(["locked", "by \(lockedBy) for '\(lockPurpose ?? "")' until \(until)"])
     }
     if let fundYuan { rows.append(["paid by fund", "\(fundYuan) yuan"]) }
+    if lacksShare == true {
+      rows.append(["paid by fund", "unknown until the owner runs 'yilian invoice supply'"])
+    }
     rows.append(["posted", "\(postedYuan) yuan, \(remainingYuan) remain"])
     if let settlement, let accepted, isSettlementEnded != true {
       rows.append(["settlement", "\(settlement) differs, which was accepted: \(accepted.listed)"])
