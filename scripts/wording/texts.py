@@ -21,7 +21,8 @@ LIBRARIES = """Sources/ledger/LedgerModel Sources/ledger/LightVerifier
     Sources/node/NodeCore/Abstention.swift Sources/node/NodeCore/NodeCore+Inspection.swift
     Sources/foundation/Cryptography Sources/runtime/NetworkLayout Sources/foundation/Listening
     Sources/node/Buckets
-    Sources/node/Backup Sources/desk Sources/documents/Layout Sources/runtime/HTTPServer""".split()
+    Sources/node/Backup Sources/node/Succession Sources/desk Sources/documents/Layout
+    Sources/runtime/HTTPServer""".split()
 # Sources that also name parts of files and values in phrases.
 DOMAINS = ["contracts", "Sources/documents/Documents"]
 # Benchmark reports stay English, so that they can be compared.
