@@ -94,6 +94,8 @@ public struct NetworkManifest: Codable, Hashable, Sendable {
     /// Folder of the node, relative to the network's. The node's address is in its `node.json`, and
     /// only there: operators change it.
     public var home: String
+    /// Commit 4ac7929 wrote the address here too. It has no effect.
+    private var url: String?
 
     public init(name: String, home: String) {
       self.name = name

@@ -114,6 +114,11 @@ struct SucceedChain: ParsableCommand {
       Terminal.print(
         "no register has these invoice codes: \(gaps.openCodes.joined(separator: ", "))")
     }
+    if gaps.lacksSharingRules {
+      Terminal.print(
+        "other chains can request no invoices until you decide: yilian channel open CHANNEL "
+          + "--release MEMBER REGION PURPOSE")
+    }
     if gaps.lacksRegisterForNewCodes {
       Terminal.print(
         "to record invoices of a code that 'yilian register list' lacks, decide: yilian governance "

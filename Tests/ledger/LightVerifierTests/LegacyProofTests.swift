@@ -47,7 +47,7 @@ struct LegacyProofTests {
 
   @Test func settingsWithoutAVersionServeToVerifyOnly() throws {
     let text = String(decoding: try released("golden/genesis.json"), as: UTF8.self)
-    let document = Array(#"{"settings": {"heartbeat_ms": 200000},"#.utf8 + text.dropFirst().utf8)
+    let document = Array(#"{"settings": {"heartbeat_ms": 200000},"#.utf8) + text.dropFirst().utf8
     #expect(throws: ModelFault.self) { try Genesis(document: document) }
     #expect(try Genesis(document: document, admitsLegacy: true).mayBeLegacy)
   }

@@ -61,7 +61,9 @@ def take_place(folder, options=""):
 
 
 def recorded(group):
-    lines = map(json.loads, Path(f"answers/{group}.jsonl").read_text().splitlines())
+    # c3bef3d changed how a member of another chain and a schema are written.
+    text = re.sub(r" of chain (\w{8})…", r"@\1", Path(f"answers/{group}.jsonl").read_text())
+    lines = map(json.loads, text.replace("1 version 1", "1/1").splitlines())
     return {line["command"]: line["answer"] for line in lines}
 
 
@@ -122,6 +124,7 @@ def province():
     files_open("--dir province --as finance")
     readers_and_locks()
     money()
+    audit()
     new_nodes()
     lost_keys()
 
@@ -140,7 +143,8 @@ def readers_and_locks():
 
 def money():
     def is_listed(person, number):
-        return number in must(f"invoice list --person {person} --year 2025 --dir province")
+        line = f"invoice list --person {person} --year 2025 --dir province --as finance"
+        return number in must(line)
 
     post = "--dir province --as insurer --amount 1.00 --posting X-2"
     expect("a person's list goes on", is_listed("460107202101105065", "7766385917"))
@@ -159,8 +163,18 @@ def money():
     must(f"invoice unpost {POSTED} --dir province --as insurance --posting V-1")
     shown = must(f"invoice show {POSTED} --dir province --json")
     expect("the fund's share counts", shown["remainingYuan"] == "131.81", shown)
-    rest = must(f"invoice import {ROOT}/Tests/Fixtures/invoices --dir province")
-    expect("new invoices are recorded", "28 recorded, 12 already" in rest, rest)
+    record_new("province")
+
+
+def record_new(chain):
+    files = sorted(ROOT.glob("Tests/Fixtures/invoices/*-blue-*"))[10:]
+    said = must(f"invoice import {' '.join(map(str, files))} --dir {chain}")
+    expect("new invoices are recorded", f"{len(files)} recorded" in said, said)
+
+
+def audit():
+    must("audit export --from 2026-01-01 --purpose x --out audit --dir province --as auditor")
+    must("audit verify audit --genesis province/genesis.json")
 
 
 def new_nodes():
@@ -231,9 +245,13 @@ def chains():
     lock = recorded("chains")[f"invoice show {LOCKED} --dir chains/finance --as finance"]
     is_recent = not is_past(lock["lockExpires"])
     expect("each chain has a successor", len(take_place("chains")) == 3)
-    must("network start --dir chains")
-    compare("chains", "invoice trail", "packet", "identity", *STATUSES)
+    # Routers add to the trails: today an origin tells its copies of each change.
+    for chain in "province", "finance", "national":
+        must(f"network start --dir chains/{chain}")
+    compare("chains", "invoice trail", "packet list", "packet show", "identity")
     compare("chains", "invoice show")
+    must("network start --dir chains")
+    compare("chains", *STATUSES)
     metrics_stay(20203, "router")
     state = state_of("province-national:2")
     expect(
@@ -250,7 +268,8 @@ def chains():
     crosses(f"invoice unpost {POSTED} --posting V-1")
     shown = must(f"invoice show {POSTED} --dir chains/finance --json")
     expect("the origin counts the postings of three chains", shown["postedYuan"] == "31.81", shown)
-    must(f"invoice import {ROOT}/Tests/Fixtures/invoices --dir chains/finance")
+    record_new("chains/finance")
+    must("channel open province-finance --release insurance 0 报销 --dir chains/finance")
     crosses("invoice request --from 0 --most 20")
     arrived = "invoice show 46060125 5318778745 --dir chains/province --as insurance"
     expect("a new invoice is shared", eventually(lambda: not yilian(arrived).returncode))

@@ -200,10 +200,11 @@ package struct InvoiceRecorder: Sendable {
   private func standing(
     of reading: Inbox.Reading, _ invoice: Invoice, under use: AssetID?
   ) async -> Standing {
+    let facts = ledger.facts(of: invoice)
     guard let use,
       let original = try? await ledger.read(
         code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs()),
-      original.state.facts.isSame(as: ledger.facts(of: invoice))
+      original.state.facts(completedBy: facts).isSame(as: facts)
     else { return .other }
     if original.file == reading.bytes { return .same }
     return switch await onThread({ try? parser.read(original.file) }) {

@@ -12,6 +12,8 @@ package struct LegacyGaps {
   package var openCodes: [String] = []
   /// Whether the chain has issuers, and no register for codes that it has not seen.
   package var lacksRegisterForNewCodes: Bool = false
+  /// Whether it shared invoices with other chains, which now needs sharing rules.
+  package var lacksSharingRules: Bool = false
 }
 
 /// Turns the events and values of commit 4ac7929 into today's (SC6, SC7).
@@ -51,6 +53,7 @@ struct LegacyConversion {
     (all.registers, gaps.openCodes) = ranges.registers(isLinked: !registry.chains.isEmpty)
     if !all.registers.isEmpty { try trails.found(Registers.asset, with: all) }
     gaps.lacksRegisterForNewCodes = !issuers.isEmpty && all.registers.first?.prefix != ""
+    gaps.lacksSharingRules = !ranges.sharedCodes.isEmpty
     return gaps
   }
 
