@@ -166,6 +166,7 @@ class Debian(Installed):
         # Only developers use these.
         left = re.compile(
             r"Tests/(?!Fixtures)|Tests/Fixtures/(fuzz|ledgers|releases|forged)|\.swift$|conformance"
+            r"|^contracts/[\w/]+$"
         )
         pages = [p for p in references.pages(USR / "share") if "internals" not in p.parts]
         self.assertGreater(len(pages), 50)

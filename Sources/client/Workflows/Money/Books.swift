@@ -66,10 +66,13 @@ extension Books {
 
   /// The records that the events of lists, or of a budget, name from a height on.
   /// - Parameter fromMs: The time of that height. All events of a predecessor have height 0.
-  func listed(in lists: [AssetID], since height: UInt64 = 0, fromMs: UInt64 = 0) async throws -> [String] {
+  func listed(in lists: [AssetID], since height: UInt64 = 0, fromMs: UInt64 = 0) async throws
+    -> [String]
+  {
     var (names, seen) = ([String](), Set<String>())
     for (list, value) in zip(lists, try await bytes(of: lists)) where value != nil {
-      for event in try await events(of: list, since: height) where event.operation != "setBudget" && event.timeMs >= fromMs {
+      for event in try await events(of: list, since: height)
+      where event.operation != "setBudget" && event.timeMs >= fromMs {
         let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
         if seen.insert(name).inserted { names.append(name) }
       }
