@@ -56,6 +56,9 @@ struct VerifyCommand: ParsableCommand {
         throw Failure.refused(
           "NOT PROVEN: it does not show the absence in today's format. Give --legacy only if the "
             + "chain's operators say that it runs the programs of commit 4ac7929")
+      } catch ProofFault.otherChain(_, let id) where id == document.predecessor?.chainID.hex {
+        throw Failure.refused(
+          "NOT PROVEN: it is of this chain's predecessor: give genesis-\(id.prefix(8)).json")
       } catch {
         throw Failure.refused("NOT PROVEN: \(error)")
       }

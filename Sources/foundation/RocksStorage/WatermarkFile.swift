@@ -84,6 +84,16 @@ public final class WatermarkFile: Watermark {
     }
   }
 
+  /// The number in such a file or in a copy of it, read without the right to write.
+  package static func number(at path: String) -> UInt64? {
+    let file = open(path, O_RDONLY | O_CLOEXEC)
+    guard file >= 0 else { return nil }
+    defer { close(file) }
+    var bytes = [UInt8](repeating: 0, count: digits)
+    guard read(file, &bytes, digits) == digits else { return nil }
+    return UInt64(String(decoding: bytes, as: UTF8.self))
+  }
+
   /// The number, if the file is the one that it was written into.
   private static func value(of file: Int32) -> UInt64? {
     var bytes = [UInt8](repeating: 0, count: 2 * digits + 1)

@@ -13,6 +13,7 @@ package struct StoppedLedger {
   package let genesis: Genesis
   /// The height of the newest block.
   package let height: UInt64
+  package let logSize: UInt64
   private let store: any KeyValueStore
   private let format: [UInt8]?
   /// `nil` for the legacy format.
@@ -20,6 +21,8 @@ package struct StoppedLedger {
 
   /// Whether the programs of commit 4ac7929 wrote it.
   package var isLegacy: Bool { ledger == nil }
+  /// False for a node that joined by a snapshot.
+  package var holdsAllBlocks: Bool { ledger?.heldFrom ?? 1 <= 1 }
 
   /// - Parameter open: Opens a store of a numbered format.
   package init(_ store: any KeyValueStore, genesis: Genesis, open: () throws -> Ledger) throws {
@@ -32,8 +35,11 @@ package struct StoppedLedger {
     (self.store, self.genesis, height) = (store, genesis, tip)
     format = try store.value(Tables.meta, Meta.format)
     ledger = format == nil ? nil : try open()
-    if let ledger, ledger.heldFrom > 1 { throw ledger.notHeld("block 1") }
+    logSize = try store.stateRecord(at: tip).executed.logSize
   }
+
+  /// The number of the newest record in the node's journal; `nil` for the legacy format.
+  package func newestVote() throws(LedgerFault) -> UInt64? { try ledger?.newestRecord() }
 
   package func block(at height: UInt64) throws(LedgerFault) -> StoredBlock {
     try StoredBlock(
@@ -51,7 +57,7 @@ package struct StoppedLedger {
   }
 
   package func eachRecord(_ visit: (LogRecord) throws -> Void) throws {
-    try store.eachRecord(below: try state(at: height).logSize, visit)
+    try store.eachRecord(below: logSize, visit)
   }
 
   /// The newest state of an asset that the log names.

@@ -5,7 +5,7 @@ struct FolderCopy {
   private static let leftNames: Set<String> = [
     "newest-vote", "never-voted", "first-state", "lost+found",
   ]
-  private static let leftEndings: Set<String> = ["pid", "log", "transaction"]
+  private static let leftEndings: Set<String> = ["pid", "log"]
 
   /// The paths of data directories and archives.
   let leftPaths: Set<String>
@@ -16,7 +16,8 @@ struct FolderCopy {
   func copy(_ source: URL, to target: URL, within parents: Set<String> = []) throws {
     let (files, source) = (FileManager.default, source.resolvingSymlinksInPath())
     guard !leftPaths.contains(source.path), !parents.contains(source.path) else { return }
-    switch try files.attributesOfItem(atPath: source.path)[.type] as? FileAttributeType {
+    let attributes = try files.attributesOfItem(atPath: source.path)
+    switch attributes[.type] as? FileAttributeType {
     case .typeRegular?: try files.copyItem(at: source, to: target)
     case .typeDirectory?:
       try files.createDirectory(at: target, withIntermediateDirectories: true)
@@ -30,15 +31,20 @@ struct FolderCopy {
       }
     default: return
     }
-    try target.take([.posixPermissions], of: source)
+    // The old folder may have been made read-only to protect it.
+    let mode = attributes[.posixPermissions] as? NSNumber
+    try files.setAttributes(
+      [.posixPermissions: (mode?.intValue ?? 0o700) | 0o200], ofItemAtPath: target.path)
+    try target.takeOwner(of: source)
     try copied(source, target)
   }
 }
 
 extension URL {
-  /// Gives a file these attributes of another, and also its owner if the user is root.
-  func take(_ keys: [FileAttributeKey] = [], of other: URL) throws {
-    let keys = keys + (geteuid() == 0 ? [.ownerAccountID, .groupOwnerAccountID] : [])
+  /// Gives a file the owner of another, if the user is root.
+  func takeOwner(of other: URL) throws {
+    guard geteuid() == 0 else { return }
+    let keys: [FileAttributeKey] = [.ownerAccountID, .groupOwnerAccountID]
     let attributes = try FileManager.default.attributesOfItem(atPath: other.path)
     try FileManager.default.setAttributes(
       attributes.filter { keys.contains($0.key) }, ofItemAtPath: path)

@@ -3,6 +3,8 @@ internal import Foundation
 internal import LedgerModel
 internal import LedgerStore
 internal import NetworkLayout
+internal import RocksStorage
+internal import Storage
 
 /// One founder's folder of a stopped chain. Nothing in it is ever written.
 struct StoppedNetwork {
@@ -23,30 +25,59 @@ struct StoppedNetwork {
             "\(node.name) has another genesis document than \(folder.genesis.path): give both "
             + "the chain's own")
       }
+      guard node.home.lies(in: folder.url) else {
+        throw SuccessionFault.refused(
+          reason: "the home of \(node.name) is outside \(folder.url.path): link to it from there, "
+            + "and name the link in network.json")
+      }
       guard !home.isInUse else { throw SuccessionFault.running(node.home) }
     }
   }
 
-  /// The ledger of the node of this name, or else of the one that came furthest.
+  /// The ledger of the node of this name, or else of the one that came furthest. It refuses one
+  /// that lacks records of which the folder knows, since a lost posting could be paid again.
   func ledger(of name: String?) throws -> StoppedLedger {
-    let candidates = nodes.filter { name == nil ? $0.home.hasData : $0.node.name == name }
-    var furthest: StoppedLedger?
-    for (node, home) in candidates {
+    let names = nodes.map(\.node.name)
+    if let name, !names.contains(name) {
+      throw SuccessionFault.refused(
+        reason: "--node is '\(name)': use one of \(names.joined(separator: ", "))")
+    }
+    let ledgers = try ledgers(needing: name.map { [$0] } ?? names)
+    let candidates = ledgers.filter { $1.holdsAllBlocks && (name == nil || $0.name == name) }
+    guard let (node, ledger) = candidates.max(by: { $0.ledger.height < $1.ledger.height }) else {
+      throw SuccessionFault.refused(
+        reason: "\(name ?? folder.url.path) has no data from block 1 on that this user can read: "
+          + "restore a backup, or run this as the nodes' user. A chain that never ran needs no "
+          + "successor")
+    }
+    if let ahead = ledgers.first(where: { $0.ledger.logSize > ledger.logSize })?.node {
+      throw SuccessionFault.refused(
+        reason: "\(ahead.name) has records that \(node.name) lacks, which would be lost: read data "
+          + "that came as far. Only if no founder has such data whole, move that node's data away")
+    }
+    let mark = node.home.appending(path: "newest-vote").path
+    if let voted = WatermarkFile.number(at: mark), let held = try ledger.newestVote(), held < voted
+    {
+      throw SuccessionFault.refused(
+        reason: "the data of \(node.name) is older than its newest vote, and may lack records: "
+          + "read another node's. Only if no founder has newer data, move \(mark) away")
+    }
+    return ledger
+  }
+
+  /// - Parameter needing: The nodes whose data must open if they have any.
+  private func ledgers(needing: [String]) throws -> [(node: LocalNode, ledger: StoppedLedger)] {
+    try nodes.filter(\.home.hasData).compactMap { node, home in
       do {
-        let ledger = try home.stoppedLedger()
-        if furthest.map({ $0.height < ledger.height }) ?? true { furthest = ledger }
+        return (node, try home.stoppedLedger())
+      } catch _ where !needing.contains(node.name) {
+        return nil
+      } catch let fault as StorageFault {
+        throw SuccessionFault.notProven("\(node.name): \(LedgerFault.storage(fault))")
       } catch {
-        // Passing over it could lose the blocks that only this node has.
+        if case LedgerFault.otherChain = error { throw error }
         throw SuccessionFault.notProven("\(node.name): \(error)")
       }
     }
-    if let furthest { return furthest }
-    let names = nodes.map(\.node.name).joined(separator: ", ")
-    if let name {
-      throw SuccessionFault.refused(reason: "--node is '\(name)': use one of \(names)")
-    }
-    throw SuccessionFault.refused(
-      reason: "none of \(names) has data that this user can read: restore a backup first, or run "
-        + "this as the nodes' user")
   }
 }

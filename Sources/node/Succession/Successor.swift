@@ -107,6 +107,10 @@ extension Successor.Terms {
         nodes.validators.append(node)
       }
     }
+    guard !nodes.validators.isEmpty else {
+      throw SuccessionFault.refused(
+        reason: "--without names every validator: keep one, or add one with --node-key")
+    }
     return try ValidatorSetRecord(decoding: nodes.encoded, suite: suite).wire
   }
 

@@ -14,6 +14,8 @@ package struct SuccessorFolder {
     package var chains: [(successor: Successor, folder: URL)] = []
     /// Copied configuration files that name the old folder by its absolute path.
     package var pointingBack: [String] = []
+    /// The files of transactions whose outcome their client never learnt.
+    package var unsettled: [String] = []
   }
 
   private static let configurations: Set<String> = ["node.json", "router.json", "desk.json"]
@@ -38,7 +40,10 @@ package struct SuccessorFolder {
     -> Outcome
   {
     let (files, networks) = (FileManager.default, try networks())
-    guard !files.fileExists(atPath: new.path) else { throw LayoutFault.exists(path: new.path) }
+    // `fileExists` would overlook a link that leads nowhere.
+    guard (try? files.attributesOfItem(atPath: new.path)) == nil else {
+      throw LayoutFault.exists(path: new.path)
+    }
     let parent = new.deletingLastPathComponent()
     guard !new.lies(in: old), files.isWritableFile(atPath: parent.path) else {
       throw SuccessionFault.refused(
@@ -54,7 +59,7 @@ package struct SuccessorFolder {
         try files.removeItem(at: work.appending(path: name))
       }
       var outcome = Outcome()
-      let documents = try copy(networks, isRunning: isRunning, noting: &outcome.pointingBack)
+      let documents = try copy(networks, isRunning: isRunning, noting: &outcome)
       for network in networks {
         let successor = try succeed(network, documents[network.document] ?? [], progress: progress)
         outcome.chains.append((successor, moved(network.folder.url, to: new)))
@@ -85,21 +90,26 @@ package struct SuccessorFolder {
   /// - Returns: The copies of each genesis document.
   private func copy(
     _ networks: [StoppedNetwork], isRunning: @escaping (URL) -> Bool,
-    noting pointingBack: inout [String]
+    noting outcome: inout Outcome
   ) throws -> [[UInt8]: [URL]] {
-    var (documents, found): ([[UInt8]: [URL]], [String]) = ([:], [])
+    var (documents, found): ([[UInt8]: [URL]], Outcome) = ([:], outcome)
     let stores = networks.flatMap(\.nodes).flatMap(\.home.storeFolders)
     try FolderCopy(leftPaths: Set(stores.map(\.path))) { source, copy in
       let (name, home) = (copy.lastPathComponent, source.deletingLastPathComponent())
       if name == "genesis.json" { documents[try Files.read(copy), default: []].append(copy) }
+      if copy.pathExtension == "transaction" {
+        // It is signed for the old chain.
+        try FileManager.default.removeItem(at: copy)
+        found.unsettled.append(source.path)
+      }
       guard Self.configurations.contains(name) else { return }
       guard !isRunning(home) else { throw SuccessionFault.running(home) }
       let text = String(decoding: try Files.read(copy), as: UTF8.self).replacing("\\/", with: "/")
       if name != NodeConfiguration.fileName, text.contains("\"\(old.path)/") {
-        found.append(moved(source, to: new).path)
+        found.pointingBack.append(moved(source, to: new).path)
       }
     }.copy(old, to: draft)
-    pointingBack = found.sorted()
+    outcome = found
     return documents
   }
 
@@ -119,9 +129,21 @@ package struct SuccessorFolder {
     let id = successor.genesis.predecessor?.chainID.hex.prefix(8) ?? ""
     try Files.write(network.document, to: folder.url.appending(path: "genesis-\(id).json"))
     for (node, _) in network.nodes {
-      try prepare(moved(node.home, to: draft), in: folder, for: successor.genesis)
+      let home = moved(node.home, to: draft)
+      if terms.leaving.contains(node.name) {
+        try remove(home, of: node.name, from: folder)
+      } else {
+        try prepare(home, in: folder, for: successor.genesis)
+      }
     }
     return successor
+  }
+
+  private func remove(_ home: URL, of node: String, from folder: NetworkFolder) throws {
+    var manifest = try folder.readManifest()
+    manifest.nodes.removeAll { $0.name == node }
+    try manifest.write(to: folder)
+    try FileManager.default.removeItem(at: home)
   }
 
   /// Gives a node an empty data directory of its own, the genesis document and the first state.
@@ -141,7 +163,7 @@ package struct SuccessorFolder {
     }
     try configuration.write(home: home)
     for file in [state, home.appending(path: NodeConfiguration.fileName)] {
-      try file.take(of: home)
+      try file.takeOwner(of: home)
     }
     // A vote names its chain, so no earlier vote of this key counts here.
     try NeverVoted(home: home).write()

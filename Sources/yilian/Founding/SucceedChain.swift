@@ -57,9 +57,14 @@ struct SucceedChain: ParsableCommand {
       for (successor, folder) in outcome.chains {
         try show(successor, in: NetworkFolder(folder.path))
       }
-      for file in outcome.pointingBack {
+      for file in outcome.pointingBack.sorted() {
         Terminal.print(
           "\(file) names files in the old folder: correct these paths before you start")
+      }
+      for file in outcome.unsettled.sorted() {
+        Terminal.print(
+          "\(file) has no known outcome: look for its records on the successor, and repeat its "
+            + "command if they are missing")
       }
       Terminal.print(
         "if the founders' heights differ, all run this again with the lowest as --height")
@@ -80,6 +85,7 @@ struct SucceedChain: ParsableCommand {
     guard let old = genesis.predecessor else { return }
     Terminal.print(
       "\(genesis.name): verified up to height \(old.height), with \(old.logSize) log records")
+    Terminal.print("last block at \(isoTime(genesis.timeMs)): check that the chain stopped then")
     Terminal.print(
       "validators: \(genesis.validators.validators.map(\.name).joined(separator: ", "))")
     Terminal.print("chain id \(genesis.chainID.hex)")

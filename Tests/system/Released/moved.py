@@ -7,7 +7,7 @@ from pathlib import Path
 import answers
 import archive
 from harness import ROOT, expect, must, output, program, read_json, yilian
-from successors import OF_THE_CHAIN, refused, take_place
+from successors import OF_THE_CHAIN, cut_log, refused, take_place
 
 INVOICE = "46060225 7766385917"
 
@@ -35,6 +35,9 @@ def copied():
     must(f"invoice import {ROOT}/Tests/Fixtures/invoices --dir net")
     must("network stop --dir net")
     shutil.copytree("net", "copy")
+    for node in range(4):
+        cut_log(f"net/node-{node}")
+    refused("chain succeed --dir net --out next", "older than its newest vote")
     shutil.rmtree("net")
     said = yilian("network start --dir copy").stderr
     steps = re.findall(r"^yilian (node resume .*)", said, re.MULTILINE)

@@ -1,6 +1,7 @@
 """The chains of commit 4ac7929 go on as successors, and so does a later chain without its keys."""
 
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -108,8 +109,29 @@ def killed_halfway():
             shutil.rmtree("next")
 
 
+def cut_log(home):
+    log = max(Path(home, "data").glob("*.log"), key=lambda file: file.stat().st_size)
+    os.truncate(log, log.stat().st_size // 2)
+
+
+def odd_folders():
+    shutil.copytree("province", "odd")
+    cut_log("odd/node-0")
+    refused("chain succeed --dir odd --out from-odd --node node-0", "would be lost")
+    Path("nowhere").symlink_to("missing")
+    refused("chain succeed --dir odd --out nowhere", "exists")
+    Path("odd/1.transaction").touch()
+    output("chmod", "-R", "a-w", "odd")
+    said = must("chain succeed --dir odd --out from-odd --without node-3")
+    output("chmod", "-R", "u+w", "odd")
+    expect("a waiting transaction is named", "odd/1.transaction" in said, said)
+    expect("a copy can be written", Path("from-odd/node-0").stat().st_mode & 0o200)
+    expect("a node that leaves has no home", not Path("from-odd/node-3").exists())
+
+
 def province():
     unpack()
+    odd_folders()
     refused("network start --dir province", "yilian chain succeed")
     ids = {tuple(succeed("province", f"by-{n}", f"--node node-{n}")) for n in range(4)}
     killed_halfway()
@@ -151,11 +173,14 @@ def money():
     refused(f"invoice post {FREE} {post}", "invoice.share_unknown")
     again = must(f"invoice import {next(Path('files').glob('0011-*'))} --dir province")
     expect("an old invoice is not recorded again", "1 already" in again, again)
+    other = must("invoice supply --dir province --as auditor --json")
+    expect("another member learns whose turn it is", other["waiting"] == {"finance": 14}, other)
     supply = "invoice supply --dir province --as finance --json"
     first = json.loads(yilian(supply).stdout)
     expect("the excess is named", first["overpaid"] == {POSTED.replace(" ", ":"): "68.19"}, first)
     expect("an unread file is left", list(first["left"]) == ["99010124:0000000042"], first)
     second = must(f"{supply} --dialect files/made-up.json")
+    expect("the excess is named again", second["overpaid"] == first["overpaid"], second)
     expect("all are supplied", (first["supplied"], second["supplied"]) == (13, 1), second)
     expect("a number with x finds its invoice", is_listed("46010719900101005X", "1000000001"))
     refused(f"invoice post {POSTED} {post}", "invoice.posted_in_full")
@@ -202,7 +227,7 @@ def new_nodes():
 
 
 def lost_keys():
-    options = "--node node-1 --without node-3"
+    options = "--without node-3"
     for node in range(3):
         file = Path(f"province/node-{node}/node.key")
         file.unlink()

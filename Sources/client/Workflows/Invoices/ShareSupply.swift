@@ -16,6 +16,13 @@ package struct ShareSupply {
     package var overpaid: [String: String] = [:]
     /// By invoice: why it still lacks its share.
     package var left: [String: String] = [:]
+    /// By owner: how many invoices of other members lack their share.
+    package var waiting: [String: Int] = [:]
+
+    fileprivate mutating func noteExcess(of state: InvoiceState) {
+      let excess = state.postedFen + state.fundFen - max(0, state.facts.amountFen)
+      if excess > 0 { overpaid[state.asset.key] = "\(Fen(rawValue: excess))" }
+    }
   }
 
   /// Events that are looked at together.
@@ -42,11 +49,18 @@ package struct ShareSupply {
       let page = try await ledger.events(
         from: position, in: [InvoiceContract.name], most: Self.portion)
       let invoices = page.events.filter { $0.event.sequence == 0 }.map(\.event.asset)
-      let own = try await ledger.allValues(of: invoices).compactMap(\.self).filter {
-        let state = try ledger.invoiceState($0.value)
-        return state.lacksShare && !state.isAnnulled && state.head.owner == session.identity.member
+      var own: [AssetID] = []
+      for case let value? in try await ledger.allValues(of: invoices) {
+        let state = try ledger.invoiceState(value.value)
+        guard !state.isAnnulled else { continue }
+        switch (state.head.owner == session.identity.member, state.lacksShare) {
+        case (true, true): own.append(value.asset)
+        case (true, false): outcome.noteExcess(of: state)
+        case (false, true): outcome.waiting[state.head.owner, default: 0] += 1
+        case (false, false): break
+        }
       }
-      try await supply(own.map(\.asset), index: index, &outcome)
+      try await supply(own, index: index, &outcome)
       position = page.next
       progress(outcome)
     }
@@ -57,7 +71,7 @@ package struct ShareSupply {
     async throws
   {
     let (ledger, identity) = (session.ledger, session.identity)
-    var (rest, calls) = (invoices[...], [(name: String, call: InvoiceSupply, excess: Int64)]())
+    var (rest, calls) = (invoices[...], [(call: InvoiceSupply, after: InvoiceState)]())
     try await ledger.mainFiles(
       of: invoices, by: identity, nowMs: session.clock.nowMs,
       opening: { [reason] (records) async throws(LedgerClientFault) in
@@ -67,8 +81,7 @@ package struct ShareSupply {
         for file in files {
           let name = rest.removeFirst().key
           do {
-            let (call, excess) = try read(file.get(), index: index)
-            calls.append((name, call, excess))
+            calls.append(try read(file.get(), index: index))
           } catch {
             outcome.left[name] = "\(error)"
           }
@@ -77,17 +90,17 @@ package struct ShareSupply {
     guard !calls.isEmpty else { return }
     let receipts = try await ledger.submit(
       calls.map { ledger.prepare("supply", $0.call).call }, by: identity)
-    for (receipt, (name, _, excess)) in zip(receipts, calls) {
+    for (receipt, (_, after)) in zip(receipts, calls) {
       if case .refused(let refused) = receipt.outcome, !refused.isDoneAlready {
-        outcome.left[name] = "\(LedgerClientFault(refused))"
+        outcome.left[after.asset.key] = "\(LedgerClientFault(refused))"
         continue
       }
       outcome.supplied += 1
-      if excess > 0 { outcome.overpaid[name] = "\(Fen(rawValue: excess))" }
+      outcome.noteExcess(of: after)
     }
   }
 
-  private func read(_ file: MainFile, index: BlindIndex?) throws -> (InvoiceSupply, excess: Int64) {
+  private func read(_ file: MainFile, index: BlindIndex?) throws -> (InvoiceSupply, InvoiceState) {
     let invoice = try InvoiceFiles(file).invoice(readBy: parser)
     var state = try session.ledger.invoiceState(file.value.value)
     var call = InvoiceSupply()
@@ -98,6 +111,6 @@ package struct ShareSupply {
     }
     if let index { call.subjects = index.subjects(of: invoice) }
     state.facts = call.facts
-    return (call, state.postedFen + state.fundFen - max(0, state.facts.amountFen))
+    return (call, state)
   }
 }

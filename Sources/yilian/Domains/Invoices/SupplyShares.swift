@@ -32,10 +32,15 @@ struct SupplyShares: SessionCommand {
       for (name, reason) in outcome.left.sorted(by: <) {
         Terminal.print("\(name): \(Words(finished: reason))")
       }
+      for (owner, count) in outcome.waiting.sorted(by: <) {
+        Terminal.print("invoices that \(owner) has yet to supply: \(count)")
+      }
       Terminal.print("\(outcome.supplied) invoices supplied")
     }
     guard outcome.left.isEmpty else {
-      throw Failure.refused("\(outcome.left.count) invoices still lack the fund's share")
+      throw Failure.refused(
+        "invoices that still lack the fund's share: \(outcome.left.count). Give their --dialect; "
+          + "if a file is wrong, have it reversed, or replaced after 'yilian invoice annul'")
     }
   }
 }
