@@ -42,7 +42,9 @@ package struct SuccessorFolder {
     let (files, networks) = (FileManager.default, try networks())
     // `fileExists` would overlook a link that leads nowhere.
     guard (try? files.attributesOfItem(atPath: new.path)) == nil else {
-      throw LayoutFault.exists(path: new.path)
+      throw SuccessionFault.refused(
+        reason: "\(new.path) exists already. If a successor has run there, keep it and make no "
+          + "second one: both could pay the same invoice. Otherwise remove it, or name another")
     }
     let parent = new.deletingLastPathComponent()
     guard !new.lies(in: old), files.isWritableFile(atPath: parent.path) else {

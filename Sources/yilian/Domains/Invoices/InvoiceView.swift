@@ -164,8 +164,10 @@ struct InvoiceView: Encodable {
     if let fundYuan { rows.append(["paid by fund", "\(fundYuan) yuan"]) }
     if lacksShare == true {
       rows.append(["paid by fund", "unknown until the owner runs 'yilian invoice supply'"])
+      rows.append(["posted", "\(postedYuan) yuan"])
+    } else {
+      rows.append(["posted", "\(postedYuan) yuan, \(remainingYuan) remain"])
     }
-    rows.append(["posted", "\(postedYuan) yuan, \(remainingYuan) remain"])
     if let settlement, let accepted, isSettlementEnded != true {
       rows.append(["settlement", "\(settlement) differs, which was accepted: \(accepted.listed)"])
     } else if let settlement {
