@@ -304,7 +304,8 @@ let relay = area(
   "Sources/relay",
   [
     .target(
-      name: "RouterCore", dependencies: ["BuiltinContracts", "LedgerModel", "Wire", "Cryptography"]),
+      name: "RouterCore",
+      dependencies: ["BuiltinContracts", "LedgerModel", "Wire", "Cryptography"]),
     .target(
       name: "GatewayKit",
       dependencies: [
