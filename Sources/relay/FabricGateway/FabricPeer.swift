@@ -1,7 +1,7 @@
 internal import ForeignChains
 internal import Foundation
 package import GRPCCore
-internal import GRPCNIOTransportHTTP2Posix
+internal import GRPCNIOTransportCore
 package import GatewayKit
 internal import Wire
 
@@ -53,44 +53,22 @@ package struct PeerConnection: FabricPeer {
   /// Fabric's own bound on a message.
   private static let answerBytes: Int = 100 * 1_024 * 1_024
 
-  private let client: GRPCClient<HTTP2ClientTransport.Posix>
-  private let connections: Task<Void, Never>
+  private let channel: PeerChannel
 
   /// - Parameter url: `grpcs://host:port`, or `grpc://host:port` without TLS.
   package init(url: String, security: Security) throws(GatewayFault) {
     guard let parts = url.wholeMatch(of: #/grpc(s?)://([^/]+):([0-9]{1,5})/#),
-      let port = Int(parts.3)
+      let port = Int(parts.3), port <= UInt16.max
     else { throw .violation(reason: "url is '\(url)': give grpcs://host:port") }
-    var settings = HTTP2ClientTransport.Posix.Config.defaults
-    settings.http2.authority = security.serverName
-    settings.backoff.max = .seconds(2)
-    let tls = HTTP2ClientTransport.Posix.TransportSecurity.tls { tls in
-      if let path = security.trustRoots {
-        tls.trustRoots = .certificates([.file(path: path, format: .pem)])
-      }
-      guard let (certificate, key) = security.client else { return }
-      tls.certificateChain = [.file(path: certificate, format: .pem)]
-      tls.privateKey = .file(path: key, format: .pem)
-    }
-    // TLS takes no address as a server's name, and a target of DNS would send it as one.
-    let host = String(parts.2)
-    let target: any ResolvableTarget =
-      host.wholeMatch(of: #/[0-9.]+/#) == nil
-      ? .dns(host: host, port: port) : .ipv4(address: host, port: port)
     do {
-      client = GRPCClient(
-        transport: try HTTP2ClientTransport.Posix(
-          target: target, transportSecurity: parts.1.isEmpty ? .plaintext : tls, config: settings))
+      channel = try PeerChannel(
+        host: String(parts.2), port: port, security: parts.1.isEmpty ? nil : security)
     } catch {
       throw .violation(reason: "trustRoots, tlsCertificate or tlsKey cannot be used: \(error)")
     }
-    connections = Task { [client] in try? await client.runConnections() }
   }
 
-  package func close() async {
-    connections.cancel()
-    await connections.value
-  }
+  package func close() async { await channel.close() }
 
   package func call(_ method: FabricMethod, _ request: [UInt8]) async throws -> [UInt8] {
     var options = CallOptions.defaults
@@ -98,7 +76,7 @@ package struct PeerConnection: FabricPeer {
     options.maxRequestMessageBytes = Self.answerBytes
     options.maxResponseMessageBytes = Self.answerBytes
     do {
-      return try await client.unary(
+      return try await channel.client().unary(
         request: ClientRequest(message: request),
         descriptor: MethodDescriptor(
           fullyQualifiedService: "gateway.Gateway", method: method.rawValue),
