@@ -44,3 +44,11 @@ uint32_t yilian_crc32c(uint32_t before, const uint8_t *bytes, size_t count) {
 #endif
   return yilian_crc32c_plain(before, bytes, count);
 }
+
+#if defined(__x86_64__)
+// Debian builds RocksDB for any x86-64, so it sums each byte of its log and blobs by table. This
+// stands in for `rocksdb::crc32c::Extend`, the same function. A RocksDB that is linked statically,
+// or names it otherwise, keeps its own.
+uint32_t _ZN7rocksdb6crc32c6ExtendEjPKcm(uint32_t, const uint8_t *, size_t)
+    __attribute__((weak, alias("yilian_crc32c")));
+#endif

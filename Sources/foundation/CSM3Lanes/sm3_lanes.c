@@ -40,6 +40,8 @@ typedef uint32_t Words __attribute__((vector_size(32)));
 /// A message on its way through a lane.
 typedef struct {
   const uint8_t *bytes;
+  /// 1 if a domain byte comes before `bytes`, else 0. `length` includes it.
+  size_t prefix;
   size_t length;
   /// Bytes compressed so far, padding included.
   size_t offset;
@@ -103,13 +105,16 @@ AVX2 __attribute__((noinline)) static void sm3_compress(Words *restrict v, Words
 }
 
 /// Takes the next block of the lane's padded message. Section 5.2.
-static inline const uint8_t *next_block(Lane *lane) {
+static inline const uint8_t *next_block(Lane *lane, uint8_t domain) {
   size_t start = lane->offset;
   lane->offset += BLOCK_BYTES;
-  if (lane->offset <= lane->length) return lane->bytes + start;
+  bool is_full = lane->offset <= lane->length;
+  if (is_full && start >= lane->prefix) return lane->bytes + (start - lane->prefix);
   memset(lane->tail, 0, BLOCK_BYTES);
-  if (start < lane->length) memcpy(lane->tail, lane->bytes + start, lane->length - start);
-  if (start <= lane->length) lane->tail[lane->length - start] = 0x80;
+  size_t from = start, end = is_full ? lane->offset : lane->length;
+  if (from < lane->prefix) lane->tail[from++] = domain;
+  if (from < end) memcpy(&lane->tail[from - start], &lane->bytes[from - lane->prefix], end - from);
+  if (!is_full && start <= end) lane->tail[end - start] = 0x80;
   if (lane->offset == padded(lane->length)) {
     uint64_t bits = __builtin_bswap64(8 * lane->length);
     memcpy(lane->tail + BLOCK_BYTES - LENGTH_BYTES, &bits, LENGTH_BYTES);
@@ -117,24 +122,30 @@ static inline const uint8_t *next_block(Lane *lane) {
   return lane->tail;
 }
 
-AVX2 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t count, void *digests) {
+/// Without `starts` the messages lie end to end, and have no domain before them.
+AVX2 __attribute__((always_inline)) static inline void hash_all(
+    uint8_t domain, const uint8_t *bytes, const size_t *starts, const size_t *lengths, size_t count,
+    void *digests) {
   Lane lanes[LANES] = {0};
   union {
     Words vectors[8];
     uint32_t words[8][LANES];
   } state = {0};
-  for (size_t begun = 0, ended = 0; ended < count;) {
+  for (size_t begun = 0, ended = 0, joined = 0; ended < count;) {
     const uint8_t *blocks[LANES];
     for (int i = 0; i < LANES; i++) {
       Lane *lane = &lanes[i];
       if (!lane->digest && begun < count) {
-        uint8_t *digest = (uint8_t *)digests + DIGEST_BYTES * begun;
-        *lane = (Lane){.bytes = bytes, .length = lengths[begun], .digest = digest};
+        lane->prefix = starts != NULL;
+        lane->bytes = bytes + (starts ? starts[begun] : joined);
+        lane->length = lane->prefix + lengths[begun];
+        lane->offset = 0;
+        lane->digest = (uint8_t *)digests + DIGEST_BYTES * begun;
         for (int j = 0; j < 8; j++) state.words[j][i] = initial_value[j];
-        bytes += lengths[begun++];
+        joined += lengths[begun++];
       }
       // An empty lane computes something that nobody reads.
-      blocks[i] = lane->digest ? next_block(lane) : lane->tail;
+      blocks[i] = lane->digest ? next_block(lane, domain) : lane->tail;
     }
     Words w[68];
     const __m128i swap = _mm_setr_epi8(3, 2, 1, 0, 7, 6, 5, 4, 11, 10, 9, 8, 15, 14, 13, 12);
@@ -151,6 +162,16 @@ AVX2 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t cou
       ended++;
     }
   }
+}
+
+AVX2 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t count, void *digests) {
+  hash_all(0, bytes, NULL, lengths, count, digests);
+}
+
+AVX2 void sm3_lanes_hash_ranges(
+    uint8_t domain, const uint8_t *bytes, const size_t *starts, const size_t *lengths, size_t count,
+    void *digests) {
+  hash_all(domain, bytes, starts, lengths, count, digests);
 }
 
 AVX2 void sm3_lanes_hash_pairs(uint8_t domain, const void *pairs, size_t count, void *digests) {
@@ -185,6 +206,12 @@ AVX2 void sm3_lanes_hash_pairs(uint8_t domain, const void *pairs, size_t count, 
 bool sm3_lanes_available(void) { return false; }
 
 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t count, void *digests) {
+  __builtin_trap();
+}
+
+void sm3_lanes_hash_ranges(
+    uint8_t domain, const uint8_t *bytes, const size_t *starts, const size_t *lengths, size_t count,
+    void *digests) {
   __builtin_trap();
 }
 

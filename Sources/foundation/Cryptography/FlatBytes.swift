@@ -24,6 +24,27 @@ extension [UInt8] {
     append(span: other.span.extracting(range))
   }
 
+  /// Appends a digest for each of a few numbers, in one step.
+  package mutating func append(digestsOf numbers: Range<Int>, _ digest: (Int) -> Digest) {
+    let size = Digest.byteCount
+    withUnsafeTemporaryAllocation(of: UInt8.self, capacity: size * numbers.count) { bytes in
+      for (place, number) in numbers.enumerated() {
+        digest(number).write(to: .init(bytes.extracting(size * place..<size * (place + 1))))
+      }
+      append(contentsOf: bytes.extracting(..<(size * numbers.count)))
+    }
+  }
+
+  /// Replaces as many bytes as `other` has. `replaceSubrange` would move the rest onto itself.
+  package mutating func overwrite(from offset: Int, with other: [UInt8]) {
+    precondition(offset >= 0 && offset <= count - other.count, "within the bytes")
+    withUnsafeMutableBytes { bytes in
+      other.withUnsafeBytes {
+        UnsafeMutableRawBufferPointer(rebasing: bytes[offset...]).copyMemory(from: $0)
+      }
+    }
+  }
+
   /// Appends two lowercase hexadecimal digits for each byte.
   package mutating func append(hexOf span: Span<UInt8>) {
     withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 2 * span.count) { text in
@@ -54,6 +75,16 @@ extension Digest {
 }
 
 extension CryptoSuite {
+  /// The digest of `domain ‖ message` for each message, hashed where it lies.
+  package func hashes(domain: UInt8, of ranges: [Range<Int>], in bytes: Span<UInt8>) -> [Digest] {
+    let cutoff = id == .sm ? SM3Lanes.cutoff(lengths: ranges.map { 1 + $0.count }) : 0
+    let short = ranges.filter { 1 + $0.count < cutoff }
+    var inLanes = short.isEmpty ? [] : SM3Lanes.hashes(domain: domain, of: short, in: bytes)[...]
+    return ranges.map {
+      1 + $0.count < cutoff ? inLanes.removeFirst() : hash(domain: domain, bytes.extracting($0))
+    }
+  }
+
   /// The digests of messages that lie end to end, each with its domain byte.
   package func hashes(ofJoined bytes: Span<UInt8>, lengths: [Int]) -> [Digest] {
     let cutoff = id == .sm ? SM3Lanes.cutoff(lengths: lengths) : 0

@@ -50,13 +50,28 @@ enum SM3Lanes {
 
   /// Hashes messages that lie end to end; `lengths` must add up to the count of `bytes`.
   static func hashes(ofJoined bytes: Span<UInt8>, lengths: [Int]) -> [Digest] {
-    let byteCount = lengths.count * Digest.byteCount
-    return withUnsafeTemporaryAllocation(byteCount: byteCount, alignment: 8) { digests in
-      bytes.withAddress { start, _ in
-        sm3_lanes_hash(start, lengths, lengths.count, digests.baseAddress)
+    bytes.withAddress { start, _ in
+      digests(count: lengths.count) { sm3_lanes_hash(start, lengths, lengths.count, $0) }
+    }
+  }
+
+  /// The digest of `domain ‖ message` for each range of `bytes`.
+  static func hashes(domain: UInt8, of ranges: [Range<Int>], in bytes: Span<UInt8>) -> [Digest] {
+    let (starts, lengths) = (ranges.map(\.lowerBound), ranges.map(\.count))
+    return bytes.withAddress { start, count in
+      precondition(
+        ranges.allSatisfy { $0.lowerBound >= 0 && $0.upperBound <= count }, "within the bytes")
+      return digests(count: ranges.count) {
+        sm3_lanes_hash_ranges(domain, start, starts, lengths, ranges.count, $0)
       }
+    }
+  }
+
+  private static func digests(count: Int, write: (UnsafeMutableRawPointer?) -> Void) -> [Digest] {
+    withUnsafeTemporaryAllocation(byteCount: count * Digest.byteCount, alignment: 8) { digests in
+      write(digests.baseAddress)
       var end = 0
-      return lengths.map { _ in
+      return (0..<count).map { _ in
         end += Digest.byteCount
         return Digest(reading: .init(rebasing: digests[end - Digest.byteCount..<end]))
       }

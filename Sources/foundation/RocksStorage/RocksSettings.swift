@@ -1,4 +1,5 @@
 internal import CRocksDB
+internal import Storage
 
 /// The library's options, made from ours.
 struct RocksSettings: ~Copyable {
@@ -37,6 +38,12 @@ struct RocksSettings: ~Copyable {
     rocksdb_options_set_compression(keys.pointer, Int32(rocksdb_no_compression))
     rocksdb_options_set_compaction_style(keys.pointer, Int32(rocksdb_universal_compaction))
     rocksdb_options_set_memtable_prefix_bloom_size_ratio(keys.pointer, 0)
+    // Writers sort their keys, so an insertion searches on from the one before. Only speed depends
+    // on this option, for which C has no function.
+    let hint = "memtable_insert_with_hint_prefix_extractor=fixed:1"
+    try? checked { [pointer = keys.pointer] in
+      rocksdb_get_options_from_string(pointer, hint, pointer, $0)
+    }
   }
 
   /// Smaller values are cheaper inside the key tree than behind a pointer.

@@ -13,9 +13,17 @@ extension WireMessage {
   /// Undoes `encoded(list:)`; no element is decoded.
   /// - Throws: `WireFault` for more than `limit` bytes or `most` elements, and for other fields.
   public static func list(in bytes: [UInt8], limit: Int, most: Int) throws(WireFault) -> [[UInt8]] {
+    try ranges(ofList: bytes, limit: limit, most: most).map { Array(bytes[$0]) }
+  }
+
+  /// Where `list(in:limit:most:)` copies from.
+  package static func ranges(
+    ofList bytes: [UInt8], limit: Int, most: Int
+  ) throws(WireFault) -> [Range<Int>] {
     try checkSize(of: bytes, limit: limit, counts: FieldCounts(most: [1: most]))
     var reader = WireReader(bytes)
-    let elements = reader.list(1)
+    var elements: [Range<Int>] = []
+    while let element = reader.range(1, evenEmpty: true) { elements.append(element) }
     guard reader.isAtEnd else { throw .notCanonical(message: protoMessageName) }
     return elements
   }

@@ -27,7 +27,7 @@ public struct FieldCounts: Sendable {
     try check(bytes, in: 0..<bytes.count, of: message)
   }
 
-  private func check(
+  package func check(
     _ bytes: [UInt8], in range: Range<Int>, of message: String
   ) throws(WireFault) {
     var fields = EncodedFields(bytes, in: range)

@@ -56,7 +56,7 @@ extension Span<UInt8> {
 
   /// A number of at most 64 bits in as few bytes as it needs.
   @inline(__always)
-  func varint(at start: Int, before end: Int) -> (value: UInt64, end: Int)? {
+  package func varint(at start: Int, before end: Int) -> (value: UInt64, end: Int)? {
     if start < end, self[start] < 0x80 { return (UInt64(self[start]), start + 1) }
     var (value, shift, next): (UInt64, UInt64, Int) = (0, 0, start)
     while next < end {

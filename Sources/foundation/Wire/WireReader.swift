@@ -22,6 +22,11 @@ public struct WireReader: Sendable {
     (input, position, end) = (bytes, start, bytes.count)
   }
 
+  /// Reads a message that lies within a longer buffer.
+  package init(_ bytes: [UInt8], in range: Range<Int>) {
+    (input, position, end) = (bytes, range.lowerBound, range.upperBound)
+  }
+
   /// Whether all bytes were taken.
   public var isAtEnd: Bool { position == end }
 

@@ -98,6 +98,20 @@ public struct WireWriter: Sendable {
     bytes[last] = UInt8(length)
   }
 
+  /// The bytes that a field with a number below 16 takes for so much content.
+  package static func fieldSize(_ content: Int) -> Int {
+    1 + max(1, (Int.bitWidth - content.leadingZeroBitCount + 6) / 7) + content
+  }
+
+  /// Lets `write` append fields to the caller's buffer.
+  package static func append(to bytes: inout [UInt8], _ write: (inout Self) -> Void) {
+    var writer = Self(taking: &bytes)
+    write(&writer)
+    swap(&writer.bytes, &bytes)
+  }
+
+  private init(taking bytes: inout [UInt8]) { swap(&self.bytes, &bytes) }
+
   /// The varint that stands for a number in a field of its type.
   public static func varint(of value: UInt64) -> UInt64 { value }
 

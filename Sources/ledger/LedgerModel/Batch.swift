@@ -1,4 +1,5 @@
 public import Cryptography
+internal import Wire
 
 /// Transactions that are disseminated and ordered together.
 public struct Batch: Sendable {
@@ -15,6 +16,19 @@ public struct Batch: Sendable {
       content += transaction.signature.bytes
     }
     digest = suite.hash(.batch, content)
+  }
+
+  /// Appends the `PeerBatch` message, copying each byte once.
+  package func write(withAttachments: Bool, to bytes: inout [UInt8]) {
+    WireWriter.append(to: &bytes) { list in
+      for transaction in transactions {
+        list.bytes(1, count: transaction.encodedSize(withAttachments: withAttachments)) { bytes in
+          WireWriter.append(to: &bytes) {
+            transaction.write(withAttachments: withAttachments, to: &$0)
+          }
+        }
+      }
+    }
   }
 
   /// Bytes of the transactions with their attachments, about.

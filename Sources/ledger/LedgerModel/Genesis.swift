@@ -7,24 +7,25 @@ public import Wire
 ///
 /// - Source: docs/spec/06-registry.md, rules G1 to G4.
 public struct Genesis: Sendable {
-  public let name: String
-  public let suiteID: SuiteID
-  public let timeMs: UInt64
-  public let validators: ValidatorSet
-  public let observers: ObserverSet
-  public let organisations: [WireOrganisationRecord]
-  public let members: [Member]
-  public let settings: ChainSettings
-  public let registers: Registers
+  public var name: String { content.name }
+  public var suiteID: SuiteID { content.suiteID }
+  public var timeMs: UInt64 { content.timeMs }
+  public var validators: ValidatorSet { content.validators }
+  public var observers: ObserverSet { content.observers }
+  public var organisations: [WireOrganisationRecord] { content.organisations }
+  public var members: [Member] { content.members }
+  public var settings: ChainSettings { content.settings }
+  public var registers: Registers { content.registers }
   /// The chain that this one continues. Its organisations, members, settings and registers are then
   /// those with which the first chain of the line was founded.
-  public let predecessor: Predecessor?
+  public var predecessor: Predecessor? { content.predecessor }
   /// Whether the programs of commit 4ac7929 can read the document.
-  public let mayBeLegacy: Bool
+  public var mayBeLegacy: Bool { content.mayBeLegacy }
   /// Hash of the document's bytes; every signed message covers it.
-  public let chainID: Digest
+  public var chainID: Digest { content.chainID }
   /// The document as received.
-  public let document: [UInt8]
+  public var document: [UInt8] { content.document }
+  private let content: GenesisContent
 
   public var suite: any CryptoSuite { suiteID.suite }
 
@@ -36,6 +37,42 @@ public struct Genesis: Sendable {
   /// - Parameter admitsLegacy: Whether to pass over the settings and index keys that only commit
   ///   4ac7929 accepted. That serves to verify its chain, not to run it.
   public init(document: [UInt8], admitsLegacy: Bool) throws(ModelFault) {
+    content = try GenesisContent(document, admitsLegacy: admitsLegacy)
+  }
+
+  /// Writes a document that `init(document:)` reads.
+  public static func document(_ wire: WireGenesis) -> [UInt8] {
+    do {
+      var options = JSONEncodingOptions()
+      options.preserveProtoFieldNames = true
+      let compact: [UInt8] = try wire.jsonUTF8Bytes(options: options)
+      let object = try JSONSerialization.jsonObject(with: Data(compact))
+      return [UInt8](
+        try JSONSerialization.data(withJSONObject: object, options: [.prettyPrinted, .sortedKeys]))
+        + [0x0a]
+    } catch {
+      preconditionFailure("a Genesis message always has a JSON form: \(error)")
+    }
+  }
+}
+
+/// A class, because every client and connection carries a genesis: a copy counts one reference.
+private final class GenesisContent: Sendable {
+  let name: String
+  let suiteID: SuiteID
+  let timeMs: UInt64
+  let validators: ValidatorSet
+  let observers: ObserverSet
+  let organisations: [WireOrganisationRecord]
+  let members: [Member]
+  let settings: ChainSettings
+  let registers: Registers
+  let predecessor: Predecessor?
+  let mayBeLegacy: Bool
+  let chainID: Digest
+  let document: [UInt8]
+
+  init(_ document: [UInt8], admitsLegacy: Bool) throws(ModelFault) {
     guard document.count <= Limits.genesisBytes else {
       throw .wire(
         .tooLarge(message: "Genesis", bytes: document.count, limit: Limits.genesisBytes))
@@ -56,7 +93,7 @@ public struct Genesis: Sendable {
     }
     predecessor = wire.hasPredecessor ? try Predecessor(wire.predecessor) : nil
     mayBeLegacy = wire.format == 1 && wire.registers.isEmpty && wire.settings.rulesVersion == 0
-    let isLenient = admitsLegacy && mayBeLegacy
+    let isLenient = mayBeLegacy && admitsLegacy
     guard let suiteID = SuiteID(name: wire.suite) else {
       throw .invalid(field: "genesis.suite", value: wire.suite, remedy: "use sm, intl or nist")
     }
@@ -104,7 +141,7 @@ public struct Genesis: Sendable {
       guard !members.contains(where: { $0.id == member.id }) else {
         throw .invalid(field: "genesis.members", value: member.id, remedy: "name each member once")
       }
-      guard organisations.contains(where: { $0.id == member.organisation }) else {
+      guard wire.organisations.contains(where: { $0.id == member.organisation }) else {
         throw .invalid(
           field: "genesis.members.\(member.id).organisation", value: member.organisation,
           remedy: "name an organisation of this document")
@@ -127,21 +164,6 @@ public struct Genesis: Sendable {
     self.members = members
     registers = try Registers(genesis: wire.registers) { names.contains($0) }
     settings = wire.hasSettings && !isLenient ? try ChainSettings(wire.settings) : .standard
-  }
-
-  /// Writes a document that `init(document:)` reads.
-  public static func document(_ wire: WireGenesis) -> [UInt8] {
-    do {
-      var options = JSONEncodingOptions()
-      options.preserveProtoFieldNames = true
-      let compact: [UInt8] = try wire.jsonUTF8Bytes(options: options)
-      let object = try JSONSerialization.jsonObject(with: Data(compact))
-      return [UInt8](
-        try JSONSerialization.data(withJSONObject: object, options: [.prettyPrinted, .sortedKeys]))
-        + [0x0a]
-    } catch {
-      preconditionFailure("a Genesis message always has a JSON form: \(error)")
-    }
   }
 }
 

@@ -142,13 +142,23 @@ extension Transaction {
   /// The `SignedTransaction` message.
   /// - Parameter withAttachments: False for what is kept: attachments are stored by digest.
   public func encoded(withAttachments: Bool = true) -> [UInt8] {
-    let contents = withAttachments ? self.contents.ranges : []
-    var writer = WireWriter(capacity: contents.reduce(body.count + 72) { $0 + $1.count + 5 })
+    var writer = WireWriter(capacity: encodedSize(withAttachments: withAttachments))
+    write(withAttachments: withAttachments, to: &writer)
+    return writer.bytes
+  }
+
+  func encodedSize(withAttachments: Bool) -> Int {
+    let signed = WireWriter.fieldSize(body.count) + WireWriter.fieldSize(Signature.byteCount)
+    guard withAttachments else { return signed }
+    return contents.ranges.reduce(signed) { $0 + WireWriter.fieldSize($1.count) }
+  }
+
+  func write(withAttachments: Bool, to writer: inout WireWriter) {
     writer.bytes(1, body)
     writer.bytes(2, signature.bytes)
-    let bytes = self.contents.bytes
-    for content in contents { writer.span(3, bytes.span.extracting(content), evenEmpty: true) }
-    return writer.bytes
+    guard withAttachments else { return }
+    let bytes = contents.bytes
+    for range in contents.ranges { writer.span(3, bytes.span.extracting(range), evenEmpty: true) }
   }
 
   /// Reads a `SignedTransaction` and checks everything that needs no state: sizes, counts, digests.
@@ -204,6 +214,9 @@ extension Transaction {
   public static func checkAttachments(
     of transactions: [Transaction], _ suite: any CryptoSuite
   ) throws(ModelFault) {
+    if transactions.count == 1 {
+      return try checkAttachments(of: transactions, in: transactions[0].contents.bytes, suite)
+    }
     var contents: [(transaction: Int, range: Range<Int>)] = []
     for (position, transaction) in transactions.enumerated() {
       for range in transaction.contents.ranges { contents.append((position, range)) }
@@ -211,6 +224,15 @@ extension Transaction {
     var found = HashQueue.digests(of: contents.count, domain: Domain.attachment.rawValue, suite) {
       $1.append(contents[$0].range, of: transactions[contents[$0].transaction].contents.bytes)
     }.makeIterator()
+    for transaction in transactions { try transaction.checkAttachments(&found) }
+  }
+
+  /// The same without a copy, for transactions that were all read from this buffer.
+  package static func checkAttachments(
+    of transactions: [Transaction], in bytes: [UInt8], _ suite: any CryptoSuite
+  ) throws(ModelFault) {
+    let (domain, ranges) = (Domain.attachment.rawValue, transactions.flatMap(\.contents.ranges))
+    var found = suite.hashes(domain: domain, of: ranges, in: bytes.span).makeIterator()
     for transaction in transactions { try transaction.checkAttachments(&found) }
   }
 

@@ -11,8 +11,9 @@ public struct TransactionEnvelope: Sendable {
   public let chainID: Digest
   public let member: String
   public let signature: Signature
-  /// The whole `SignedTransaction`.
-  let bytes: [UInt8]
+  /// The buffer in which the `SignedTransaction` came, and its place there.
+  private let bytes: [UInt8]
+  private let range: Range<Int>
   let body: [UInt8]
   /// The body without its calls, which are its last fields.
   let head: WireTransactionBody
@@ -32,11 +33,16 @@ public struct TransactionEnvelope: Sendable {
 
   /// Reads who signed what. The signature is not yet checked.
   public init(_ bytes: [UInt8], suite: any CryptoSuite) throws(ModelFault) {
-    self.bytes = bytes
+    try self.init(bytes.indices, of: bytes, suite: suite)
+  }
+
+  /// The same for one of many in a buffer, which the transaction then keeps whole.
+  package init(_ range: Range<Int>, of bytes: [UInt8], suite: any CryptoSuite) throws(ModelFault) {
+    (self.bytes, self.range) = (bytes, range)
     self.suite = suite
     let signature: [UInt8]
     do {
-      (body, signature, starts.attachments) = try Self.parts(of: bytes)
+      (body, signature, starts.attachments) = try Self.parts(range, of: bytes)
       (head, starts.calls) = try Self.head(of: body)
     } catch {
       throw .wire(error)
@@ -60,23 +66,23 @@ public struct TransactionEnvelope: Sendable {
 
   /// The contents that travel beside the body.
   func attachments() throws(ModelFault) -> ByteList {
-    var reader = WireReader(bytes, from: starts.attachments)
+    var reader = WireReader(bytes, in: starts.attachments..<range.upperBound)
     var contents: [Range<Int>] = []
     while let content = reader.range(3, evenEmpty: true) { contents.append(content) }
-    guard reader.isAtEnd else { throw .wire(WireSignedTransaction.fault(of: bytes)) }
+    guard reader.isAtEnd else { throw .wire(WireSignedTransaction.fault(of: Array(bytes[range]))) }
     return ByteList(contents, of: contents.isEmpty ? [] : bytes)
   }
 
   private static func parts(
-    of bytes: [UInt8]
+    _ range: Range<Int>, of bytes: [UInt8]
   ) throws(WireFault) -> (body: [UInt8], signature: [UInt8], end: Int) {
-    guard bytes.count <= Limits.transactionBytes else {
-      throw .tooLarge(message: signedName, bytes: bytes.count, limit: Limits.transactionBytes)
+    guard range.count <= Limits.transactionBytes else {
+      throw .tooLarge(message: signedName, bytes: range.count, limit: Limits.transactionBytes)
     }
-    try signedCounts.check(bytes, of: signedName)
-    var reader = WireReader(bytes)
+    try signedCounts.check(bytes, in: range, of: signedName)
+    var reader = WireReader(bytes, in: range)
     let parts = (reader.bytes(1) ?? [], reader.bytes(2) ?? [], reader.position)
-    var rest = EncodedFields(bytes, in: reader.position..<bytes.count)
+    var rest = EncodedFields(bytes, in: reader.position..<range.upperBound)
     if let field = try rest.next(of: signedName), field.number < 3 {
       throw field.isDelimited ? .notCanonical(message: signedName) : .malformed(message: signedName)
     }

@@ -24,6 +24,7 @@ struct BatchContents {
     // The contents of the open chunk, and the transaction of each.
     var open: [(transaction: Int, range: Range<Int>)] = []
     var (number, offset): (UInt16, Int) = (0, 0)
+    var rows: [Finder.Row] = []
     func endChunk() {
       guard !open.isEmpty else { return }
       write.put(
@@ -40,16 +41,16 @@ struct BatchContents {
     for (position, transaction) in transactions.enumerated() {
       for (digest, content) in zip(transaction.callList.digests, transaction.contents.ranges) {
         if offset + 4 + content.count > Self.chunkBytes { endChunk() }
-        Finder.content.put(digest, &write) { place in
-          place.append(name.indices, of: name)
-          place.append(bigEndian: number)
-          place.append(bigEndian: UInt16(offset))
-        }
+        rows.append((digest.firstWord, UInt64(number) << 16 | UInt64(offset)))
         open.append((position, content))
         offset += 4 + content.count
       }
     }
     endChunk()
+    Finder.content.put(rows, &write) { place, key in
+      key.append(name.indices, of: name)
+      key.append(bigEndian: UInt32(place))
+    }
   }
 
   /// The first `count` contents, unchecked, and the keys of their chunks. They are fewer if a chunk

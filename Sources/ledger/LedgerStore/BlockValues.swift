@@ -64,16 +64,18 @@ struct BlockValues {
     let digests = HashQueue.digests(of: transactions.count, domain: domain, suite) {
       $1.append(digest: transactions[$0].id)
     }
-    return zip(transactions, digests).map { transaction, digest in
+    let leaves: [IndexChange.Leaf] = zip(transactions, digests).map { transaction, digest in
       let (key, id, receipts) = transaction
       let address = segments.add(key, after: .nowhere, count: StoredValue.transactionBytes, &batch)
       {
         $0.append(digest: id)
         receipts.write(to: &$0)
       }
-      Finder.receipts.put(id, &batch) { $0.append(bigEndian: address.number) }
       return IndexChange.Leaf(key: key, digest: digest, address: address.number)
     }
+    let rows = zip(transactions, leaves).map { ($0.id.firstWord, $1.address) }
+    Finder.receipts.put(rows, &batch) { $1.append(bigEndian: $0) }
+    return leaves
   }
 }
 

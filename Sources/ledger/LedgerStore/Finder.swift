@@ -11,17 +11,23 @@ enum Finder: UInt8 {
   case content = 1
   case receipts = 2
 
+  /// The first word of a digest, and a number for its place.
+  typealias Row = (prefix: UInt64, place: UInt64)
+
   private static let prefixBytes: Int = 9
 
-  /// - Parameter place: Appends the place.
-  func put(_ digest: Digest, _ batch: inout WriteBatch, place: (inout [UInt8]) -> Void) {
-    batch.put(
-      Tables.finder,
-      key: { key in
-        key.append(rawValue)
-        key.append(bigEndian: digest.firstWord)
-        place(&key)
-      }, value: { _ in })
+  /// Adds rows in the order of their keys, in which the store inserts them fastest.
+  /// - Parameter append: Appends the place that a row's number stands for.
+  func put(_ rows: [Row], _ batch: inout WriteBatch, append: (UInt64, inout [UInt8]) -> Void) {
+    for row in rows.sorted(by: { $0.prefix < $1.prefix }) {
+      batch.put(
+        Tables.finder,
+        key: { key in
+          key.append(rawValue)
+          key.append(bigEndian: row.prefix)
+          append(row.place, &key)
+        }, value: { _ in })
+    }
   }
 
   /// The first answer that `read` has for one of the digest's places.

@@ -26,8 +26,9 @@ extension Ledger {
 
   func put(_ batches: [Batch], _ write: inout WriteBatch) {
     for batch in batches {
-      let transactions = batch.transactions.map { $0.encoded(withAttachments: false) }
-      write.put(Tables.batches, batch.digest.bytes, WirePeerBatch.encoded(list: transactions))
+      write.put(
+        Tables.batches, key: { $0.append(digest: batch.digest) },
+        value: { batch.write(withAttachments: false, to: &$0) })
       BatchContents(ofBatch: batch.digest).put(batch.transactions, &write)
     }
   }

@@ -35,7 +35,7 @@ extension LightVerifier {
     }
     let inclusion = InclusionProof(
       leafIndex: proof.position, treeSize: header.executed.logSize,
-      path: try ProofParts.digests(proof.path.map(\.octets), "log path"))
+      path: try ProofParts.digests(proof.path, "log path"))
     let head = LogHead(size: header.executed.logSize, root: header.executed.logRoot)
     guard inclusion.verify(leafHash: record.leafHash(suite), head: head, after: &recent) else {
       throw .notInLog(position: proof.position)
@@ -65,7 +65,7 @@ extension LightVerifier {
     }
     let consistency = ConsistencyProof(
       oldSize: older.executed.logSize, newSize: header.executed.logSize,
-      path: try ProofParts.digests(proof.path.map(\.octets), "consistency path"))
+      path: try ProofParts.digests(proof.path, "consistency path"))
     guard
       consistency.verify(
         from: LogHead(size: older.executed.logSize, root: older.executed.logRoot),

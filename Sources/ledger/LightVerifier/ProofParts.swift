@@ -1,4 +1,5 @@
 internal import Cryptography
+internal import Foundation
 internal import LedgerModel
 internal import Merkle
 internal import Wire
@@ -17,16 +18,17 @@ enum ProofParts {
   }
 
   static func path(_ path: WireIndexPath) throws(ProofFault) -> [Digest] {
-    try digests(path.siblings.map(\.octets), "index path")
+    try digests(path.siblings, "index path")
   }
 
-  static func digests(_ parts: [[UInt8]], _ what: String) throws(ProofFault) -> [Digest] {
+  static func digests(_ parts: [Data], _ what: String) throws(ProofFault) -> [Digest] {
     guard parts.count <= IndexProof.siblingsMax else {
       throw .malformedPart("\(what) of \(parts.count) digests")
     }
     var digests: [Digest] = []
+    digests.reserveCapacity(parts.count)
     for part in parts {
-      guard let digest = Digest(part) else {
+      guard let digest = Digest(span: part.span) else {
         throw .malformedPart("\(what) with a digest of \(part.count) bytes")
       }
       digests.append(digest)

@@ -7,7 +7,7 @@ package struct IndexChange {
   package struct Leaf {
     package let key: Digest
     let digest: Digest
-    let address: UInt64
+    package let address: UInt64
 
     package init(key: Digest, digest: Digest, address: UInt64) {
       (self.key, self.digest, self.address) = (key, digest, address)

@@ -101,7 +101,7 @@ struct Page {
     of link: PageLink, depth: Int, to bytes: inout [UInt8], hash: (_ part: Int) -> Digest
   ) {
     let start = bytes.count
-    for part in parts { bytes.append(digest: hash(part)) }
+    bytes.append(digestsOf: parts, hash)
     bytes.append(bigEndian: link.checksum &+ UInt32(depth))
     bytes.append(bigEndian: bytes.checksum(of: start..<bytes.count))
   }

@@ -1,3 +1,4 @@
+internal import Cryptography
 internal import Storage
 internal import Synchronization
 
@@ -99,7 +100,7 @@ private struct PageCache {
   mutating func append(_ tail: [UInt8], after kept: Int, of link: PageLink) {
     guard let position = position(of: link), ring[position].link.count == kept else { return }
     let start = kept * IndexEntry.byteCount
-    ring[position].bytes.replaceSubrange(start..<start + tail.count, with: tail)
+    ring[position].bytes.overwrite(from: start, with: tail)
     ring[position].link = link
   }
 

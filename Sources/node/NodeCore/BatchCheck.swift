@@ -140,7 +140,9 @@ public struct BatchCheck: Sendable {
 
   /// Encodes a batch for peers.
   public static func encode(_ batch: Batch) -> [UInt8] {
-    encode(batch.transactions.map { $0.encoded() })
+    var bytes = [UInt8](capacity: batch.byteCount + batch.byteCount / 16)
+    batch.write(withAttachments: true, to: &bytes)
+    return bytes
   }
 
   /// Encodes a batch of encoded transactions for peers.
@@ -152,29 +154,35 @@ public struct BatchCheck: Sendable {
   public static func decode(
     _ bytes: [UInt8], suite: any CryptoSuite
   ) throws(BatchFault) -> Batch {
-    let transactions: [[UInt8]]
+    let transactions: [Range<Int>]
     do {
-      transactions = try WirePeerBatch.list(
-        in: bytes, limit: PeerMessage.Kind.batch.byteLimit, most: transactionsMax)
+      transactions = try WirePeerBatch.ranges(
+        ofList: bytes, limit: PeerMessage.Kind.batch.byteLimit, most: transactionsMax)
     } catch .tooMany(message: _, field: _, limit: _) {
       throw .count(transactionsMax + 1)
     } catch {
       throw .malformed(.wire(error))
     }
-    return try decode(transactions: transactions, suite: suite)
+    return try decode(ByteList(transactions, of: bytes), suite: suite)
   }
 
   static func decode(
     transactions encoded: [[UInt8]], suite: any CryptoSuite
   ) throws(BatchFault) -> Batch {
+    try decode(ByteList(joining: encoded), suite: suite)
+  }
+
+  private static func decode(
+    _ encoded: ByteList, suite: any CryptoSuite
+  ) throws(BatchFault) -> Batch {
     guard 1...transactionsMax ~= encoded.count else { throw .count(encoded.count) }
     var transactions: [Transaction] = []
     transactions.reserveCapacity(encoded.count)
     var calls = 0
-    for bytes in encoded {
+    for range in encoded.ranges {
       do {
-        transactions.append(
-          try Transaction(decoding: bytes, suite: suite, attachmentsIncluded: false))
+        let envelope = try TransactionEnvelope(range, of: encoded.bytes, suite: suite)
+        transactions.append(try Transaction(opening: envelope, attachmentsIncluded: false))
       } catch {
         throw .malformed(error)
       }
@@ -183,7 +191,7 @@ public struct BatchCheck: Sendable {
       guard transactions.count == 1 || calls <= callsMax else { throw .calls(calls) }
     }
     do {
-      try Transaction.checkAttachments(of: transactions, suite)
+      try Transaction.checkAttachments(of: transactions, in: encoded.bytes, suite)
     } catch {
       throw .malformed(error)
     }

@@ -52,6 +52,21 @@ import Testing
     }
   }
 
+  @Test("Many HMACs are those of each message alone", arguments: SuiteID.allCases)
+  mutating func tags(_ id: SuiteID) {
+    for length in Array(0...130) + [4_000] {
+      let messages = (0..<length % 19).map { message(length: length + $0) }
+      let longest = length.isMultiple(of: 7) ? 70 : 65
+      let keys = messages.map { _ in
+        SecretBytes(copying: chance.bytes(chance.number(1..<longest)), in: .ordinary)
+      }
+      let expected = zip(messages, keys).map { message, key in
+        id.suite.authenticate(message.span, key: key)
+      }
+      #expect(id.suite.authenticate(each: messages, keys: keys) == expected, "length \(length)")
+    }
+  }
+
   @Test("Messages that would run beside empty lanes stay out")
   func cutoff() {
     #expect(sm3_lanes_cutoff([65, 65, 65], 3) == 0)
@@ -64,6 +79,14 @@ import Testing
     let messages = lengths.map { message(length: $0) }
     let expected = messages.map { id.suite.hash(domain: domain, $0.span) }
     #expect(id.suite.hashes(domain: domain, of: messages) == expected, "lengths \(lengths)")
+
+    var buffer: [UInt8] = []
+    let ranges = messages.map { message in
+      defer { buffer += message + chance.bytes(chance.number(0..<3)) }
+      return buffer.count..<buffer.count + message.count
+    }
+    let inPlace = id.suite.hashes(domain: domain, of: ranges, in: buffer.span)
+    #expect(inPlace == expected, "ranges of lengths \(lengths)")
   }
 
   /// Repeats 67 seeded bytes: quick in debug builds, and neighbouring blocks still differ.

@@ -19,6 +19,11 @@ size_t sm3_lanes_cutoff(const size_t *lengths, size_t count);
 /// Requires `sm3_lanes_available()`.
 void sm3_lanes_hash(const uint8_t *bytes, const size_t *lengths, size_t count, void *digests);
 
+/// The same for `domain ‖ message`, where message i begins at `bytes + starts[i]`.
+void sm3_lanes_hash_ranges(
+    uint8_t domain, const uint8_t *bytes, const size_t *starts, const size_t *lengths, size_t count,
+    void *digests);
+
 /// Hashes `domain ‖ left ‖ right` for `count` pairs of digests. Each digest, also each result, is
 /// four uint64_t, the most significant first. Requires `sm3_lanes_available()`.
 void sm3_lanes_hash_pairs(uint8_t domain, const void *pairs, size_t count, void *digests);
