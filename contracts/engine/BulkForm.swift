@@ -36,10 +36,9 @@ package final class BulkForm: Sendable {
       transaction.callList.entries[index], transaction.body, table.logSize
     )
     guard caller.isPermitted(entry, in: self, contracts) else { return nil }
-    let attached = entry.attachments
     let call = BulkCall(
       caller: caller, named: named,
-      attachment: attached.count == 1 ? transaction.callList.digests[attached.lowerBound] : nil,
+      attachments: transaction.callList.digests[entry.attachments],
       cause: AssetTable.Cause(
         transactionID: transaction.id, callIndex: index, actor: table.write(text: caller.member.id))
     )
@@ -56,8 +55,7 @@ struct BulkCall {
   let caller: BulkCaller
   /// The numbers of its assets, in the order in which it named them.
   let named: Range<Int>
-  /// `nil` unless it has exactly one.
-  let attachment: Digest?
+  let attachments: ArraySlice<Digest>
   let cause: AssetTable.Cause
 }
 
@@ -73,7 +71,8 @@ package final class BulkCaller {
   let wrappedKeyBytes: Int
   let longestPrefix: Int
   /// Has no assets, and no block.
-  private let scope: CallScope
+  let scope: CallScope
+  private(set) lazy var ownKeyID: [UInt8] = Member.keyID(of: member.sealingKey, suite: scope.suite)
   private var permitted: BulkForm?
   private var passed: [[UInt8]?] = []
   private var recipient: (value: Range<Int>, keyID: [UInt8])?

@@ -157,7 +157,7 @@ public struct CallScope: Sendable {
     to asset: AssetID, _ operation: String, value: some WireMessage, details: some WireMessage
   ) throws(Refusal) {
     try append(
-      to: asset, operation, value: value, closed: closedBytes(of: asset), details: details)
+      to: asset, operation, bytes: value.encoded, closed: nil, details: details.encoded)
   }
 
   /// The same with another closed part, which few may see.
@@ -165,22 +165,24 @@ public struct CallScope: Sendable {
     to asset: AssetID, _ operation: String, value: some WireMessage, closed: some WireMessage,
     details: some WireMessage
   ) throws(Refusal) {
-    try append(to: asset, operation, value: value, closed: closed.encoded, details: details)
+    try append(
+      to: asset, operation, bytes: value.encoded, closed: closed.encoded, details: details.encoded)
   }
 
-  private mutating func append(
-    to asset: AssetID, _ operation: String, value: some WireMessage, closed: [UInt8],
-    details: some WireMessage
+  /// The same for encoded messages.
+  /// - Parameter closed: `nil` to keep the closed part.
+  mutating func append(
+    to asset: AssetID, _ operation: String, bytes: [UInt8], closed: [UInt8]?, details: [UInt8]
   ) throws(Refusal) {
     precondition(declares(asset), "a method appends only to assets it declares: \(asset)")
-    let bytes = value.encoded
+    let closed = closed ?? closedBytes(of: asset)
     guard bytes.count <= Limits.valueBytes, closed.count <= Limits.closedBytes else {
       throw Refusal(.tooLarge, field: "\(asset)", value: "\(bytes.count + closed.count) bytes")
     }
     pending.append(
       PendingEvent(
         asset: asset, operation: operation, value: bytes, closed: closed,
-        details: details.encoded, actor: caller.id))
+        details: details, actor: caller.id))
   }
 
   /// Changes the value that this call's newest event gave an asset, if there is such an event.

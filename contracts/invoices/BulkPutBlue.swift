@@ -4,11 +4,7 @@ internal import Wire
 
 /// `putBlue` for an invoice that is new in every spelling, and for which no settlement waits.
 struct BulkPutBlue: Sendable {
-  private static let invoices: Namespace = Namespace(InvoiceContract.invoices.namespace)
-  private static let members: Namespace = Namespace(Member.namespace)
   private static let lists: Namespace = Namespace(Records.lists(of: InvoiceContract.name))
-  private static let names: Namespace = Namespace(InvoiceContract.names.namespace)
-  private static let numbers: Namespace = Namespace(SettlementContract.numbers)
 
   /// Whether it is the twin of `reservingPutBlue`.
   private let isReserving: Bool
@@ -24,19 +20,19 @@ struct BulkPutBlue: Sendable {
     guard put.isCanonical else { return false }
     let facts = put.facts
     let subjects = put.subjects
-    guard facts.isUsual, subjects.isUsual, !isReserving || facts.hasSharedSpelling else {
+    guard facts.isUsual, subjects.isUsual, !isReserving || facts.number.isSharedSpelling else {
       return false
     }
-    table.name(in: Self.invoices) { $0.append(facts.code, colon: facts.number) }
-    table.name(in: Self.members) { $0.append(span: put.owner) }
+    table.name(in: .invoices) { $0.append(facts.code, colon: facts.number) }
+    table.name(in: .members) { $0.append(span: put.owner) }
     if subjects.subjectsCount > 0 {
       table.nameList(in: Self.lists, tag: subjects.subjects(0).tag, year: facts.issueDate / 10_000)
     }
     guard isReserving else { return true }
-    table.name(in: Self.names) { $0.append(facts.code, colon: facts.number) }
+    table.name(in: .invoiceNames) { $0.append(facts.code, colon: facts.number) }
     let settlement = facts.settled.id
     if settlement.isElement(atMost: Records.Limit.numberBytes), facts.institution.isElement() {
-      table.name(in: Self.numbers) { $0.append(facts.institution, colon: settlement) }
+      table.name(in: .settlementNumbers) { $0.append(facts.institution, colon: settlement) }
     }
     return true
   }
@@ -50,13 +46,14 @@ struct BulkPutBlue: Sendable {
     let (invoice, owner) = (named.removeFirst(), named.removeFirst())
     let list = subjects.subjectsCount > 0 ? named.popFirst() : nil
     let keys = table.names.bytes
-    let name = keys.span.extracting(table.key(of: invoice, in: Self.invoices))
+    let name = keys.span.extracting(table.key(of: invoice, in: .invoices))
     // The remaining assets are the shared name and the settlement's number.
     guard table[invoice] == nil, named.allSatisfy({ table[$0] == nil }),
       !isReserving || subjects.bytes.isEmpty || call.caller.member.isKeeper,
       call.mayRecord(name, of: InvoiceContract.name, in: facts.region),
       call.caller.passes(.institution, facts.institution, plain: { try $1.checkInstitution($0) }),
-      call.accepts(put.content, owner: put.owner, named: owner, in: table)
+      call.attachments.count == 1, let keyID = call.caller.keyID(ofMember: owner, in: table),
+      call.accepts(put.content, as: 0, owner: put.owner, keyID: keyID)
     else { return false }
 
     let (caller, operation) = (call.caller.member.id, table.write(text: "putBlue"))
@@ -66,7 +63,9 @@ struct BulkPutBlue: Sendable {
       details: state.suffix(facts.bytes.count), by: call.cause)
     let listed = table.write { $0.span(RecordListedField.record, name) }
     if let list {
-      guard let totals = table.writeTotals(of: list, adding: facts.amountFen) else { return false }
+      guard let totals = table.writeTotals(of: list, adding: [facts.amountFen]) else {
+        return false
+      }
       table.append(to: list, operation, value: totals, details: listed, by: call.cause)
     }
     if let number = named.dropFirst().first {
@@ -83,10 +82,7 @@ extension InvoicePutBlueView {
   fileprivate func writeState(sealedBy member: String, to state: inout WireWriter) {
     state.nested(InvoiceStateField.head) { head in
       head.span(RecordHeadField.owner, owner)
-      head.nested(RecordHeadField.contents) { sealed in
-        sealed.bytes.append(span: content.bytes)
-        sealed.string(RecordContentField.sealer, member)
-      }
+      content.write(sealedBy: member, to: &head)
     }
     state.span(InvoiceStateField.facts, facts.bytes)
   }
@@ -102,18 +98,18 @@ extension InvoiceFactsView {
       && (settled.date == 0 || settled.date.isCalendarDate)
       && settled.pooledFen.isAmount && settled.selfPaidFen.isAmount
   }
+}
 
-  /// True only if `tenDigitSpelling` leaves the name as it is.
-  fileprivate var hasSharedSpelling: Bool {
+extension Span<UInt8> {
+  /// True only if `tenDigitSpelling` leaves this invoice number as it is.
+  var isSharedSpelling: Bool {
     let digits = InvoiceContract.numberDigits
-    return number.count == digits || number.count > digits && number[0] != UInt8(ascii: "0")
+    return count == digits || count > digits && self[0] != UInt8(ascii: "0")
   }
 }
 
-extension [UInt8] {
-  fileprivate mutating func append(_ first: Span<UInt8>, colon second: Span<UInt8>) {
-    append(span: first)
-    append(UInt8(ascii: ":"))
-    append(span: second)
-  }
+extension Namespace {
+  static let invoices: Namespace = Namespace(InvoiceContract.invoices.namespace)
+  static let invoiceNames: Namespace = Namespace(InvoiceContract.names.namespace)
+  static let settlementNumbers: Namespace = Namespace(SettlementContract.numbers)
 }

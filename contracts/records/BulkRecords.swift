@@ -11,6 +11,12 @@ extension Span<UInt8> {
     return 1...bytes ~= count
   }
 
+  /// As `String.checkPlace`.
+  var isRegionCode: Bool {
+    for index in indices where !(0x30...0x39 ~= self[index]) { return false }
+    return count == 6
+  }
+
   /// As `String.checkText`, for UTF-8, in which a C1 control character is 0xC2 and its own value.
   var isText: Bool {
     for index in indices {
@@ -30,15 +36,13 @@ extension RecordSubjectsView {
 }
 
 extension BulkCall {
-  /// As `CallScope.check(_:owner:field:)`.
-  /// - Parameter name: The number of the owner's asset.
+  /// As `CallScope.check(_:owner:field:)`, for the content that one of its attachments is.
+  /// - Parameter keyID: The id of the owner's sealing key.
   func accepts(
-    _ content: RecordContentView, owner: Span<UInt8>, named name: Int,
-    in table: borrowing AssetTable
+    _ content: RecordContentView, as attachment: Int, owner: Span<UInt8>, keyID: [UInt8]
   ) -> Bool {
-    guard let attachment, let keyID = caller.keyID(ofMember: name, in: table) else { return false }
     let key = content.ownerKey
-    return Digest(span: content.attachment) == attachment
+    return Digest(span: content.attachment) == attachments[attachments.startIndex + attachment]
       && content.commitment.count == Digest.byteCount && content.sealer.isEmpty
       && key.recipient.hasBytes(of: owner) && key.keyID.hasBytes(of: keyID.span)
       && key.wrapped.count == caller.wrappedKeyBytes
@@ -74,20 +78,60 @@ extension AssetTable {
     }
   }
 
-  /// The value of a list with one sum, after one more record; `nil` if the sum overflows.
-  mutating func writeTotals(of list: Int, adding fen: Int64) -> Range<Int>? {
-    var before: (records: UInt64, fen: Int64) = (0, 0)
-    if self[list] != nil {
-      guard let totals = copy(of: list).decoded(as: RecordTotals.self), totals.fen.count == 1 else {
-        return nil
-      }
-      before = (totals.records, totals.fen[0])
-    }
-    let (sum, overflow) = before.fen.addingReportingOverflow(fen)
-    guard !overflow else { return nil }
+  /// The value of a list after one more record; `nil` if a sum overflows.
+  mutating func writeTotals<let sums: Int>(
+    of list: Int, adding fen: InlineArray<sums, Int64>
+  ) -> Range<Int>? {
+    var fen = fen
+    guard let records = addTotals(of: list, to: &fen) else { return nil }
     return write { totals in
-      totals.uint64(RecordTotalsField.records, before.records + 1)
-      totals.nested(RecordTotalsField.fen) { $0.append(varint: WireWriter.varint(of: sum)) }
+      totals.uint64(RecordTotalsField.records, records + 1)
+      totals.nested(RecordTotalsField.fen) { list in
+        for index in fen.indices { list.append(varint: WireWriter.varint(of: fen[index])) }
+      }
     }
   }
+
+  /// - Returns: The number of the list's records; `nil` if it has other sums, or one overflows.
+  private func addTotals<let sums: Int>(
+    of list: Int, to fen: inout InlineArray<sums, Int64>
+  ) -> UInt64? {
+    guard let value = self[list]?.open else { return 0 }
+    let all = values.bytes
+    let bytes = all.span.extracting(value)
+    var cursor = FieldCursor()
+    let records = cursor.number(RecordTotalsField.records, upTo: .max, in: bytes)
+    var rest = cursor.bytes(RecordTotalsField.fen, in: bytes)
+    for index in fen.indices {
+      guard let next = bytes.varint(at: rest.lowerBound, before: rest.upperBound),
+        let (sum, overflow) = WireReader.sint64(of: next.value)?.addingReportingOverflow(
+          fen[index]),
+        !overflow
+      else { return nil }
+      (fen[index], rest) = (sum, next.end..<rest.upperBound)
+    }
+    return rest.isEmpty ? records : nil
+  }
+}
+
+extension RecordContentView {
+  /// Appends the content to a record's head, as `RecordContent.sealed(by:)` gives it.
+  func write(sealedBy member: String, to head: inout WireWriter) {
+    head.nested(RecordHeadField.contents) { sealed in
+      sealed.bytes.append(span: bytes)
+      sealed.string(RecordContentField.sealer, member)
+    }
+  }
+}
+
+extension [UInt8] {
+  mutating func append(_ first: Span<UInt8>, colon second: Span<UInt8>) {
+    append(span: first)
+    append(UInt8(ascii: ":"))
+    append(span: second)
+  }
+}
+
+extension Namespace {
+  static let members: Namespace = Namespace(Member.namespace)
 }

@@ -263,16 +263,24 @@ extension CallScope {
     _ record: State, of kind: RecordKind<State>, at asset: AssetID, _ operation: String,
     details: some WireMessage, subjects: RecordSubjects? = nil
   ) throws(Refusal) {
+    try write(record, of: kind, at: asset, operation, encoded: details.encoded, subjects)
+  }
+
+  private mutating func write<State: Recorded>(
+    _ record: State, of kind: RecordKind<State>, at asset: AssetID, _ operation: String,
+    encoded details: [UInt8], _ subjects: RecordSubjects?
+  ) throws(Refusal) {
     let before = value(of: asset, as: State.self)
     let (old, new) = (before.flatMap(kind.amounts), kind.amounts(record))
     // Most changes concern no list.
     let isListedAlike = before.map { kind.areListedAlike($0, record) } ?? true
     guard subjects != nil || old != new || !isListedAlike else {
-      return try append(to: asset, operation, value: record, details: details)
+      return try append(to: asset, operation, bytes: record.encoded, closed: nil, details: details)
     }
     let known = self.subjects(of: asset)
     try append(
-      to: asset, operation, value: record, closed: subjects ?? known, details: details)
+      to: asset, operation, bytes: record.encoded, closed: (subjects ?? known).encoded,
+      details: details)
     try relist(asset, of: kind, operation, from: (before, known), to: (record, subjects ?? known))
   }
 

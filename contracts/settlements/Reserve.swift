@@ -6,7 +6,7 @@ internal import Wire
 extension SettlementContract {
   /// A new settlement has its shares within its total, and makes its reservation.
   static func reserving(_ put: Method) -> Method {
-    put.amended(
+    put.with(bulk: BulkSettlementPut.form(reserving: false)).amended(
       in: 2, SettlementPut.self,
       derives: { call, state in
         assets(comparing: call.draft.name, settlements.newRecord(call.facts), state)
@@ -15,7 +15,8 @@ extension SettlementContract {
         try former(&scope)
         if let fault = call.facts.sharesFault { throw fault }
         try scope.compare(call.draft.name)
-      })
+      }
+    ).with(bulk: BulkSettlementPut.form(reserving: true))
   }
 
   /// A settlement that ends is held back no longer, and frees the invoice from which it differed.

@@ -62,10 +62,8 @@ public enum SettlementContract {
   @Sendable private static func checkPayer(
     _ call: SettlementPut, _ settlement: inout SettlementState, _ scope: inout CallScope
   ) throws(Refusal) {
-    let (registers, institution) = (scope.standing.registers, settlement.facts.institution)
-    guard let agency = registers.register(Standing.agency, for: institution)?.organisation,
-      registers.register("claim", for: call.draft.name)?.organisation != agency
-    else { return }
+    let institution = settlement.facts.institution
+    guard let agency = scope.otherPayer(of: institution, than: call.draft.name) else { return }
     throw Refusal(
       .otherRegister, field: "facts.institution", value: "\(institution), which \(agency) pays")
   }
@@ -152,6 +150,14 @@ extension SettlementFacts {
 }
 
 extension CallScope {
+  /// The agency that pays an institution, unless it is the agency of this settlement's region.
+  func otherPayer(of institution: String, than settlement: String) -> String? {
+    guard let agency = standing.registers.register(Standing.agency, for: institution)?.organisation
+    else { return nil }
+    let own = standing.registers.register("claim", for: settlement)?.organisation
+    return own == agency ? nil : agency
+  }
+
   /// How many settlements in force an institution's lists of a month have, and one of their sums.
   /// - Parameter sum: Its name in JSON, such as `pooledFen`.
   func settled(_ sum: String, in lists: [AssetID]) -> (count: Int128, fen: Int128) {

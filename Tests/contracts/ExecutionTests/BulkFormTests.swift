@@ -25,6 +25,7 @@ struct BulkFormTests {
 
   private func chain(_ suite: SuiteID, rules: UInt64) throws -> MadeUpInvoices {
     try MadeUpInvoices(suite, rules: rules) { genesis in
+      genesis.members[0].roles.append(SettlementContract.settler)
       genesis.organisations.append(genesis.organisations[0])
       genesis.organisations[1].id = "org-2"
       for id in Self.members.dropFirst() {
@@ -41,6 +42,8 @@ struct BulkFormTests {
       for (kind, prefix, holder) in [
         ("invoice", "OTHER", 2), ("invoice", "BENCH0123456789:10000001", 2),
         ("institution", "H46", 1), ("institution", "H47", 2), ("institution", "K", 2),
+        ("settlement", "4", 1), ("settlement", "460100:S11", 2), ("agency", "H46", 1),
+        ("agency", "H47", 2), ("claim", "4601", 1),
       ] {
         var register = WireRegister()
         (register.kind, register.prefix, register.organisation) = (kind, prefix, "org-\(holder)")
@@ -91,7 +94,14 @@ struct BulkFormTests {
     if random.chance(50) { put.subjects.subjects[0].tag = Data(count: 31) + random.bytes(1) }
     if random.chance(40) { put.facts.settled.id = "S\(random.number(0..<1_500))" }
     while random.chance(45) { alter(&put, &random) }
-    var arguments = put.encoded
+    return Transaction.Call(
+      contract: InvoiceContract.name, method: "putBlue", arguments: damaged(put.encoded, &random),
+      attachments: Array(repeating: attached, count: random.chance(96) ? 1 : random.number(0..<3)))
+  }
+
+  /// Mostly the same bytes.
+  private func damaged(_ encoded: [UInt8], _ random: inout SeededGenerator) -> [UInt8] {
+    var arguments = encoded
     let place = random.number(arguments.indices)
     switch random.number(0..<25) {
     case 0, 1: arguments[place] ^= 1 << random.number(0..<8)
@@ -99,14 +109,85 @@ struct BulkFormTests {
     case 3: arguments += [[0x22, 0], [0x28, 1], [0x80]][random.number(0..<3)]
     default: break
     }
+    return arguments
+  }
+
+  private func alter(_ put: inout SettlementPut, _ random: inout SeededGenerator) {
+    func any<Value>(_ values: [Value]) -> Value { values[random.number(values.indices)] }
+    let text = any([
+      any(Self.texts), any(Self.texts), String(repeating: "1", count: any(Self.lengths)),
+    ])
+    let texts: [WritableKeyPath<SettlementPut, String>] = [
+      \.facts.carePlace, \.facts.enrolmentPlace, \.facts.institution, \.facts.institutionName,
+      \.facts.insurance, \.facts.voucher, \.facts.invoice, \.draft.name, \.draft.owner,
+      \.draft.operator,
+    ]
+    let amounts: [WritableKeyPath<SettlementFacts, Int64>] = [
+      \.totalFen, \.pooledFen, \.accountFen, \.cashFen, \.otherFen, \.selfPaidFen,
+    ]
+    switch any(Array(0..<14)) {
+    case 0..<6: put[keyPath: any(texts)] = text
+    case 6: put.draft.name = any(["460100:", "460100-", "460106:", "470000:", "46010:"]) + text
+    case 7: put.facts.invoice = any(["BENCH0123456789:", ":", "a b:"]) + text
+    case 8: put.facts[keyPath: any(amounts)] = any(Self.amounts)
+    case 9, 10:
+      // The shares still make the total.
+      let fen: Int64 = any([-60_001, -34_861, -1, 34_860, 34_861, 94_861])
+      put.facts[keyPath: any(Array(amounts[1...3]))] &+= fen
+      put.facts.otherFen &-= fen
+    case 11: put.facts.date = any(Self.dates)
+    case 12: put.draft.version = any([1, .max])
+    default: put.draft.subjects = RecordSubjects()
+    }
+  }
+
+  private func settlement(
+    _ invoices: MadeUpInvoices, _ random: inout SeededGenerator
+  ) -> Transaction.Call {
+    var (put, attached) = (SettlementPut(), [Digest]())
+    for _ in 0..<(random.chance(70) ? 1 : random.number(0..<4)) {
+      var invoice = invoices.invoice(random.number(0..<6_000)).put
+      if random.chance(98) { attached.append(invoice.content.attachment.octets.digest(at: 0)) }
+      if random.chance(50) { invoice.subjects.subjects[0].tag = Data(count: 31) + random.bytes(1) }
+      if random.chance(25) { put.facts.invoice = "\(invoice.facts.code):\(invoice.facts.number)" }
+      if random.chance(25) { alter(&invoice, &random) }
+      put.draft.contents.append(invoice.content)
+      put.draft.subjects = invoice.subjects
+    }
+    put.draft.name = "\(random.chance(80) ? 460_100 : 460_106):S\(random.number(0..<6_000))"
+    if random.chance(50) { put.draft.owner = Self.members[0] }
+    (put.facts.carePlace, put.facts.enrolmentPlace) = ("460100", "110000")
+    (put.facts.institution, put.facts.institutionName) = ("H46010000012", "医院")
+    (put.facts.insurance, put.facts.date) = ("310", 20_250_810)
+    (put.facts.totalFen, put.facts.pooledFen, put.facts.accountFen) = (94_860, 60_000, 4_000)
+    (put.facts.cashFen, put.facts.otherFen, put.facts.selfPaidFen) = (30_000, 860, 17)
+    while random.chance(35) { alter(&put, &random) }
     return Transaction.Call(
-      contract: InvoiceContract.name, method: "putBlue", arguments: arguments,
-      attachments: Array(repeating: attached, count: random.chance(96) ? 1 : random.number(0..<3)))
+      contract: SettlementContract.name, method: "put", arguments: damaged(put.encoded, &random),
+      attachments: attached)
   }
 
   @Test(
     "Blocks of sound and altered invoices", arguments: [SuiteID.sm, .intl], [1, 2] as [UInt64])
   func putBlue(suite: SuiteID, rules: UInt64) throws {
+    _ = try compare(suite, rules: rules, calls: call)
+  }
+
+  @Test("Blocks of such settlements, which meet invoices", arguments: [1, 2] as [UInt64])
+  func putSettlement(rules: UInt64) throws {
+    let codes = try compare(.sm, rules: rules) { invoices, random in
+      random.chance(25) ? call(invoices, &random) : settlement(invoices, &random)
+    }
+    #expect(codes.contains("settlement.shares_differ"))
+    #expect(codes.contains("settlement.share_outside") == (rules == 2))
+  }
+
+  /// Executes blocks of calls both ways.
+  /// - Returns: The codes of the refusals.
+  private func compare(
+    _ suite: SuiteID, rules: UInt64,
+    calls call: (MadeUpInvoices, inout SeededGenerator) -> Transaction.Call
+  ) throws -> Set<String> {
     var random = SeededGenerator(seed: 10 * rules + UInt64(suite.rawValue))
     let invoices = try chain(suite, rules: rules)
     var sample = try TestLedger(invoices.world).reopened(rules: BuiltinContracts.rules)
@@ -145,5 +226,6 @@ struct BulkFormTests {
     }
     #expect(bulk > 1_000 && bulk > done * 3 / 4, "\(bulk) of \(done)")
     #expect(codes.count >= 11, "\(codes.sorted())")
+    return codes
   }
 }

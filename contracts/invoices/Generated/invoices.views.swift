@@ -116,3 +116,8 @@ enum InvoiceStateField {
   static let evidence: Int = 21
   static let lacksShare: Int = 22
 }
+
+enum InvoiceSharedNameField {
+  static let spelling: Int = 1
+  static let settlements: Int = 2
+}

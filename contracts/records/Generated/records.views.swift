@@ -118,6 +118,53 @@ struct RecordSubjectView: ~Escapable {
   var isCanonical: Bool { isWhole }
 }
 
+/// The fields of an encoded `RecordDraft`. They count only if it `isCanonical`.
+struct RecordDraftView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  private let nameRange: Range<Int>
+  var name: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(nameRange) } }
+  let version: UInt32
+  private let ownerRange: Range<Int>
+  var owner: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(ownerRange) } }
+  private let contentsStart: Int
+  private(set) var contentsCount: Int = 0
+  @_lifetime(copy self)
+  func contents(_ index: Int) -> RecordContentView {
+    var cursor = FieldCursor(at: contentsStart)
+    for _ in 0..<index { _ = cursor.message(4, in: bytes) }
+    return RecordContentView(bytes.extracting(cursor.message(4, in: bytes) ?? 0..<0))
+  }
+  private var contentsAreCanonical: Bool {
+    var cursor = FieldCursor(at: contentsStart)
+    while let range = cursor.message(4, in: bytes) {
+      guard RecordContentView(bytes.extracting(range)).isCanonical else { return false }
+    }
+    return true
+  }
+  private let subjectsRange: Range<Int>
+  var subjects: RecordSubjectsView { @_lifetime(copy self) get { RecordSubjectsView(bytes.extracting(subjectsRange)) } }
+  private let operatorNameRange: Range<Int>
+  var operatorName: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(operatorNameRange) } }
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.nameRange = cursor.bytes(1, in: bytes)
+    self.version = UInt32(cursor.number(2, upTo: UInt64(UInt32.max), in: bytes))
+    self.ownerRange = cursor.bytes(3, in: bytes)
+    self.contentsStart = cursor.position
+    while cursor.message(4, in: bytes) != nil { contentsCount += 1 }
+    self.subjectsRange = cursor.message(5, in: bytes) ?? 0..<0
+    self.operatorNameRange = cursor.bytes(6, in: bytes)
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole && name.isUTF8 && owner.isUTF8 && contentsAreCanonical && subjects.isCanonical && operatorName.isUTF8 }
+}
+
 enum RecordHeadField {
   static let owner: Int = 1
   static let contents: Int = 2
@@ -152,4 +199,13 @@ enum RecordTotalsField {
 
 enum RecordListedField {
   static let record: Int = 1
+}
+
+enum RecordDraftField {
+  static let name: Int = 1
+  static let version: Int = 2
+  static let owner: Int = 3
+  static let contents: Int = 4
+  static let subjects: Int = 5
+  static let operatorName: Int = 6
 }

@@ -1,0 +1,125 @@
+internal import Cryptography
+internal import LedgerModel
+internal import Wire
+
+/// `put` for a new settlement that meets no invoice yet.
+struct BulkSettlementPut: Sendable {
+  private static let kind: String = SettlementContract.name
+  private static let settlements: Namespace = Namespace(kind)
+  private static let days: Namespace = Namespace("\(kind).institution")
+  private static let lists: Namespace = Namespace(Records.lists(of: kind))
+
+  /// Whether it is the twin of the method that `SettlementContract.reserving` gives.
+  private let isReserving: Bool
+
+  static func form(reserving: Bool) -> BulkForm {
+    let method = Self(isReserving: reserving)
+    return BulkForm(
+      name: { method.nameAssets(of: SettlementPutView($0), in: &$1) },
+      perform: { method.perform(SettlementPutView($0), $1, &$2) })
+  }
+
+  private func nameAssets(of put: SettlementPutView, in table: inout AssetTable) -> Bool {
+    guard put.isCanonical else { return false }
+    let draft = put.draft
+    let facts = put.facts
+    let subjects = draft.subjects
+    guard draft.isUsual, facts.isUsual else { return false }
+    table.name(in: Self.settlements) { $0.append(span: draft.name) }
+    table.name(in: .members) { $0.append(span: draft.owner) }
+    table.name(in: Self.days) { key in
+      key.append(facts.institution, colon: facts.insurance)
+      key += ":\(facts.date)".utf8
+    }
+    if subjects.subjectsCount > 0 {
+      table.nameList(in: Self.lists, tag: subjects.subjects(0).tag, year: facts.date / 10_000)
+    }
+    guard isReserving else { return true }
+    table.name(in: .settlementNumbers) { $0.append(facts.institution, colon: draft.number) }
+    if !facts.invoice.isEmpty {
+      table.name(in: .invoiceNames) { $0.append(span: facts.invoice) }
+      table.name(in: .invoices) { $0.append(span: facts.invoice) }
+    }
+    return true
+  }
+
+  private func perform(
+    _ put: SettlementPutView, _ call: BulkCall, _ table: inout AssetTable
+  ) -> Bool {
+    let draft = put.draft
+    let facts = put.facts
+    var named = call.named
+    let (settlement, owner) = (named.removeFirst(), named.removeFirst())
+    let lists = named.prefix(1 + draft.subjects.subjectsCount)
+    // The settlement's number, and the invoice's shared name and record.
+    var reserved = named.dropFirst(lists.count)
+    guard table[settlement] == nil, reserved.allSatisfy({ table[$0] == nil }),
+      !isReserving || draft.subjects.bytes.isEmpty || call.caller.member.isKeeper,
+      call.mayRecord(draft.name, of: Self.kind, in: draft.region),
+      call.caller.scope.otherPayer(of: facts.institution.text, than: draft.name.text) == nil,
+      call.brings(draft, owner: owner, in: table)
+    else { return false }
+
+    let (caller, operation) = (call.caller.member.id, table.write(text: "put"))
+    table.append(
+      to: settlement, operation,
+      value: table.write { put.writeState(by: caller, hasPair: isReserving, to: &$0) },
+      closed: table.write(draft.subjects, by: caller),
+      details: table.write { put.writeDetails(to: &$0) }, by: call.cause)
+    let listed = table.write { $0.span(RecordListedField.record, draft.name) }
+    for list in lists {
+      guard let totals = table.writeTotals(of: list, adding: facts.sums) else { return false }
+      table.append(to: list, operation, value: totals, details: listed, by: call.cause)
+    }
+    for field in [SettlementNumberField.settlement, InvoiceSharedNameField.settlements] {
+      guard let asset = reserved.popFirst() else { break }
+      table.append(
+        to: asset, table.write(text: "reserve"), value: table.write { $0.span(field, draft.name) },
+        details: listed, by: call.cause)
+    }
+    return true
+  }
+}
+
+extension SettlementPutView {
+  fileprivate func writeState(by member: String, hasPair: Bool, to state: inout WireWriter) {
+    state.nested(SettlementStateField.head) { draft.writeHead(by: member, to: &$0) }
+    state.span(SettlementStateField.facts, facts.bytes)
+    if hasPair { state.nested(SettlementStateField.pair) { _ in } }
+  }
+
+  fileprivate func writeDetails(to put: inout WireWriter) {
+    put.nested(SettlementPutField.draft) { draft.writeDetails(to: &$0) }
+    put.span(SettlementPutField.facts, facts.bytes)
+  }
+}
+
+extension SettlementFactsView {
+  /// In the order of the kind's sums.
+  fileprivate var sums: InlineArray<6, Int64> {
+    [totalFen, pooledFen, accountFen, cashFen, otherFen, selfPaidFen]
+  }
+
+  /// Whether they pass `SettlementFacts.check`, and have no `sharesFault`.
+  fileprivate var isUsual: Bool {
+    let sums = sums
+    guard sums.indices.allSatisfy({ sums[$0].isAmount }),
+      pooledFen + accountFen + cashFen + otherFen == totalFen,
+      min(pooledFen, accountFen, cashFen) >= 0, max(pooledFen, accountFen) <= totalFen
+    else { return false }
+    return carePlace.isRegionCode && enrolmentPlace.isRegionCode && date.isCalendarDate
+      && institution.isElement() && institutionName.isText
+      && insurance.isElement(atMost: Records.Limit.codeBytes)
+      && (voucher.isEmpty || voucher.isElement()) && (invoice.isEmpty || namesSharedSpelling)
+  }
+
+  private var namesSharedSpelling: Bool {
+    let name = invoice
+    for colon in name.indices where name[colon] == UInt8(ascii: ":") {
+      let number = name.extracting(droppingFirst: colon + 1)
+      return name.extracting(first: colon).isElement() && number.isElement()
+        && number.isSharedSpelling
+    }
+    return false
+  }
+}
