@@ -9,6 +9,8 @@ protocol LedgerCommand: AsyncParsableCommand {
 }
 
 extension LedgerCommand {
+  // Runs once, so the commands share one copy of it.
+  @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   func run() async throws { try await withLedger(connection, run(on:)) }
 }
 
@@ -23,6 +25,7 @@ protocol SessionCommand: AsyncParsableCommand {
 extension SessionCommand {
   var defaultMember: String? { nil }
 
+  @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   func run() async throws { try await connection.act(as: defaultMember, run(in:)) }
 }
 

@@ -8,7 +8,9 @@ internal import Wording
 internal import Workflows
 
 /// Which chain, which node, and as whom: options that most commands share.
-struct ConnectionOptions: ParsableArguments {
+///
+/// A class, or each command would get its own code to copy these. Only the parser sets them.
+final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
   @Option(help: "The network's folder, as 'yilian network create' created it.")
   var dir: String?
 

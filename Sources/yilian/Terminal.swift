@@ -111,6 +111,7 @@ enum Terminal {
   }
 
   /// One JSON document on standard output, keys sorted.
+  @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   static func json(_ value: some Encodable) throws {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

@@ -15,7 +15,7 @@ extension Message {
       guard let json = try? JSONSerialization.data(withJSONObject: value) else { return false }
       return (try? Self(jsonUTF8Data: json)) != nil
     }
-    return search.fault(in: object, of: protoMessageName, at: "") { $0 }
+    return search.fault(in: object, of: protoMessageName, at: "", under: [])
       ?? "a field stands twice, or beside one that excludes it: keep one"
   }
 }
@@ -24,16 +24,32 @@ extension Message {
 private struct FieldSearch {
   private static let depthMax: Int = 16
 
-  let accepts: (Any) -> Bool
+  /// A step from an object into one of its values.
+  enum Step {
+    case field(String)
+    case element
+  }
 
-  /// - Parameter whole: Puts a value in the place of `object`, with nothing beside it.
+  let decodes: (Any) -> Bool
+
+  /// Whether the decoder takes a value at the end of these steps, with nothing beside it.
+  private func accepts(_ value: Any, under steps: [Step]) -> Bool {
+    decodes(
+      steps.reversed().reduce(value) { (inner, step) -> Any in
+        if case .field(let key) = step { return [key: inner] }
+        return [inner]
+      })
+  }
+
   func fault(
-    in object: [String: Any], of message: String, at path: String, whole: (Any) -> Any
+    in object: [String: Any], of message: String, at path: String, under above: [Step]
   ) -> Words? {
     let fields = Schema.fields(of: message)
-    for (key, value) in object.sorted(by: { $0.key < $1.key }) where !accepts(whole([key: value])) {
+    for (key, value) in object.sorted(by: { $0.key < $1.key }) {
+      let steps = above + [.field(key)]
+      if accepts(value, under: steps) { continue }
       let name = path.isEmpty ? key : "\(path).\(key)"
-      guard accepts(whole([key: NSNull()])) else {
+      guard accepts(NSNull(), under: steps) else {
         let known = fields.isEmpty ? message : fields.map(\.name).joined(separator: ", ")
         return path.isEmpty
           ? "there is no field '\(key)': see \(known)"
@@ -41,25 +57,25 @@ private struct FieldSearch {
       }
       let plain = key.lowercased().filter { $0 != "_" }
       let field = fields.first { $0.name.lowercased() == plain }
-      let isList = accepts(whole([key: [Any]()]))
-      guard isList else { return fault(of: value, field, at: name) { whole([key: $0]) } }
+      let isList = accepts([Any](), under: steps)
+      guard isList else { return fault(of: value, field, at: name, under: steps) }
       guard let values = value as? [Any] else {
         return "'\(name)' is \(shownJSON(value)): give a list"
       }
-      guard let place = values.firstIndex(where: { !accepts(whole([key: [$0]])) }) else { continue }
-      return fault(of: values[place], field, at: "\(name)[\(place)]") { whole([key: [$0]]) }
+      guard let place = values.firstIndex(where: { !accepts([$0], under: steps) }) else { continue }
+      return fault(of: values[place], field, at: "\(name)[\(place)]", under: steps + [.element])
     }
     return nil
   }
 
   private func fault(
-    of value: Any, _ field: Schema.Field?, at name: String, whole: (Any) -> Any
+    of value: Any, _ field: Schema.Field?, at name: String, under steps: [Step]
   ) -> Words? {
-    let isMessage = accepts(whole([String: Any]()))
+    let isMessage = accepts([String: Any](), under: steps)
     if isMessage, let object = value as? [String: Any],
       name.count(where: \.isPunctuation) < Self.depthMax
     {
-      return fault(in: object, of: field?.type ?? "the schema", at: name, whole: whole)
+      return fault(in: object, of: field?.type ?? "the schema", at: name, under: steps)
     }
     let remedy: Words = isMessage ? "give an object" : Self.remedy(field)
     return "'\(name)' is \(shownJSON(value)): \(remedy)"

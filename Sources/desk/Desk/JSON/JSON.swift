@@ -25,8 +25,8 @@ enum JSON: Hashable, Sendable {
   var fields: [String: JSON] { if case .object(let fields) = self { fields } else { [:] } }
 
   subscript(name: String) -> JSON? {
-    get { fields[name] }
-    set {
+    @inline(never) get { fields[name] }
+    @inline(never) set {
       var fields = fields
       fields[name] = newValue
       self = .object(fields)
@@ -34,6 +34,7 @@ enum JSON: Hashable, Sendable {
   }
 
   /// The fields of both objects; those of the second win.
+  @inline(never)
   static func + (first: JSON, second: JSON) -> JSON {
     .object(first.fields.merging(second.fields) { $1 })
   }
@@ -88,5 +89,7 @@ extension JSON: ExpressibleByStringInterpolation, ExpressibleByBooleanLiteral,
   init(booleanLiteral flag: Bool) { self = .flag(flag) }
   init(arrayLiteral list: JSON...) { self = .list(list) }
   init(dictionaryLiteral fields: (String, JSON)...) { self.init(fields) }
+  // Hundreds of literals end here.
+  @inline(never)
   init(_ fields: [(String, JSON)]) { self = .object(Dictionary(fields) { $1 }) }
 }

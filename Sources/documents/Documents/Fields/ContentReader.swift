@@ -35,6 +35,9 @@ struct ContentReader {
   }
 
   /// Sets what the element says, and leaves the rest.
+  ///
+  /// Not specialised: fields work through closures, so a copy for each type would be no faster.
+  @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   mutating func fill<Content: Tabular>(
     _ content: inout Content, from node: Int
   ) throws(DocumentFault) {

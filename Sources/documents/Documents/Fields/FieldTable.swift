@@ -37,6 +37,7 @@ struct FieldTable<Content: Sendable>: Sendable {
   private let matches: [String: Match]
 
   /// Takes fields in the order in which they are shown. A name belongs to one field.
+  @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   init(reach: Reach = .children, _ list: [Field<Content>]) {
     self.list = list
     self.reach = reach
@@ -54,6 +55,7 @@ struct FieldTable<Content: Sendable>: Sendable {
   }
 
   /// What the content says, under the names of its fields.
+  @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   func outline(of content: Content) -> Outline {
     var outline = Outline()
     for field in list { outline.add(field.key, field.label, field.outline(of: content)) }

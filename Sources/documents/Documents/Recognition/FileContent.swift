@@ -1,5 +1,5 @@
 /// What a file can say.
-public enum FileContent: Sendable {
+public indirect enum FileContent: Sendable {
   /// A medical e-invoice.
   case invoice(Invoice)
   /// A print of an invoice without its data.
