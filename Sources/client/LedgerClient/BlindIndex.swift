@@ -86,6 +86,7 @@ public struct BlindIndex: Sendable {
   /// C7. The identifier without blanks and what cannot be seen, in upper case, and with ordinary
   /// letters and digits for the wide ones of East Asian keyboards.
   package static func normalised(_ identifier: String) -> String {
+    if identifier.utf8.allSatisfy({ 0x21...0x60 ~= $0 }) { return identifier }
     var normalised = String.UnicodeScalarView()
     for scalar in identifier.unicodeScalars
     where !scalar.isControl && !scalar.properties.isWhitespace {

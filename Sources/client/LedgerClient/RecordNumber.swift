@@ -18,9 +18,10 @@ public enum RecordNumber {
 
   /// Six digits of a place, a day of birth, three digits, and a check digit or X.
   private static func isIdentityNumber(_ text: String) -> Bool {
+    guard text.utf8.count == 18 else { return false }
     let bytes = Array(text.utf8)
     let digits = bytes.prefix(17).compactMap { 0x30...0x39 ~= $0 ? Int($0 - 0x30) : nil }
-    guard bytes.count == 18, digits.count == 17, "0123456789Xx".utf8.contains(bytes[17]) else {
+    guard digits.count == 17, "0123456789Xx".utf8.contains(bytes[17]) else {
       return false
     }
     return 18...20 ~= digits[6] * 10 + digits[7] && 1...12 ~= digits[10] * 10 + digits[11]

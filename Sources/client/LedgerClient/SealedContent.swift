@@ -61,17 +61,44 @@ public struct SealedContent: Sendable {
     sealing plaintext: [UInt8], schema: UInt32, of asset: AssetID, chainID: Digest,
     by sealer: Identity, suite: any CryptoSuite
   ) throws(CryptographyFault) {
-    let blinding = Self.blinding(plaintext, asset: asset, by: sealer, suite: suite)
-    commitment = Self.commitment(plaintext, schema: schema, blinding: blinding, suite: suite)
-    dataKey = SecretBytes(randomByteCount: suite.symmetricKeyByteCount, in: .ordinary)
-    let nonce = randomBytes(suite.nonceByteCount)
-    let associated = Self.associated(asset, chainID: chainID, commitment: commitment)
-    let content = blinding + plaintext
-    attachment =
-      try nonce
-      + suite.seal(content.span, key: dataKey, nonce: nonce, authenticating: associated.span)
-    attachmentDigest = suite.hash(.attachment, attachment)
-    self.schema = schema
+    self = try Self.sealing(
+      [(plaintext, asset)], schema: schema, chainID: chainID, by: sealer, suite: suite)[0]
+  }
+
+  private init(
+    _ attachment: [UInt8], _ digest: Digest, _ commitment: Digest, _ schema: UInt32,
+    _ key: SecretBytes
+  ) {
+    (self.attachment, attachmentDigest, self.commitment) = (attachment, digest, commitment)
+    (self.schema, dataKey) = (schema, key)
+  }
+
+  /// Seals several files, each under its own key. Their three hashes each share the suite's lanes.
+  static func sealing(
+    _ files: [(plaintext: [UInt8], asset: AssetID)], schema: UInt32, chainID: Digest,
+    by sealer: Identity, suite: any CryptoSuite
+  ) throws(CryptographyFault) -> [SealedContent] {
+    let blindings = suite.authenticate(
+      each: files.map { blinded($0.plaintext, asset: $0.asset) },
+      keys: Array(repeating: sealer.sealing.secret, count: files.count)
+    ).map(\.bytes)
+    let commitments = suite.authenticate(
+      each: files.map { committed($0.plaintext, schema: schema) },
+      keys: blindings.map { SecretBytes(copying: $0, in: .ordinary) })
+    let keys = files.map { _ in
+      SecretBytes(randomByteCount: suite.symmetricKeyByteCount, in: .ordinary)
+    }
+    let attachments = try files.indices.map { (index) throws(CryptographyFault) -> [UInt8] in
+      let nonce = randomBytes(suite.nonceByteCount)
+      let bound = associated(files[index].asset, chainID: chainID, commitment: commitments[index])
+      let content = blindings[index] + files[index].plaintext
+      return try nonce
+        + suite.seal(content.span, key: keys[index], nonce: nonce, authenticating: bound.span)
+    }
+    let digests = suite.hashes(domain: Domain.attachment.rawValue, of: attachments)
+    return files.indices.map {
+      Self(attachments[$0], digests[$0], commitments[$0], schema, keys[$0])
+    }
   }
 
   /// The message that a call carries, with the data key wrapped to the owner.
@@ -153,7 +180,8 @@ public struct SealedContent: Sendable {
     of plaintext: [UInt8], among contents: [RecordContent], of asset: AssetID, by sealer: Identity,
     suite: any CryptoSuite
   ) -> [UInt8]? {
-    let blinding = blinding(plaintext, asset: asset, by: sealer, suite: suite)
+    let message = blinded(plaintext, asset: asset)
+    let blinding = suite.authenticate(message.span, key: sealer.sealing.secret).bytes
     let isSealed = contents.contains {
       commitment(plaintext, schema: $0.schema, blinding: blinding, suite: suite).bytes
         == $0.commitment.octets
@@ -161,19 +189,35 @@ public struct SealedContent: Sendable {
     return isSealed ? blinding : nil
   }
 
-  private static func blinding(
-    _ plaintext: [UInt8], asset: AssetID, by sealer: Identity, suite: any CryptoSuite
-  ) -> [UInt8] {
-    let name = Array("\(asset)".utf8)
-    let message =
-      [Domain.sealedContent.rawValue, 0] + UInt32(name.count).bigEndianBytes + name + plaintext
-    return suite.authenticate(message.span, key: sealer.sealing.secret).bytes
+  /// The message whose HMAC is `r`.
+  private static func blinded(_ plaintext: [UInt8], asset: AssetID) -> [UInt8] {
+    let name = asset.description.utf8
+    var message = begin(0, capacity: 4 + name.count + plaintext.count)
+    message.append(bigEndian: UInt32(name.count))
+    message += name
+    message += plaintext
+    return message
+  }
+
+  /// The message whose HMAC is the commitment.
+  private static func committed(_ plaintext: [UInt8], schema: UInt32) -> [UInt8] {
+    var message = begin(1, capacity: 4 + plaintext.count)
+    message.append(bigEndian: schema)
+    message += plaintext
+    return message
+  }
+
+  private static func begin(_ use: UInt8, capacity: Int) -> [UInt8] {
+    var message = [UInt8](capacity: 2 + capacity)
+    message.append(Domain.sealedContent.rawValue)
+    message.append(use)
+    return message
   }
 
   static func commitment(
     _ plaintext: [UInt8], schema: UInt32, blinding: [UInt8], suite: any CryptoSuite
   ) -> Digest {
-    let message = [Domain.sealedContent.rawValue, 1] + schema.bigEndianBytes + plaintext
+    let message = committed(plaintext, schema: schema)
     return suite.authenticate(message.span, key: SecretBytes(copying: blinding, in: .ordinary))
   }
 
@@ -181,9 +225,13 @@ public struct SealedContent: Sendable {
   private static func associated(
     _ asset: AssetID, chainID: Digest, commitment: Digest
   ) -> [UInt8] {
-    let namespace = Array(asset.namespace.utf8)
-    return [Domain.sealedContent.rawValue, 2] + chainID.bytes
-      + [UInt8(truncatingIfNeeded: namespace.count)] + namespace
-      + UInt32(asset.key.utf8.count).bigEndianBytes + Array(asset.key.utf8) + commitment.bytes
+    var message = begin(2, capacity: 160)
+    message.append(digest: chainID)
+    message.append(UInt8(truncatingIfNeeded: asset.namespace.utf8.count))
+    message += asset.namespace.utf8
+    message.append(bigEndian: UInt32(asset.key.utf8.count))
+    message += asset.key.utf8
+    message.append(digest: commitment)
+    return message
   }
 }

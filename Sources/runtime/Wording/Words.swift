@@ -36,7 +36,10 @@ extension Words: CustomStringConvertible {
     if Language.current == .chinese, let chinese = Chinese.texts[template] {
       return Template(chinese).filled(with: values)
     }
-    return zip(values, texts.dropFirst()).reduce(texts[0]) { $0 + $1.0 + $1.1 }
+    return zip(values, texts.dropFirst()).reduce(into: texts[0]) { text, next in
+      text += next.0
+      text += next.1
+    }
   }
 
   /// The text with `{1}`, `{2}` … in the places of its values.
@@ -74,7 +77,10 @@ extension Words: ExpressibleByStringInterpolation {
     fileprivate var texts = [""]
     fileprivate var values: [String] = []
 
-    public init(literalCapacity: Int, interpolationCount: Int) {}
+    public init(literalCapacity: Int, interpolationCount: Int) {
+      texts.reserveCapacity(interpolationCount + 1)
+      values.reserveCapacity(interpolationCount)
+    }
 
     public mutating func appendLiteral(_ text: String) { texts[values.count] += text }
 

@@ -44,8 +44,6 @@ extension BlindIndex {
   public func elements(
     code: String, number: String, checkCode: String, date: UInt32, amountFen: Int64
   ) -> Digest {
-    tag(
-      .blindElements,
-      [code, number, checkCode, "\(date)", "\(amountFen)"].flatMap { Array($0.utf8) + [0] })
+    tag(.blindElements, Array("\(code)\0\(number)\0\(checkCode)\0\(date)\0\(amountFen)\0".utf8))
   }
 }

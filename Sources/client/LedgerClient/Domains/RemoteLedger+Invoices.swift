@@ -20,8 +20,34 @@ extension RemoteLedger {
     _ invoice: Invoice, file: [UInt8], owner: Member, index: BlindIndex?,
     signed: InvoiceFacts.Signed = .notChecked, by identity: Identity
   ) throws(LedgerClientFault) -> PreparedCall {
-    let asset = InvoiceContract.asset(code: invoice.code, number: invoice.number)
-    let sealed = try seal(file, SealedContent.invoiceFile, of: asset, owner: owner, by: identity)
+    try prepare([(invoice, file, signed)], owner: owner, index: index, by: identity)[0]
+  }
+
+  /// The same for several invoices, which are sealed faster together.
+  package func prepare(
+    _ invoices: [(invoice: Invoice, file: [UInt8], signed: InvoiceFacts.Signed)], owner: Member,
+    index: BlindIndex?, by identity: Identity
+  ) throws(LedgerClientFault) -> [PreparedCall] {
+    let files = invoices.map {
+      ($0.file, InvoiceContract.asset(code: $0.invoice.code, number: $0.invoice.number))
+    }
+    do {
+      let contents = try SealedContent.sealing(
+        files, schema: SealedContent.invoiceFile, chainID: genesis.lineageID, by: identity,
+        suite: suite)
+      return try invoices.indices.map { (place) throws(CryptographyFault) in
+        try put(invoices[place].invoice, invoices[place].signed, contents[place], owner, index)
+      }
+    } catch {
+      throw .cryptography(error)
+    }
+  }
+
+  private func put(
+    _ invoice: Invoice, _ signed: InvoiceFacts.Signed, _ content: SealedContent, _ owner: Member,
+    _ index: BlindIndex?
+  ) throws(CryptographyFault) -> PreparedCall {
+    let sealed = (content: content, message: try content.wire(owner: owner, suite: suite))
     var facts = facts(of: invoice)
     facts.signed = signed
     let subjects = index?.subjects(of: invoice) ?? RecordSubjects()

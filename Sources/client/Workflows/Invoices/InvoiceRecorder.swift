@@ -3,6 +3,7 @@ internal import Cryptography
 package import Documents
 package import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import Wire
 internal import Wording
 
@@ -19,11 +20,15 @@ package struct InvoiceRecorder: Sendable {
     var later: [OriginalFile] = []
   }
 
-  /// An invoice that is ready to be submitted.
-  struct Sealed: Sendable {
+  /// An invoice that is ready to be submitted. A class, because it is large to copy.
+  final class Sealed: Sendable {
     let reading: Inbox.Reading
     let invoice: Invoice
     let call: PreparedCall
+
+    init(reading: Inbox.Reading, invoice: Invoice, call: PreparedCall) {
+      (self.reading, self.invoice, self.call) = (reading, invoice, call)
+    }
   }
 
   /// A file, sealed if it is an invoice of this round.
@@ -34,6 +39,8 @@ package struct InvoiceRecorder: Sendable {
 
   /// Records that are opened, or get a further file, under one signature.
   private static let openedCount = 64
+  /// Fills the lanes of hashes twice, and fits the processor's cache.
+  private static let sealedTogether: Int = 16
   /// With the one that is submitted. With two, the cores would idle at the end of each.
   private static let portionsInMemory = 3
 
@@ -90,14 +97,27 @@ package struct InvoiceRecorder: Sendable {
 
   /// Does on all cores what needs no node.
   func seal(_ readings: [Inbox.Reading], in round: Round) async throws -> [Item] {
-    try await readings.mapOnAllCores { reading in
+    let starts = Array(stride(from: 0, to: readings.count, by: Self.sealedTogether))
+    let groups = try await starts.mapOnAllCores {
+      try seal(group: readings[$0...].prefix(Self.sealedTogether), in: round)
+    }
+    return Array(groups.joined())
+  }
+
+  private func seal(group: ArraySlice<Inbox.Reading>, in round: Round) throws -> [Item] {
+    func invoice(of reading: Inbox.Reading) -> Invoice? {
       guard case .success(.invoice(let invoice, _)) = reading.content,
         round == (invoice.isRed ? .red : .blue), reading.bytes.count <= SealedContent.bytesMax
-      else { return .other(reading) }
-      let call = try ledger.prepare(
-        invoice, file: reading.bytes, owner: owner, index: index,
-        signed: signers.judge(invoice, readBy: parser), by: identity)
-      return .sealed(Sealed(reading: reading, invoice: invoice, call: call))
+      else { return nil }
+      return invoice
+    }
+    let due = group.compactMap { reading in
+      invoice(of: reading).map { ($0, reading.bytes, signers.judge($0, readBy: parser)) }
+    }
+    var calls = try ledger.prepare(due, owner: owner, index: index, by: identity)[...]
+    return group.map { reading in
+      guard let invoice = invoice(of: reading) else { return .other(reading) }
+      return .sealed(Sealed(reading: reading, invoice: invoice, call: calls.removeFirst()))
     }
   }
 
@@ -140,20 +160,25 @@ package struct InvoiceRecorder: Sendable {
     for start in stride(from: 0, to: outcomes.count, by: Self.openedCount) {
       await note(outcomes[start...].prefix(Self.openedCount), &done)
     }
-    await noteDifferences(of: outcomes.filter(\.1.done).map(\.0.invoice), &done)
+    await noteDifferences(of: outcomes.filter(\.1.done).map(\.0), &done)
     let recorded = outcomes.indices.filter { outcomes[$0].1.done && !outcomes[$0].1.already }
     try await finish(batch, completed, recorded: recorded, &done)
   }
 
   /// Notes where invoices differ from the settlements whose numbers they state.
-  private func noteDifferences(of invoices: [Invoice], _ done: inout Done) async {
-    let stating = invoices.map { ledger.facts(of: $0) }.filter { !$0.settled.id.isEmpty }
+  private func noteDifferences(of batch: [Sealed], _ done: inout Done) async {
+    let stating = batch.compactMap { sealed -> AssetID? in
+      let facts = ledger.facts(of: sealed.invoice)
+      return facts.settled.id.isEmpty ? nil : facts.asset
+    }
     // A member may record invoices that it may not ask for.
     guard !stating.isEmpty,
-      let states = try? await ledger.messages(InvoiceState.self, of: stating.map(\.asset))
+      let values = try? await ledger.allValues(of: stating)
     else { return }
-    for case let state? in states {
-      guard let difference = state.link.words(state.asset.key) else { continue }
+    for case let value? in values {
+      guard let state = try? InvoiceState(strict: value.value, limit: Limits.valueBytes),
+        state.hasLink, let difference = state.link.words(state.asset.key)
+      else { continue }
       let name = "\(state.facts.code) \(state.facts.number)"
       for index in done.rows.indices where done.rows[index].invoice == name {
         done.rows[index].notes.append("\(ImportRow.differs)\(difference)")

@@ -21,7 +21,7 @@ struct FieldReader {
   let items: [Row]
   let auxiliaryItems: [Row]
 
-  private var document: Document { values.document }
+  private let document: Document
 
   /// An element of a list.
   struct Row {
@@ -67,6 +67,7 @@ struct FieldReader {
       throw .severalInvoices(places: [number, other].map { document.path(of: $0) })
     }
     taken.reserveCapacity(Document.usualNames)
+    self.document = document
     self.dialect = dialect
     self.places = places
     values = ValueReader(document, today: today)
@@ -95,18 +96,34 @@ struct FieldReader {
   /// Notes ways of payment and a breakdown that only the message around the invoice has.
   private mutating func noteMoney(outside invoices: [Range<Int>], lines: [Int]) {
     guard invoices.first?.lowerBound != 0 else { return }
-    let ways = [.pooledFund, .account, .cash, .other, .selfPaid, .selfFunded]
-      .map { dialect.fields[$0] ?? [] }
-    let groups = (ways + dialect.funds.map { [$0.place] }).map { Self.nodes(at: $0, places) }
-    for nodes in groups + [lines] {
-      let written = nodes.filter {
-        document.nodes[$0].hasElements || !document.text(of: $0).isEmpty
-      }
-      guard let first = written.first,
-        !written.contains(where: { node in invoices.contains { $0.contains(node) } })
-      else { continue }
-      values.note(first, "not read, since it stands outside the invoice")
+    for way in dialect.ways where !isWritten(at: way, in: invoices) {
+      noteUnread(Self.nodes(at: way, places))
     }
+    if !lines.contains(where: { isWritten($0, in: invoices) }) { noteUnread(lines) }
+  }
+
+  private mutating func noteUnread(_ nodes: [Int]) {
+    guard let first = nodes.first(where: isWritten(_:)) else { return }
+    values.note(first, "not read, since it stands outside the invoice")
+  }
+
+  private func isWritten(at way: [Place], in invoices: [Range<Int>]) -> Bool {
+    way.contains { place in
+      var last: Int?
+      while let node = places.node(at: place, after: last) {
+        if isWritten(node, in: invoices) { return true }
+        last = node
+      }
+      return false
+    }
+  }
+
+  private func isWritten(_ node: Int, in invoices: [Range<Int>]) -> Bool {
+    invoices.contains { $0.contains(node) } && isWritten(node)
+  }
+
+  private func isWritten(_ node: Int) -> Bool {
+    document.nodes[node].hasElements || !document.text(of: node).isEmpty
   }
 
   /// The smallest element with a number and an item. What is around it is the message that brought
@@ -202,10 +219,12 @@ struct FieldReader {
 
   // Steps.
 
-  private func headNode(at place: Place, named name: String) throws(DocumentFault) -> Int? {
+  private func headNode(
+    at place: Place, named name: @autoclosure () -> String
+  ) throws(DocumentFault) -> Int? {
     var (last, found): (Int?, Int?) = (nil, nil)
     while let node = places.node(at: place, after: last) {
-      if isHead[node] { try consider(node, &found, named: name) }
+      if isHead[node] { try consider(node, &found, named: name()) }
       last = node
     }
     return found
@@ -213,7 +232,7 @@ struct FieldReader {
 
   /// Takes the first node of a field, which may be repeated with the same text.
   private func consider(
-    _ node: Int, _ found: inout Int?, named name: String
+    _ node: Int, _ found: inout Int?, named name: @autoclosure () -> String
   ) throws(DocumentFault) {
     let text = document.text(of: node)
     // An element of the right name without a text says nothing; one with others inside is a
@@ -222,22 +241,29 @@ struct FieldReader {
     guard let earlier = found else { return found = node }
     let first = document.text(of: earlier)
     guard first == text else {
-      throw .contradictory(name, (values.path(of: earlier), first), (values.path(of: node), text))
+      throw .contradictory(name(), (values.path(of: earlier), first), (values.path(of: node), text))
     }
   }
 
   /// The nodes at one of the places, in the order of the text.
   private static func nodes(at written: [Place]?, _ places: PlaceFinder) -> [Int] {
-    let found = (written ?? []).map(places.nodes).filter { !$0.isEmpty }
-    return found.count > 1 ? Set(found.joined()).sorted() : found.first ?? []
+    var found: [Int] = []
+    for place in written ?? [] {
+      var last: Int?
+      while let node = places.node(at: place, after: last) {
+        if found.isEmpty { found.reserveCapacity(16) }
+        found.append(node)
+        last = node
+      }
+    }
+    return found.ascending()
   }
 
   /// The elements of a list: at its place, or around its fields.
   private static func elements(of list: CompiledDialect.List, _ places: PlaceFinder) -> [Int] {
     if let place = list.place { return places.nodes(at: place) }
-    let fields = [.name, .amount, .code].flatMap { list.fields[$0] ?? [] }
     // Fields of one element may stand before and after another one inside it.
-    return Set(nodes(at: fields, places).compactMap { places.document.nodes[$0].parent }).sorted()
+    return nodes(at: list.marks, places).compactMap { places.document.nodes[$0].parent }.ascending()
   }
 
   private static func rows(
@@ -256,5 +282,21 @@ struct FieldReader {
     for node in inside { isHead[node] = true }
     for row in lists { for node in row.node..<row.end { isHead[node] = false } }
     return isHead
+  }
+}
+
+extension [Int] {
+  /// Sorted, and each number once.
+  fileprivate consuming func ascending() -> [Int] {
+    guard count > 1 else { return self }
+    var numbers = self
+    numbers.sort()
+    var kept = 1
+    for index in 1..<numbers.count where numbers[index] != numbers[kept - 1] {
+      numbers[kept] = numbers[index]
+      kept += 1
+    }
+    numbers.removeLast(numbers.count - kept)
+    return numbers
   }
 }

@@ -1,5 +1,5 @@
 /// What a file turned out to be, whatever is around it.
-public enum InvoiceFile: Sendable, Hashable {
+public indirect enum InvoiceFile: Sendable, Hashable {
   /// An invoice with its data, and in which file of a container that was found.
   case invoice(Invoice, inside: String?)
   /// A further file of an invoice.

@@ -62,14 +62,17 @@ struct PlaceFinder {
 }
 
 /// A dialect with its places and date formats taken apart, once for all invoices.
-struct CompiledDialect: Sendable {
+final class CompiledDialect: Sendable {
   struct List: Sendable {
     let place: Place?
     let fields: [Dialect.ItemField: [Place]]
+    /// The places of the fields that show where an element is, if the list has no place.
+    let marks: [Place]
 
     fileprivate init(_ list: Dialect.List, _ names: inout PlaceNames) {
       place = list.place.map { Place($0, &names) }
       fields = list.fields.mapValues { $0.map { Place($0, &names) } }
+      marks = [.name, .amount, .code].flatMap { [fields] in fields[$0] ?? [] }
     }
   }
 
@@ -86,6 +89,8 @@ struct CompiledDialect: Sendable {
   let auxiliaryItems: List
   /// In order, so that the same file always gives the same invoice.
   let funds: [Fund]
+  /// The places of each way of payment, funds included.
+  let ways: [[Place]]
   let dateFormats: [DateFormat]
   let payerTypes: [Invoice.PayerType: [String]]
 
@@ -98,6 +103,8 @@ struct CompiledDialect: Sendable {
     auxiliaryItems = List(dialect.auxiliaryItems, &names)
     funds = dialect.funds.sorted { $0.key < $1.key }
       .map { Fund(place: Place($0.key, &names), name: $0.value) }
+    let shares: [Dialect.Field] = [.pooledFund, .account, .cash, .other, .selfPaid, .selfFunded]
+    ways = shares.map { [fields] in fields[$0] ?? [] } + funds.map { [$0.place] }
     placeNames = names
     dateFormats = dialect.dateFormats.compactMap { DateFormat($0) }
     payerTypes = dialect.payerTypes
