@@ -82,7 +82,8 @@ package struct PeerConnection: FabricPeer {
           fullyQualifiedService: "gateway.Gateway", method: method.rawValue),
         serializer: Bytes(), deserializer: Bytes(), options: options
       ) { try $0.message }
-    } catch let error as RPCError {
+    } catch var error as RPCError {
+      error.cause = channel.failure ?? error.cause
       throw Self.fault(error)
     } catch {
       throw GatewayFault.unreachable(reason: "\(error)")

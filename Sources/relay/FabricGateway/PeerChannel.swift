@@ -4,6 +4,7 @@ internal import NIOCore
 internal import NIOPosix
 internal import NIOSSL
 internal import NIOTLS
+internal import Synchronization
 
 /// One HTTP/2 connection to a peer, which all calls share. The next call after its end dials again.
 actor PeerChannel {
@@ -13,8 +14,10 @@ actor PeerChannel {
 
   private let host: String
   private let port: Int
-  private let serverName: String
+  /// `nil` if the certificate must name the dialled address, which TLS takes as no name.
+  private let serverName: String?
   private let tls: NIOSSLContext?
+  private nonisolated let firstError: Mutex<(any Error)?> = Mutex(nil)
   private var dialled: Task<GRPCClient<Transport>, any Error>?
   private var serving: Task<Void, Never>?
   private var isClosed: Bool = false
@@ -23,9 +26,14 @@ actor PeerChannel {
   init(host: String, port: Int, security: PeerConnection.Security?) throws {
     self.host = host
     self.port = port
-    serverName = security?.serverName ?? host
+    let isAddress = (try? SocketAddress(ipAddress: host, port: port)) != nil
+    serverName = security?.serverName?.replacing(#/:[0-9]+$/#, with: "") ?? (isAddress ? nil : host)
     tls = try security?.context()
   }
+
+  /// The socket's or TLS's reason for the end of the newest connection. A peer refuses a client's
+  /// certificate after the handshake, and gRPC then only says that the connection has ended.
+  nonisolated var failure: (any Error)? { firstError.withLock { $0 } }
 
   func client() async throws -> GRPCClient<Transport> {
     guard !isClosed else { throw CancellationError() }
@@ -46,8 +54,9 @@ actor PeerChannel {
   }
 
   private nonisolated func dial() async throws -> GRPCClient<Transport> {
+    firstError.withLock { $0 = nil }
     var settings = Transport.Config.defaults
-    settings.http2.authority = "\(serverName):\(port)"
+    settings.http2.authority = "\(serverName ?? host):\(port)"
     let transport = try await Transport.wrapping(config: settings) { [self] configure in
       let (configured, handshake) = try await ClientBootstrap(
         group: NIOSingletons.posixEventLoopGroup
@@ -72,23 +81,24 @@ actor PeerChannel {
   /// - Returns: The outcome of the TLS handshake.
   private nonisolated func secure(_ channel: any Channel) throws -> EventLoopFuture<Void> {
     guard let tls else { return channel.eventLoop.makeSucceededVoidFuture() }
-    // TLS takes no address as a server's name. The certificate must then name the address.
-    let isAddress = (try? SocketAddress(ipAddress: serverName, port: port)) != nil
-    let encryption = try NIOSSLClientHandler(
-      context: tls, serverHostname: isAddress ? nil : serverName)
-    let watch = HandshakeWatch(of: channel, timeout: Self.connectTimeout)
+    let encryption = try NIOSSLClientHandler(context: tls, serverHostname: serverName)
+    let watch = HandshakeWatch(of: channel, timeout: Self.connectTimeout) { error in
+      self.firstError.withLock { $0 = $0 ?? error }
+    }
     try channel.pipeline.syncOperations.addHandlers(encryption, watch)
     return watch.outcome.futureResult
   }
 }
 
-/// Keeps the reason why a handshake failed: gRPC would only say that the connection ended.
+/// Bounds the TLS handshake, and reports its outcome and later errors.
 private final class HandshakeWatch: ChannelInboundHandler {
   typealias InboundIn = ByteBuffer
 
   let outcome: EventLoopPromise<Void>
+  private let report: (any Error) -> Void
 
-  init(of channel: any Channel, timeout: TimeAmount) {
+  init(of channel: any Channel, timeout: TimeAmount, report: @escaping (any Error) -> Void) {
+    self.report = report
     let outcome = channel.eventLoop.makePromise(of: Void.self)
     let timer = channel.eventLoop.scheduleTask(in: timeout) {
       outcome.fail(ChannelError.connectTimeout(timeout))
@@ -105,6 +115,7 @@ private final class HandshakeWatch: ChannelInboundHandler {
   }
 
   func errorCaught(context: ChannelHandlerContext, error: any Error) {
+    report(error)
     outcome.fail(error)
     context.fireErrorCaught(error)
   }

@@ -13,11 +13,13 @@ struct PeerConnectionTests {
 
   private func connection(
     _ port: Int, scheme: String = "grpcs", trusting authority: String = "a",
-    name: String = "peer0.a"
+    name: String = "peer0.a", as client: String = "a-client"
   ) throws -> PeerConnection {
     var security = PeerConnection.Security()
     security.trustRoots = TestMember.folder.appending(path: "\(authority).pem").path
     security.serverName = name
+    let files = TestMember.folder.appending(path: client).path
+    security.client = ("\(files).pem", "\(files).key")
     return try PeerConnection(url: "\(scheme)://127.0.0.1:\(port)", security: security)
   }
 
@@ -26,7 +28,7 @@ struct PeerConnectionTests {
     on port: Int, _ peer: PeerConnection, _ body: () async throws -> Void
   ) async throws {
     try await withThrowingTaskGroup { group in
-      group.addTask { try? await Echo().serve(on: port) }
+      group.addTask { try? await Echo().serve(on: port, checksClients: true) }
       defer { group.cancelAll() }
       for _ in 0..<600 {
         if (try? await peer.call(.evaluate, [1])) != nil { break }
@@ -59,12 +61,14 @@ struct PeerConnectionTests {
     }
   }
 
-  @Test("A peer of another authority or name is refused, with the reason")
+  @Test("A certificate of another authority or name is refused, with the reason")
   func strangers() async throws {
-    let peer = try connection(30_912)
+    let peer = try connection(30_912, name: "peer0.a:7051")
     let refused = [
       "CERTIFICATE_VERIFY_FAILED": try connection(30_912, trusting: "b"),
       "failedToValidateHostname": try connection(30_912, name: "peer0.b"),
+      "cannotUseIPAddressInSNI": try connection(30_912, name: "127.0.0.2"),
+      "ALERT": try connection(30_912, as: "b-client"),
     ]
     let plain = try connection(30_912, scheme: "grpc")
     try await serving(on: 30_912, peer) {

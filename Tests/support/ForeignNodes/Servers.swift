@@ -14,13 +14,18 @@ internal import Wire
 
 extension FabricPeer {
   /// Serves over gRPC with TLS, as `peer0.a` under the authority `a`.
-  package func serve(on port: Int) async throws {
+  package func serve(on port: Int, checksClients: Bool = false) async throws {
     let folder = TestMember.folder.path
     let transport = HTTP2ServerTransport.Posix(
       address: .ipv4(host: "127.0.0.1", port: port),
       transportSecurity: .tls(
         certificateChain: [.file(path: "\(folder)/a-peer.pem", format: .pem)],
-        privateKey: .file(path: "\(folder)/a-peer.key", format: .pem)))
+        privateKey: .file(path: "\(folder)/a-peer.key", format: .pem)
+      ) { tls in
+        guard checksClients else { return }
+        tls.clientCertificateVerification = .noHostnameVerification
+        tls.trustRoots = .certificates([.file(path: "\(folder)/a.pem", format: .pem)])
+      })
     var router = RPCRouter<HTTP2ServerTransport.Posix>()
     for method in FabricMethod.allCases {
       router.registerHandler(
