@@ -14,7 +14,9 @@ class PrecompiledHeader(unittest.TestCase):
         for name in "include", "ssl", "CNIOBoringSSL.build":
             (self.folder / name).mkdir()
         self.header = self.folder / "ssl/internal.h"
-        self.header.write_text("#pragma once\nconstexpr int answer = 1;\n")
+        self.header.write_text(
+            "#pragma once\n#pragma redefine_extname HMAC own_HMAC\nconstexpr int answer = 1;\n"
+        )
 
     def errors(self, source):
         (self.folder / "a.cc").write_text(source)
@@ -33,6 +35,10 @@ class PrecompiledHeader(unittest.TestCase):
         source = '#include "ssl/internal.h"\nstatic_assert(answer == %d);'
         self.assertEqual(self.errors(source % 22), "")
         self.assertIn("static assertion failed", self.errors(source % 1))
+
+    def test_symbols_keep_their_prefix(self):
+        self.assertEqual(self.errors('extern "C" int HMAC(); int HMAC() { return answer; }'), "")
+        self.assertIn(b"own_HMAC", (self.folder / "CNIOBoringSSL.build/a.cc.o").read_bytes())
 
     def test_files_compile_without_it(self):
         self.header.unlink()
