@@ -86,7 +86,7 @@ package struct PeerConnection: FabricPeer {
       error.cause = channel.failure ?? error.cause
       throw Self.fault(error)
     } catch {
-      throw GatewayFault.unreachable(reason: "\(error)")
+      throw GatewayFault.unreachable(reason: "\(channel.failure ?? error)")
     }
   }
 
