@@ -2,7 +2,13 @@ public import Foundation
 
 // Generated messages hold `Data`; everything above this layer holds `[UInt8]`.
 
+/// The type of a message's bytes, for modules that do not import Foundation.
+package typealias WireBytes = Data
+
 extension Data {
+  /// Lends the bytes without a copy.
+  package func withOctets<Result>(_ body: (Span<UInt8>) -> Result) -> Result { body(span) }
+
   /// The bytes as an array, copied in one piece: as a sequence they would pass one by one.
   public var octets: [UInt8] { withUnsafeBytes { [UInt8]($0) } }
 }

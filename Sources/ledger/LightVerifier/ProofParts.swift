@@ -1,5 +1,4 @@
 internal import Cryptography
-internal import Foundation
 internal import LedgerModel
 internal import Merkle
 internal import Wire
@@ -21,15 +20,15 @@ enum ProofParts {
     try digests(path.siblings, "index path")
   }
 
-  static func digests(_ parts: [Data], _ what: String) throws(ProofFault) -> [Digest] {
+  static func digests(_ parts: [WireBytes], _ what: String) throws(ProofFault) -> [Digest] {
     guard parts.count <= IndexProof.siblingsMax else {
       throw .malformedPart("\(what) of \(parts.count) digests")
     }
     var digests: [Digest] = []
     digests.reserveCapacity(parts.count)
     for part in parts {
-      guard let digest = Digest(span: part.span) else {
-        throw .malformedPart("\(what) with a digest of \(part.count) bytes")
+      guard let digest = part.withOctets({ Digest(span: $0) }) else {
+        throw .malformedPart("\(what) with a digest of \(part.octets.count) bytes")
       }
       digests.append(digest)
     }

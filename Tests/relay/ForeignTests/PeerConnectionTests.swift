@@ -73,7 +73,12 @@ struct PeerConnectionTests {
     let plain = try connection(30_912, scheme: "grpc")
     try await serving(on: 30_912, peer) {
       for (words, connection) in refused {
-        let reason = await whyUnreachable(connection)
+        var reason: String?
+        // The peer's reset can overtake its alert.
+        for _ in 0..<10 where reason?.contains(words) != true {
+          reason = await whyUnreachable(connection)
+          #expect(reason != nil)
+        }
         #expect(reason?.contains(words) == true, "\(reason ?? "answered")")
       }
       #expect(await whyUnreachable(plain) != nil)
