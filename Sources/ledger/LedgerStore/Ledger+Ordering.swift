@@ -18,7 +18,7 @@ extension Ledger {
     var batch = WriteBatch(capacity: byteCount + byteCount / 8)
     put(batches, &batch)
     if let block { batch.put(Tables.proposals, block.header.hash.bytes, block.encoded) }
-    for entry in journal { batch.put(Tables.journal, entry.number.bigEndianBytes, entry.record) }
+    JournalRow.put(journal, &batch)
     if sync || !batch.isEmpty {
       try write(batch, sync: sync, journaled: journal.last?.number ?? 0)
     }
@@ -36,11 +36,17 @@ extension Ledger {
   /// The consensus journal, oldest first.
   public func journal() throws(LedgerFault) -> [JournalEntry] {
     var entries: [JournalEntry] = []
-    try scan(Tables.journal, in: KeyRange()) { key, value in
-      entries.append(JournalEntry(number: UInt64(bigEndian: key) ?? 0, record: value))
+    for row in try journalRows(in: KeyRange()) { entries += try row.entries() }
+    return entries
+  }
+
+  private func journalRows(in range: KeyRange) throws(LedgerFault) -> [JournalRow] {
+    var rows: [JournalRow] = []
+    try scan(Tables.journal, in: range) { key, value in
+      rows.append(JournalRow(key: key, value: value))
       return true
     }
-    return entries
+    return rows
   }
 
   /// Whether the owner of this store may have voted for more than its journal knows (N8).
@@ -87,8 +93,8 @@ extension Ledger {
   /// The highest number given to a journal record so far, or to a note about whose votes are here.
   public func newestRecord() throws(LedgerFault) -> UInt64 {
     var newest = try get(Tables.meta, Meta.numbered).flatMap { UInt64(bigEndian: $0) } ?? 0
-    try scan(Tables.journal, in: KeyRange(), reversed: true) { key, _ in
-      newest = max(newest, UInt64(bigEndian: key) ?? 0)
+    try scan(Tables.journal, in: KeyRange(), reversed: true) { key, value in
+      newest = max(newest, JournalRow(key: key, value: value).lastNumber)
       return false
     }
     return newest
@@ -106,9 +112,10 @@ extension Ledger {
   public func pruneJournal(below number: UInt64) throws(LedgerFault) {
     var batch = WriteBatch()
     let end = min(number, try newestRecord())
-    try scan(Tables.journal, in: KeyRange(to: end.bigEndianBytes)) { key, _ in
-      batch.delete(Tables.journal, key)
-      return true
+    for row in try journalRows(in: KeyRange(to: end.bigEndianBytes)) {
+      batch.delete(Tables.journal, row.key)
+      guard row.lastNumber >= end else { continue }
+      JournalRow.put(try row.entries().filter { $0.number >= end }, &batch)
     }
     if !batch.isEmpty { try write(batch, sync: false) }
   }

@@ -45,7 +45,7 @@ public enum Tables {
   /// Place in the index → hash 32 of what lies there and is still to come, while a node takes over
   /// a snapshot.
   static let missing = Table("missing")
-  /// Number 8 → consensus journal record.
+  /// The consensus journal: see `JournalRow`.
   static let journal = Table("journal")
 
   /// Tables whose old entries can lie in an archive: what blocks order, and what came of it.

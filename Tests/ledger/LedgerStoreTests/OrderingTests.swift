@@ -106,4 +106,34 @@ struct OrderingTests {
     try ledger.pruneJournal(below: 255)
     #expect(try ledger.journal() == [entries[2], entries[0]])
   }
+
+  @Test("A step's records are one row, and are pruned at any number", arguments: UInt64(1)...8)
+  func journalRows(floor: UInt64) throws {
+    let ledger = sample.ledger
+    let entries = (1...7).map {
+      JournalEntry(number: UInt64($0), record: Array(repeating: 9, count: $0 % 3))
+    }
+    for step in [0..<3, 3..<4, 4..<7] {
+      try ledger.prepare(nil, batches: [], journal: Array(entries[step]), sync: true)
+    }
+    var rows = 0
+    try ledger.scan(Tables.journal, in: KeyRange()) { _, _ in
+      rows += 1
+      return true
+    }
+    #expect(rows == 3)
+    try ledger.pruneJournal(below: floor)
+    #expect(try ledger.journal() == entries.filter { $0.number >= min(floor, 7) })
+    #expect(try ledger.newestRecord() == 7)
+  }
+
+  @Test("A journal row that is cut short or too long is refused")
+  func damagedJournalRow() throws {
+    let key = UInt64(1).bigEndianBytes + UInt64(2).bigEndianBytes
+    let value: [UInt8] = [0, 0, 0, 1, 7, 0, 0, 0, 2, 8, 9]
+    #expect(try JournalRow(key: key, value: value).entries().map(\.record) == [[7], [8, 9]])
+    for wrong in value.indices.map({ Array(value[..<$0]) }) + [value + [0], value + value] {
+      #expect(throws: LedgerFault.self) { try JournalRow(key: key, value: wrong).entries() }
+    }
+  }
 }
