@@ -67,15 +67,36 @@ struct Page {
   /// Adds the entries that count to a sorted list, unless it has their keys.
   /// - Parameter eighths: A bit for each eighth that is wanted.
   func collect(eighths: UInt8, depth: Int, into entries: inout [IndexEntry]) {
+    // Positions are sorted, not entries, which are 72 times as large.
+    var (order, found) = (InlineArray<64, UInt8>(repeating: 0), 0)
     for position in (0..<count).reversed() {
       let bits: UInt16 = bytes.integer(at: position * IndexEntry.byteCount + depth / 8)
       guard eighths &>> UInt8(bits &>> UInt16(13 - depth % 8) & 7) & 1 == 1 else { continue }
-      let entry = self[position]
-      let place = entries.firstIndex(in: entries.indices) { $0 >= entry.key }
-      if place == entries.count || entries[place].key != entry.key {
+      let place = (0..<found).firstPassing { !isKey(at: Int(order[$0]), below: position) }
+      guard place == found || isKey(at: position, below: Int(order[place])) else { continue }
+      for later in (place..<found).reversed() { order[later + 1] = order[later] }
+      order[place] = UInt8(position)
+      found += 1
+    }
+    // They come in order, so only the list's own entries ever move.
+    var place = 0
+    for index in 0..<found {
+      let entry = self[Int(order[index])]
+      while place < entries.count, entries[place].key < entry.key { place += 1 }
+      if place == entries.count {
+        entries.append(entry)
+      } else if entries[place].key != entry.key {
         entries.insert(entry, at: place)
       }
+      place += 1
     }
+  }
+
+  @inline(__always)
+  private func isKey(at position: Int, below other: Int) -> Bool {
+    let left: UInt64 = bytes.integer(at: position * IndexEntry.byteCount)
+    let right: UInt64 = bytes.integer(at: other * IndexEntry.byteCount)
+    return left == right ? self[position].key < self[other].key : left < right
   }
 
   /// The eighth of a page at `depth` in which a key lies, 0 to 7.
@@ -110,17 +131,19 @@ struct Page {
 extension [IndexEntry] {
   /// Divides sorted entries that share `depth` bits by their next bit.
   func halves(of range: Range<Int>, depth: Int) -> (left: Range<Int>, right: Range<Int>) {
-    let middle = firstIndex(in: range) { $0.bit(depth) }
+    let middle = range.firstPassing { self[$0].key.bit(depth) }
     return (range.lowerBound..<middle, middle..<range.upperBound)
   }
+}
 
-  /// A binary search for the first key that passes a test, which all later keys pass too.
+extension Range<Int> {
+  /// A binary search for the first number that passes a test, which all later ones pass too.
   @inline(__always)
-  fileprivate func firstIndex(in range: Range<Int>, where passes: (Digest) -> Bool) -> Int {
-    var (low, high) = (range.lowerBound, range.upperBound)
+  fileprivate func firstPassing(_ passes: (Int) -> Bool) -> Int {
+    var (low, high) = (lowerBound, upperBound)
     while low < high {
       let middle = (low + high) / 2
-      if passes(self[middle].key) { high = middle } else { low = middle + 1 }
+      if passes(middle) { high = middle } else { low = middle + 1 }
     }
     return low
   }

@@ -51,6 +51,27 @@ struct Trie {
     }
   }
 
+  /// The page in which each key would lie.
+  ///
+  /// All keys descend one level together. No step depends on the one before it, so the processor
+  /// fetches many nodes at once from a trie that is larger than its cache.
+  func pages(of keys: [Digest], from root: Branch) -> [PageLink?] {
+    var links = [Link](repeating: root.link, count: keys.count)
+    var (depth, hasMoved) = (0, true)
+    while hasMoved {
+      hasMoved = false
+      for index in keys.indices {
+        guard case .node(let number) = links[index] else { continue }
+        // A lookup, because a branch on a key's bit is mispredicted every second time.
+        let children: InlineArray = [self[number].left.link, self[number].right.link]
+        links[index] = children[keys[index].bit(depth) ? 1 : 0]
+        hasMoved = true
+      }
+      depth += 1
+    }
+    return links.map { if case .page(let page) = $0 { page } else { nil } }
+  }
+
   /// Follows the first `bits` bits of a key, as far as there are nodes.
   /// - Parameter passing: Gets the hash of each branch that is not taken.
   @inline(__always)

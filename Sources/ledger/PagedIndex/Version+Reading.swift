@@ -5,12 +5,7 @@ extension PagedIndex.Version {
   /// The entries of these keys, in their order; `nil` for a key that the version lacks.
   package func entries(of keys: [Digest]) throws(PagedIndexFault) -> [IndexEntry?] {
     defer { withExtendedLifetime(self) {} }
-    let links: [PageLink?] = index.memory.withLock { memory in
-      keys.map { key in
-        let link = memory.trie.descend(from: top, to: key).branch.link
-        return if case .page(let page) = link { page } else { nil }
-      }
-    }
+    let links = index.memory.withLock { $0.trie.pages(of: keys, from: top) }
     index.pages.announce(links)
     return try keys.indices.map { (position) throws(PagedIndexFault) -> IndexEntry? in
       guard let link = links[position] else { return nil }
