@@ -60,21 +60,29 @@ struct ChaChaCipher {
     _ sealed: Span<UInt8>, key: SecretBytes, nonce: [UInt8],
     authenticating associated: Span<UInt8>
   ) throws(CryptographyFault) -> SecretBytes {
+    try SecretBytes(count: max(0, sealed.count - Self.tagByteCount), in: .ordinary) {
+      start throws(CryptographyFault) in
+      try open(sealed, key: key, nonce: nonce, authenticating: associated, to: start)
+    }
+  }
+
+  /// The same into the caller's memory, which must not be read after a failure.
+  func open(
+    _ sealed: Span<UInt8>, key: SecretBytes, nonce: [UInt8],
+    authenticating associated: Span<UInt8>, to output: UnsafeMutablePointer<UInt8>
+  ) throws(CryptographyFault) {
     try check(key: key, nonce: nonce)
     guard sealed.count >= Self.tagByteCount else { throw .notAuthentic }
-    return try SecretBytes(count: sealed.count - Self.tagByteCount, in: .ordinary) {
-      start throws(CryptographyFault) in
-      let status = key.withAddress { key in
-        sealed.withAddress { sealed, count in
-          associated.withAddress { associated, associatedCount in
-            decrypt(
-              start, nil, nil, sealed, UInt64(count), associated, UInt64(associatedCount), nonce,
-              key)
-          }
+    let status = key.withAddress { key in
+      sealed.withAddress { sealed, count in
+        associated.withAddress { associated, associatedCount in
+          decrypt(
+            output, nil, nil, sealed, UInt64(count), associated, UInt64(associatedCount), nonce,
+            key)
         }
       }
-      guard status == 0 else { throw .notAuthentic }
     }
+    guard status == 0 else { throw .notAuthentic }
   }
 
   private func check(key: SecretBytes, nonce: [UInt8]) throws(CryptographyFault) {

@@ -36,9 +36,20 @@ struct GaloisCipher: Sendable {
     _ sealed: Span<UInt8>, key: SecretBytes, nonce: [UInt8],
     authenticating associated: Span<UInt8>
   ) throws(CryptographyFault) -> SecretBytes {
+    try SecretBytes(count: max(0, sealed.count - Self.tagByteCount), in: .ordinary) {
+      start throws(CryptographyFault) in
+      try open(sealed, key: key, nonce: nonce, authenticating: associated, to: start)
+    }
+  }
+
+  /// The same into the caller's memory, which must not be read after a failure.
+  func open(
+    _ sealed: Span<UInt8>, key: SecretBytes, nonce: [UInt8],
+    authenticating associated: Span<UInt8>, to output: UnsafeMutablePointer<UInt8>
+  ) throws(CryptographyFault) {
     let context = try context(key: key, nonce: nonce, authenticating: associated)
     guard sealed.count >= Self.tagByteCount else { throw .notAuthentic }
-    return try context.decrypt(sealed)
+    try context.decrypt(sealed, to: output)
   }
 
   private func context(

@@ -42,16 +42,16 @@ struct GaloisContext: ~Copyable {
     guard isDone else { throw .libraryFailure(operation: "gcry_cipher_encrypt") }
   }
 
-  /// Decrypts `ciphertext ‖ tag`; what a wrong tag came with is wiped unseen.
-  func decrypt(_ sealed: Span<UInt8>) throws(CryptographyFault) -> SecretBytes {
+  /// Decrypts `ciphertext ‖ tag`. If the tag is wrong, the caller must drop the output unseen.
+  func decrypt(
+    _ sealed: Span<UInt8>, to output: UnsafeMutablePointer<UInt8>
+  ) throws(CryptographyFault) {
     let count = sealed.count - GaloisCipher.tagByteCount
     precondition(count >= 0, "the caller has checked for a tag")
-    return try SecretBytes(count: count, in: .ordinary) { start throws(CryptographyFault) in
-      let isAuthentic = sealed.withAddress { input, _ in
-        gcry_cipher_decrypt(handle, start, count, input, count) == 0
-          && gcry_cipher_checktag(handle, input + count, GaloisCipher.tagByteCount) == 0
-      }
-      guard isAuthentic else { throw .notAuthentic }
+    let isAuthentic = sealed.withAddress { input, _ in
+      gcry_cipher_decrypt(handle, output, count, input, count) == 0
+        && gcry_cipher_checktag(handle, input + count, GaloisCipher.tagByteCount) == 0
     }
+    guard isAuthentic else { throw .notAuthentic }
   }
 }

@@ -27,12 +27,17 @@ struct FrameReader {
   /// The next frame, if it is there in full.
   /// - Throws: `malformed` as soon as a length over the limit, or of nothing, is read.
   mutating func next(byteCountMax: Int) throws(LinkRefusal) -> [UInt8]? {
+    try nextSlice(byteCountMax: byteCountMax).map { Array(buffer: $0) }
+  }
+
+  /// The same without a copy.
+  mutating func nextSlice(byteCountMax: Int) throws(LinkRefusal) -> ByteBuffer? {
     guard let length: UInt16 = buffer.getInteger(at: buffer.readerIndex) else { return nil }
     let byteCount = Int(length)
     guard (1...byteCountMax).contains(byteCount) else { throw .malformed }
     guard buffer.readableBytes >= 2 + byteCount else { return nil }
     buffer.moveReaderIndex(forwardBy: 2)
-    return buffer.readBytes(length: byteCount)
+    return buffer.readSlice(length: byteCount)
   }
 
   /// `bytes` as a frame.

@@ -161,11 +161,11 @@ final class LinkHandler: ChannelInboundHandler {
         try Self.checkRefusal(frame)
         let traffic = traffic(context, with: peer, staticKey, session)
         // The frame is opened before the link is claimed: it proves that the listener accepted.
-        let message = try traffic.open(frame)
+        let message = try traffic.open(ByteBuffer(bytes: frame))
         try establish(context, traffic)
         if let message { table.deliver(.message(peer, message)) }
       case .up(let traffic):
-        guard let frame = try reader.next(byteCountMax: NoiseSuite.messageByteCountMax)
+        guard let frame = try reader.nextSlice(byteCountMax: NoiseSuite.messageByteCountMax)
         else { return false }
         if let message = try traffic.open(frame) {
           table.deliver(.message(traffic.link.peer, message))

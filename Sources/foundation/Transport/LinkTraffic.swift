@@ -29,11 +29,11 @@ final class LinkTraffic {
 
   /// Opens the next frame.
   /// - Returns: The message that it completes, if it does.
-  func open(_ frame: [UInt8]) throws(LinkRefusal) -> LinkMessage? {
-    guard frame.count >= LinkFrame.sealedByteCountMin else { throw .malformed }
+  func open(_ frame: ByteBuffer) throws(LinkRefusal) -> LinkMessage? {
+    guard frame.readableBytes >= LinkFrame.sealedByteCountMin else { throw .malformed }
     let plaintext: [UInt8]
     do {
-      plaintext = try session.incoming.decrypt(frame.span)
+      plaintext = try session.incoming.decrypt(frame.readableBytesUInt8Span)
     } catch {
       throw LinkRefusal(error)
     }

@@ -14,6 +14,13 @@ struct MessageAssembler {
     let kind: UInt8
     let byteCount: Int
     var bytes: [UInt8]
+
+    /// Grows eightfold up to the announced length, so a batch is seldom moved and has no slack.
+    mutating func append(_ part: ArraySlice<UInt8>) {
+      let needed = bytes.count + part.count
+      if needed > bytes.capacity { bytes.reserveCapacity(min(byteCount, 8 * needed)) }
+      bytes += part
+    }
   }
 
   private let rule: @Sendable (UInt8) -> MessageRule
@@ -57,7 +64,7 @@ struct MessageAssembler {
       guard frame.count > LinkFrame.continuationHeadByteCount, partial != nil else {
         throw .malformed
       }
-      partial?.bytes += frame[LinkFrame.continuationHeadByteCount...]
+      partial?.append(frame[LinkFrame.continuationHeadByteCount...])
     }
     guard let current = partial, current.bytes.count >= current.byteCount else { return nil }
     guard current.bytes.count == current.byteCount else { throw .malformed }

@@ -65,15 +65,21 @@ public struct NoiseSuite: Sendable {
     _ sealed: Span<UInt8>, key: SecretBytes, nonce: UInt64,
     authenticating associated: Span<UInt8>
   ) throws(CryptographyFault) -> [UInt8] {
-    switch cipher {
-    case .galois(let cipher):
-      try cipher.open(
-        sealed, key: key, nonce: Self.bytes(of: nonce.bigEndian), authenticating: associated
-      ).copyBytes()
-    case .chaCha:
-      try ChaChaCipher.ietf.open(
-        sealed, key: key, nonce: Self.bytes(of: nonce.littleEndian), authenticating: associated
-      ).copyBytes()
+    // A message is not a key, so it is decrypted straight into the array that the caller keeps.
+    try Array(unsafeUninitializedCapacity: sealed.count) {
+      (buffer, count) throws(CryptographyFault) in
+      guard let output = buffer.baseAddress else { throw .notAuthentic }
+      switch cipher {
+      case .galois(let cipher):
+        try cipher.open(
+          sealed, key: key, nonce: Self.bytes(of: nonce.bigEndian), authenticating: associated,
+          to: output)
+      case .chaCha:
+        try ChaChaCipher.ietf.open(
+          sealed, key: key, nonce: Self.bytes(of: nonce.littleEndian), authenticating: associated,
+          to: output)
+      }
+      count = sealed.count - Self.tagByteCount
     }
   }
 
