@@ -105,11 +105,15 @@ public struct SealedContent: Sendable {
   public func wire(owner: Member, suite: any CryptoSuite) throws(CryptographyFault)
     -> RecordContent
   {
+    wire(ownerKey: try Self.wrap(dataKey, to: owner, suite: suite))
+  }
+
+  func wire(ownerKey: RecordWrappedKey) -> RecordContent {
     var sealed = RecordContent()
     sealed.attachment = attachmentDigest.bytes.data
     sealed.commitment = commitment.bytes.data
     sealed.schema = schema
-    sealed.ownerKey = try Self.wrap(dataKey, to: owner, suite: suite)
+    sealed.ownerKey = ownerKey
     return sealed
   }
 
@@ -117,13 +121,19 @@ public struct SealedContent: Sendable {
   public static func wrap(
     _ key: SecretBytes, to member: Member, suite: any CryptoSuite
   ) throws(CryptographyFault) -> RecordWrappedKey {
+    try wrap(each: [key], to: member, suite: suite)[0]
+  }
+
+  static func wrap(
+    each keys: [SecretBytes], to member: Member, suite: any CryptoSuite
+  ) throws(CryptographyFault) -> [RecordWrappedKey] {
     var wrapped = RecordWrappedKey()
     wrapped.recipient = member.id
     wrapped.keyID = Member.keyID(of: member.sealingKey, suite: suite).data
-    wrapped.wrapped = try suite.wrap(
-      key, to: suite.publicKey(member.sealingKey, use: .sealing)
-    ).data
-    return wrapped
+    return try suite.wrap(each: keys, to: suite.publicKey(member.sealingKey, use: .sealing)).map {
+      wrapped.wrapped = $0.data
+      return wrapped
+    }
   }
 
   /// Opens the data key that was wrapped to `reader`.

@@ -1,4 +1,5 @@
 internal import CGcrypt
+internal import CSodium
 
 /// A 32-byte hash and its HMAC, computed by libgcrypt.
 ///
@@ -44,6 +45,18 @@ struct HashFunction: Sendable {
       left.write(to: UnsafeMutableRawBufferPointer(rebasing: node[1..<1 + Digest.byteCount]))
       right.write(to: UnsafeMutableRawBufferPointer(rebasing: node[(1 + Digest.byteCount)...]))
       return hash(UnsafeRawPointer(node.baseAddress), count: count)
+    }
+  }
+
+  /// The digest of up to three short secret parts, joined in a buffer that is wiped.
+  func hash(secret first: Span<UInt8>, _ second: Span<UInt8>, _ third: Span<UInt8>) -> Digest {
+    let count = first.count + second.count + third.count
+    return withUnsafeTemporaryAllocation(of: UInt8.self, capacity: count) { joined in
+      defer { sodium_memzero(joined.baseAddress, count) }
+      var end = first.withUnsafeBufferPointer { joined.initialize(fromContentsOf: $0) }
+      end = second.withUnsafeBufferPointer { joined[end...].initialize(fromContentsOf: $0) }
+      end = third.withUnsafeBufferPointer { joined[end...].initialize(fromContentsOf: $0) }
+      return hash(UnsafeRawPointer(joined.baseAddress), count: end)
     }
   }
 

@@ -2,6 +2,7 @@ internal import CSodium
 
 /// The secret number k of one signature or one wrapped key.
 enum SM2Nonce {
+  static let byteCount = 32
   /// A nonce is unfit once in 2³²; four in a row mean that the machine errs.
   private static let attemptCountMax = 4
   /// Bytes of stack to wipe: several times what the arithmetic takes.
@@ -16,12 +17,37 @@ enum SM2Nonce {
     randomness: () -> SecretBytes = { SecretBytes(randomByteCount: 32, in: .ordinary) },
     attempt: (SecretBytes) -> Result?
   ) throws(CryptographyFault) -> Result {
-    let context = SecretBytes(copying: context, in: .ordinary)
+    try draw(secrets: [secret], context: context, randomness: randomness, attempt: attempt)
+  }
+
+  /// The same with one nonce for each secret, joined. Each has its own 32 bytes of `randomness`.
+  static func draw<Result>(
+    secrets: [SecretBytes], context: [UInt8], randomness: () -> SecretBytes,
+    attempt: (SecretBytes) -> Result?
+  ) throws(CryptographyFault) -> Result {
     for _ in 0..<attemptCountMax {
-      let result = wipingStack { attempt(.sm3(of: [randomness(), secret, context])) }
+      let result = wipingStack { attempt(nonces(secrets, context, randomness())) }
       if let result { return result }
     }
     throw .libraryFailure(operation: "the self-check of SM2")
+  }
+
+  private static func nonces(
+    _ secrets: [SecretBytes], _ context: [UInt8], _ randomness: SecretBytes
+  ) -> SecretBytes {
+    SecretBytes(count: secrets.count * byteCount, in: .ordinary) { start in
+      for (index, secret) in secrets.enumerated() {
+        let nonce = randomness.withBytes { random in
+          secret.withBytes { secret in
+            let own = random.extracting(droppingFirst: index * byteCount)
+            return HashFunction.sm3.hash(
+              secret: own.extracting(first: byteCount), secret, context.span)
+          }
+        }
+        nonce.write(
+          to: UnsafeMutableRawBufferPointer(start: start + index * byteCount, count: byteCount))
+      }
+    }
   }
 
   /// Runs `body`, then wipes the stack that it used: Swift cannot wipe single values there.

@@ -32,40 +32,90 @@ struct SM2Wrapper: Sendable {
 
   /// C1 ‖ C3 ‖ C2 of a secret within `WrapLimits`, with a new nonce.
   func wrap(_ secret: SecretBytes, to recipient: PublicKey) throws(CryptographyFault) -> [UInt8] {
+    try wrap(each: [secret], to: recipient)[0]
+  }
+
+  /// The same for several secrets. Each has a nonce of its own, and all share one inversion.
+  func wrap(
+    each secrets: [SecretBytes], to recipient: PublicKey
+  ) throws(CryptographyFault) -> [[UInt8]] {
     // A key has this form only after OpenSSL found it on the curve.
     _ = try recipient.elliptic(.sm, .sealing)
     let table = tables.value(for: recipient.encoded) { SecretComb(validatedKey: recipient.encoded) }
-    return try SM2Nonce.draw(secret: secret, context: recipient.encoded) {
-      Self.wrap(secret, to: table, nonce: $0)
-    }
+    let byteCount = secrets.count * SM2Nonce.byteCount
+    return try SM2Nonce.draw(
+      secrets: secrets, context: recipient.encoded,
+      randomness: { SecretBytes(randomByteCount: byteCount, in: .ordinary) },
+      attempt: { Self.wrap(each: secrets, to: table, nonces: $0) })
   }
 
   /// C1 ‖ C3 ‖ C2 with this nonce, unless it is unfit.
   static func wrap(_ secret: SecretBytes, to table: SecretComb, nonce: SecretBytes) -> [UInt8]? {
-    guard let point = product(.generator, nonce), let shared = product(table, nonce) else {
-      return nil
+    wrap(each: [secret], to: table, nonces: nonce)?.first
+  }
+
+  /// The same with one of the joined nonces for each secret, unless any is unfit.
+  static func wrap(
+    each secrets: [SecretBytes], to table: SecretComb, nonces: SecretBytes
+  ) -> [[UInt8]]? {
+    var denominator = SecretComb.Denominator()
+    var products: [SecretComb.Product] = []
+    // Growing would leave copies that nothing wipes.
+    products.reserveCapacity(2 * secrets.count)
+    defer { products.withUnsafeMutableBytes { sodium_memzero($0.baseAddress, $0.count) } }
+    nonces.withBytes { nonces in
+      for index in secrets.indices {
+        let nonce = nonces.extracting(droppingFirst: index * SM2Nonce.byteCount)
+        products.append(SecretComb.generator.multiply(by: nonce, over: &denominator))
+        products.append(table.multiply(by: nonce, over: &denominator))
+      }
     }
+    SecretComb.invert(&denominator)
+    func finish(_ index: Int) -> SecretBytes? {
+      .written(count: 2 * EllipticCurve.coordinateByteCount) {
+        SecretComb.multiply(products[index], by: &denominator, into: &$0)
+      }
+    }
+    var all: [[UInt8]] = []
+    for index in secrets.indices.reversed() {
+      guard let shared = finish(2 * index + 1), let point = finish(2 * index),
+        let wrapped = wrap(secrets[index], point: point, shared: shared)
+      else { return nil }
+      all.append(wrapped)
+    }
+    return all.reversed()
+  }
+
+  private static func wrap(
+    _ secret: SecretBytes, point: SecretBytes, shared: SecretBytes
+  ) -> [UInt8]? {
     let mask = mask(from: shared, count: secret.count)
-    guard mask.withAddress({ sodium_is_zero($0, mask.count) }) == 0 else { return nil }
-    let masked = secret.withAddress { plain in
-      mask.withAddress { mask in (0..<secret.count).map { plain[$0] ^ mask[$0] } }
+    guard mask.withAddress({ sodium_is_zero($0, secret.count) }) == 0 else { return nil }
+    var wrapped: [UInt8] = []
+    wrapped.reserveCapacity(1 + point.count + Digest.byteCount + secret.count)
+    wrapped.append(EllipticCurve.pointPrefix)
+    point.withBytes { wrapped.append(span: $0) }
+    secret.withBytes { plain in
+      let half = EllipticCurve.coordinateByteCount
+      let check = shared.withBytes {
+        HashFunction.sm3.hash(secret: $0.extracting(..<half), plain, $0.extracting(half...))
+      }
+      wrapped.append(digest: check)
+      mask.withBytes { for index in plain.indices { wrapped.append(plain[index] ^ $0[index]) } }
     }
-    let half = EllipticCurve.coordinateByteCount
-    let check = SecretBytes.sm3(of: [shared.part(0..<half), secret, shared.part(half..<2 * half)])
-    return [EllipticCurve.pointPrefix] + point.copyBytes() + check.copyBytes() + masked
+    return wrapped
   }
 
-  private static func product(_ table: SecretComb, _ nonce: SecretBytes) -> SecretBytes? {
-    .written(count: 2 * EllipticCurve.coordinateByteCount) { product in
-      nonce.withBytes { table.multiply(by: $0, into: &product) }
-    }
-  }
-
-  /// The key derivation function of section 5.4.3.
+  /// The key derivation function of section 5.4.3, rounded up to whole digests.
   private static func mask(from shared: SecretBytes, count: Int) -> SecretBytes {
-    let blocks = (1...UInt8((count + Digest.byteCount - 1) / Digest.byteCount)).map {
-      SecretBytes.sm3(of: [shared, SecretBytes(copying: [0, 0, 0, $0], in: .ordinary)])
+    let size = Digest.byteCount
+    let blocks = (count + size - 1) / size
+    return SecretBytes(count: blocks * size, in: .ordinary) { start in
+      for block in 0..<blocks {
+        let counter: InlineArray<4, UInt8> = [0, 0, 0, UInt8(block + 1)]
+        let digest = shared.withBytes { HashFunction.sm3.hash(secret: $0, counter.span, Span()) }
+        digest.write(to: UnsafeMutableRawBufferPointer(start: start + block * size, count: size))
+      }
     }
-    return SecretBytes.joining(blocks).part(0..<count)
   }
 }

@@ -12,7 +12,7 @@ public struct SMSuite: CryptoSuite {
   public var wrapOverheadByteCount: Int { EllipticCurve.pointByteCount + Self.checkByteCount }
 
   private let verification: SM2Verification?
-  private var usesTables: Bool { (verification ?? SM2Verifier.shared.verification) == .tables }
+  var usesTables: Bool { (verification ?? SM2Verifier.shared.verification) == .tables }
 
   /// Makes the suite.
   /// - Parameter verification: The code that verifies, signs and wraps, for comparisons; `nil`

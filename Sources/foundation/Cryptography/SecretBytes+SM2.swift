@@ -17,30 +17,4 @@ extension SecretBytes {
       write(&bytes)
     }
   }
-
-  /// The bytes of all `parts` in order, in ordinary memory.
-  static func joining(_ parts: [SecretBytes]) -> SecretBytes {
-    SecretBytes(count: parts.reduce(0) { $0 + $1.count }, in: .ordinary) { start in
-      var next = start
-      for part in parts {
-        part.withAddress { next.update(from: $0, count: part.count) }
-        next += part.count
-      }
-    }
-  }
-
-  /// The SM3 digest of all `parts` in order, in ordinary memory.
-  static func sm3(of parts: [SecretBytes]) -> SecretBytes {
-    let digest = joining(parts).withBytes { HashFunction.sm3.hash($0) }
-    return SecretBytes(count: Digest.byteCount, in: .ordinary) {
-      digest.write(to: UnsafeMutableRawBufferPointer(start: $0, count: Digest.byteCount))
-    }
-  }
-
-  /// A copy of some of the bytes, in ordinary memory.
-  func part(_ range: Range<Int>) -> SecretBytes {
-    SecretBytes(count: range.count, in: .ordinary) { start in
-      withBytes { $0.extracting(range).withAddress { start.update(from: $0, count: $1) } }
-    }
-  }
 }

@@ -39,8 +39,10 @@ struct JacobianPoint {
   }
 
   /// The affine form; for infinity (0, 0), which is not on the curve.
-  var normalized: AffinePoint {
-    let scale = z.inverse
+  var normalized: AffinePoint { normalized(by: z.inverse) }
+
+  /// The same, given the inverse of z.
+  func normalized(by scale: FieldElement) -> AffinePoint {
     let square = scale.squared
     return AffinePoint(x: x * square, y: y * square * scale)
   }

@@ -42,14 +42,21 @@ package struct SecretComb: Sendable {
   /// - Returns: Whether they may be used: 0 < `secret` < n, and the product is on the curve.
   @inline(never)
   package func multiply(by secret: Span<UInt8>, into product: inout MutableSpan<UInt8>) -> Bool {
-    let (point, soundMask) = multiple(UInt256(reading: secret))
-    point.x.number.write(to: &product)
-    point.y.number.write(to: &product, at: UInt256.byteCount)
-    return soundMask != 0
+    var denominator = Denominator()
+    let begun = multiply(by: secret, over: &denominator)
+    Self.invert(&denominator)
+    return Self.multiply(begun, by: &denominator, into: &product)
   }
 
   /// The point `scalar` · P, with a mask of -1 if 0 < `scalar` < n and the point is on the curve.
   func multiple(_ scalar: UInt256) -> (point: AffinePoint, soundMask: Int64) {
+    let (sum, rangeMask) = sum(for: scalar)
+    let point = sum.normalized
+    return (point, point.onCurveMask & rangeMask)
+  }
+
+  /// The same point before its inversion, with a mask of -1 if `scalar` < n.
+  func sum(for scalar: UInt256) -> (point: JacobianPoint, rangeMask: Int64) {
     // An even k is taken as −(n − k), and n − k is odd.
     let evenMask = ~mask(ofBit: scalar.bit(0))
     let odd = scalar.replaced(by: AffinePoint.order.subtracting(scalar).value, if: evenMask)
@@ -60,9 +67,8 @@ package struct SecretComb: Sendable {
       sum = sum.doubled
       add(odd, blocks: 16, column: 2 - step, to: &sum)
     }
-    let point = sum.normalized
-    let product = point.replaced(by: point.negated, if: evenMask)
-    return (product, product.onCurveMask & scalar.subtracting(AffinePoint.order).carry)
+    let y = sum.y.replaced(by: .zero - sum.y, if: evenMask)
+    return (JacobianPoint(x: sum.x, y: y, z: sum.z), scalar.subtracting(AffinePoint.order).carry)
   }
 
   /// Adds the terms in one column of the lowest `blocks`, that of block 0 last.

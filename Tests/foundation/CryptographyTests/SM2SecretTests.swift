@@ -102,6 +102,28 @@ struct SM2SecretTests {
     #expect(wrapper.recipientCount == 2)
   }
 
+  @Test("Secrets that are wrapped together share no nonce, even if equal", arguments: [0, 1, 33])
+  func wrappingTogether(count: Int) throws {
+    let key = try tables.generateSealingKey()
+    let distinct = (0..<count).map { SecretBytes(randomByteCount: 16 + $0) }
+    let wrapped = try tables.wrap(each: distinct + distinct, to: key.publicKey)
+    #expect(try wrapped.map { try openSSL.unwrap($0, with: key) } == distinct + distinct)
+    #expect(Set(wrapped.map { $0.prefix(65) }).count == 2 * count)
+  }
+
+  @Test("One unfit nonce among several gives no result", arguments: 0..<3)
+  func unfitAmongMany(place: Int) {
+    let secrets = (0..<3).map { _ in SecretBytes(randomByteCount: 16) }
+    func wraps(with nonce: Number) -> Bool {
+      var nonces: [Number] = [5, 6, 7]
+      nonces[place] = nonce
+      let joined = SecretBytes(copying: nonces.flatMap(\.bytes))
+      return SM2Wrapper.wrap(each: secrets, to: .generator, nonces: joined) != nil
+    }
+    #expect(wraps(with: 9))
+    #expect(!wraps(with: 0) && !wraps(with: .order) && !wraps(with: .max))
+  }
+
   @Test("A process that adopts OpenSSL neither signs nor wraps by tables")
   func choice() async {
     await #expect(processExitsWith: .success) {

@@ -35,8 +35,9 @@ extension RemoteLedger {
       let contents = try SealedContent.sealing(
         files, schema: SealedContent.invoiceFile, chainID: genesis.lineageID, by: identity,
         suite: suite)
-      return try invoices.indices.map { (place) throws(CryptographyFault) in
-        try put(invoices[place].invoice, invoices[place].signed, contents[place], owner, index)
+      let keys = try SealedContent.wrap(each: contents.map(\.dataKey), to: owner, suite: suite)
+      return invoices.indices.map {
+        put(invoices[$0].invoice, invoices[$0].signed, contents[$0], keys[$0], index)
       }
     } catch {
       throw .cryptography(error)
@@ -44,10 +45,10 @@ extension RemoteLedger {
   }
 
   private func put(
-    _ invoice: Invoice, _ signed: InvoiceFacts.Signed, _ content: SealedContent, _ owner: Member,
-    _ index: BlindIndex?
-  ) throws(CryptographyFault) -> PreparedCall {
-    let sealed = (content: content, message: try content.wire(owner: owner, suite: suite))
+    _ invoice: Invoice, _ signed: InvoiceFacts.Signed, _ content: SealedContent,
+    _ ownerKey: RecordWrappedKey, _ index: BlindIndex?
+  ) -> PreparedCall {
+    let sealed = (content: content, message: content.wire(ownerKey: ownerKey))
     var facts = facts(of: invoice)
     facts.signed = signed
     let subjects = index?.subjects(of: invoice) ?? RecordSubjects()
@@ -55,7 +56,7 @@ extension RemoteLedger {
     if let blue = invoice.related {
       var put = InvoicePutRed()
       put.facts = facts
-      put.owner = owner.id
+      put.owner = ownerKey.recipient
       put.content = sealed.message
       put.subjects = subjects
       put.blueCode = blue.code
@@ -64,7 +65,7 @@ extension RemoteLedger {
     } else {
       var put = InvoicePutBlue()
       put.facts = facts
-      put.owner = owner.id
+      put.owner = ownerKey.recipient
       put.content = sealed.message
       put.subjects = subjects
       (method, arguments) = ("putBlue", put.encoded)
