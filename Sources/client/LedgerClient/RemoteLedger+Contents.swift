@@ -30,7 +30,8 @@ extension RemoteLedger {
     _ attachment: [UInt8]? = nil, of record: AssetID, under use: AssetID, by identity: Identity,
     timeMs: UInt64
   ) async throws(LedgerClientFault) -> (value: ProvenValue, content: [UInt8]) {
-    let opened = try await open(attachment, of: record, under: use, by: identity, timeMs: timeMs)
+    let (opened, _) = try await openFirst(
+      attachment, of: record, under: use, by: identity, timeMs: timeMs)
     await confirm(opened, by: identity)
     return (opened.value, mainFile(in: opened, for: identity).original)
   }
@@ -43,7 +44,7 @@ extension RemoteLedger {
     of record: AssetID, under use: AssetID, by identity: Identity, timeMs: UInt64,
     suites: [[UInt8]: any CryptoSuite] = [:], confirms: Bool = true
   ) async throws(LedgerClientFault) -> MainFile {
-    let opened = try await open(
+    let (opened, use) = try await openFirst(
       nil, of: record, under: use, by: identity, timeMs: timeMs, suites: suites)
     if confirms { await confirm(opened, by: identity) }
     var file = mainFile(in: opened, for: identity)
@@ -67,6 +68,25 @@ extension RemoteLedger {
     let main = head?.contents(readableBy: identity.member).first?.content ?? head?.contents.first
     return MainFile(
       PlainContent(schema: main?.schema ?? 0, opened.files[0].bytes), of: opened.value)
+  }
+
+  /// The first content of a reading, and the use under which the reading goes on.
+  private func openFirst(
+    _ attachment: [UInt8]?, of record: AssetID, under use: AssetID, by identity: Identity,
+    timeMs: UInt64, suites: [[UInt8]: any CryptoSuite] = [:]
+  ) async throws(LedgerClientFault) -> (OpenedRecord, use: AssetID) {
+    func read(_ use: AssetID) async throws(LedgerClientFault) -> (OpenedRecord, use: AssetID) {
+      let opened = try await open(
+        attachment, of: record, under: use, by: identity, timeMs: timeMs, suites: suites)
+      return (opened, use)
+    }
+    do { return try await read(use) } catch {
+      guard case .node(.refused(let report)) = error, report.code == "query.other_use",
+        attachment == nil,
+        let renewed = try await renew(use, of: record, by: identity, timeMs: timeMs)
+      else { throw error }
+      return try await read(renewed)
+    }
   }
 
   /// One content, as it was sealed.
@@ -122,7 +142,7 @@ extension RemoteLedger {
     of record: AssetID, under use: AssetID, by identity: Identity, timeMs: UInt64
   ) async throws(LedgerClientFault) -> OpenedRecord {
     // A grantee gets the record's value only with a content.
-    let main = try await open(nil, of: record, under: use, by: identity, timeMs: timeMs)
+    let (main, use) = try await openFirst(nil, of: record, under: use, by: identity, timeMs: timeMs)
     await confirm(main, by: identity)
     let head = try recordHead(main.value)
     let own = head.contents(readableBy: identity.member)

@@ -28,6 +28,7 @@ extension EndToEnd {
         try await sealed(world)
         try await atDesk(world)
         try await forwarded(world)
+        try await adoptedWhileRead(world)
         try await disputed(world)
       }
     }
@@ -152,6 +153,26 @@ extension EndToEnd {
       #expect(try shown.json()["provenBy"]["basis"].text == "nodes", "\(shown)")
       let adopted = try await world.run(["publication", "adopt", "110000:YP", "--as", "insurance"])
       #expect(adopted.status == 0, "\(adopted)")
+    }
+
+    private func adoptedWhileRead(_ world: ForeignWorld) async throws {
+      let (ledger, reader) = (world.ledger, try world.network.identity("insurance"))
+      let record = try #require(AssetID(named: "settlement/110000:S7"))
+      let now = UInt64(Date().timeIntervalSince1970 * 1_000)
+      let use = try await ledger.open(
+        [record], because: AuthorisationReason("复核 7", by: "1"), by: reader)
+      let before = try await ledger.files(of: record, under: use, by: reader, timeMs: now)
+      let adopted = try await world.run(["settlement", "adopt", record.key, "--as", "insurance"])
+      try #require(adopted.status == 0, "\(adopted)")
+
+      #expect(try await ledger.files(of: record, under: use, by: reader, timeMs: now) == before)
+      let trail = try await world.run(["settlement", "trail", record.key, "--json"]).json()
+      #expect(trail["events"].all.count { $0["purpose"].text == "复核 7" } == 2)
+      let other = InvoiceContract.asset(code: Self.blue[0], number: Self.blue[1])
+      let refusal = await #expect(throws: LedgerClientFault.self) {
+        try await ledger.files(of: other, under: use, by: reader, timeMs: now)
+      }
+      #expect(String(describing: refusal).contains("query.other_use"))
     }
 
     /// The gateway member deposits true evidence beside an amount of its own.

@@ -52,4 +52,20 @@ extension RemoteLedger {
     guard !sealed.isEmpty else { return nil }
     return try await open(sealed, because: AuthorisationReason(purpose, by: desk), by: identity)
   }
+
+  /// Opens a copy from another chain once more, for the reason of a use that a node has refused.
+  /// A desk may adopt the copy at any moment, and no earlier use covers its new content (U3).
+  /// - Returns: `nil` unless that is the only fault of the use.
+  func renew(
+    _ use: AssetID, of record: AssetID, by identity: Identity, timeMs: UInt64
+  ) async throws(LedgerClientFault) -> AssetID? {
+    guard use == AuthorisationContract.asset(ofUse: use.key),
+      let state = try? await message(AuthorisationUseState.self, of: use).message,
+      state.member == identity.member, state.use.authorisation.isEmpty,
+      state.use.records.contains("\(record)"),
+      timeMs < state.timeMs + AuthorisationContract.Limit.useMs,
+      let value = try await value(of: record).fact, try recordHead(value).hasOrigin
+    else { return nil }
+    return try await open([record], because: state.use.reason, by: identity)
+  }
 }

@@ -72,7 +72,10 @@ extension RemoteLedger {
     var call = RecordAdopt.with { ($0.draft, $0.channel, $0.sequence) = (draft, channel, sequence) }
     call.draft.name = asset.key
     if let use {
-      let bytes = try await content(of: asset, under: use, by: identity, timeMs: timeMs).content
+      // By its digest: the parts below are those of this head's content, and of no later one.
+      let main = head.contents(readableBy: identity.member).first?.content.attachment.octets
+      let bytes = try await content(main, of: asset, under: use, by: identity, timeMs: timeMs)
+        .content
       return try prepare(
         "adopt", of: kind, call,
         sealing: PlainContent(schema: head.contents.first?.schema ?? 0, bytes).parts(of: head),
