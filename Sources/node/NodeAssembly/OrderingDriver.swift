@@ -4,15 +4,17 @@ internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
 internal import Logging
+internal import NIOCore
 internal import NIOPosix
 internal import NodeCore
 internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// Drives the node's machine on a thread of its own (D17): one loop, one switch over actions.
+/// Drives the node's machine on the event loop of its links: a vote is read, decided on and
+/// answered by one thread.
 ///
-/// The machine decides; this loop tells it what happens and does what it asks for. What takes long,
+/// The machine decides; this driver tells it what happens and does what it asks for. What takes long,
 /// such as signatures of batches, runs on the workers and comes back as a message.
 final class OrderingDriver {
   /// What other threads tell this one.
@@ -22,7 +24,6 @@ final class OrderingDriver {
     case peer(PeerMessage, from: PeerID, LinkMessage)
     /// What is stored could not be read for a client or peer.
     case readFailed(reason: String)
-    case stop
   }
 
   private let ledger: Ledger
@@ -38,7 +39,7 @@ final class OrderingDriver {
   private let stages: Stages
   private let logger: Logger
   private let clock: @Sendable () -> Moment
-  private let mailbox: Mailbox<Message>
+  private let mailbox: LoopMailbox<Message>
   /// Told when other keys may be linked.
   private let epochBegan: @Sendable (Epoch) -> Void
   private var core: NodeCore
@@ -57,7 +58,7 @@ final class OrderingDriver {
     core: NodeCore, ledger: Ledger, batchCheck: BatchCheck, execution: ExecutionDriver,
     links: PeerLinks?, checkers: NIOThreadPool, workers: NIOThreadPool, submissions: Submissions,
     watch: NodeWatch,
-    stages: Stages, logger: Logger, mailbox: Mailbox<Message>,
+    stages: Stages, logger: Logger, mailbox: LoopMailbox<Message>,
     clock: @escaping @Sendable () -> Moment, epochBegan: @escaping @Sendable (Epoch) -> Void
   ) {
     self.core = core
@@ -76,33 +77,39 @@ final class OrderingDriver {
     self.epochBegan = epochBegan
   }
 
-  /// The thread's loop: until told to stop or the node cannot go on.
-  func run() throws {
+  /// Starts the machine, which runs until its mailbox is closed or a step fails.
+  func start(on loop: any EventLoop, failed: @escaping (any Error) -> Void) throws {
     try core.handle(.start, at: clock())
     try flush()
-    while true {
-      let messages = mailbox.receive(waitMs: waitMs())
-      hasChecked = false
-      for (index, message) in messages.enumerated() {
-        // What has been decided does not wait for a long queue behind it.
-        if index > 0, index.isMultiple(of: Self.messagesPerFlush) { try flush() }
-        switch message {
-        case .event(let event): try core.handle(event, at: clock())
-        case .peer(let message, let peer, _):
-          try core.handle(.message(message, from: peer), at: clock())
-        case .readFailed(let reason):
-          try core.handle(.readFailed, at: clock())
-          guard let leftOut = worthTelling(nil, "read") else { break }
-          logger.error(
-            "a read failed: the stored blocks are searched for damage",
-            metadata: ["reason": "\(reason)", Self.leftOut: "\(leftOut)"])
-        case .stop: return
-        }
+    mailbox.open(on: loop) { [self] messages in
+      do { try step(messages) } catch {
+        failed(error)
+        mailbox.close()
       }
-      if messages.isEmpty { try core.handle(.tick, at: clock()) }
-      try flush()
-      submissions.expire(nowMs: clock().steadyMs)
+      return waitMs()
     }
+  }
+
+  private func step(_ messages: [Message]) throws {
+    hasChecked = false
+    for (index, message) in messages.enumerated() {
+      // What has been decided does not wait for a long queue behind it.
+      if index > 0, index.isMultiple(of: Self.messagesPerFlush) { try flush() }
+      switch message {
+      case .event(let event): try core.handle(event, at: clock())
+      case .peer(let message, let peer, _):
+        try core.handle(.message(message, from: peer), at: clock())
+      case .readFailed(let reason):
+        try core.handle(.readFailed, at: clock())
+        guard let leftOut = worthTelling(nil, "read") else { break }
+        logger.error(
+          "a read failed: the stored blocks are searched for damage",
+          metadata: ["reason": "\(reason)", Self.leftOut: "\(leftOut)"])
+      }
+    }
+    if messages.isEmpty { try core.handle(.tick, at: clock()) }
+    try flush()
+    submissions.expire(nowMs: clock().steadyMs)
   }
 
   private func waitMs() -> Int {

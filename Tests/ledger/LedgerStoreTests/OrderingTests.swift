@@ -1,9 +1,10 @@
 import Cryptography
 import LedgerModel
-import LedgerStore
 import Storage
 import TestLedger
 import Testing
+
+@testable import LedgerStore
 
 @Suite("What a vote relies on is kept before it leaves")
 struct OrderingTests {
