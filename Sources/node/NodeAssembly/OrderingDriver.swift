@@ -14,7 +14,7 @@ internal import Wire
 /// Drives the node's machine on the event loop of its links: a vote is read, decided on and
 /// answered by one thread.
 ///
-/// The machine decides; this driver tells it what happens and does what it asks for. What takes long,
+/// The machine decides; this loop tells it what happens and does what it asks for. What takes long,
 /// such as signatures of batches, runs on the workers and comes back as a message.
 final class OrderingDriver {
   /// What other threads tell this one.
