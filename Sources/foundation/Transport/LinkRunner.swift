@@ -26,7 +26,7 @@ struct LinkRunner {
     try await group.shutdownGracefully()
   }
 
-  func serve(on group: any EventLoop) async throws {
+  private func serve(on group: any EventLoop) async throws {
     let configuration = table.configuration
     let listener = try await ServerBootstrap(group: group)
       .serverChannelOption(.backlog, value: Self.backlog)

@@ -1,6 +1,6 @@
 public import Cryptography
 public import Logging
-package import NIOCore
+internal import NIOCore
 internal import NIOPosix
 
 /// The authenticated, encrypted links of one process to its peers.
@@ -39,11 +39,6 @@ public final class PeerLinks: Sendable {
   /// - Throws: What the system says if the address cannot be listened at.
   public func run() async throws {
     try await LinkRunner(table: table).run()
-  }
-
-  /// The same on the caller's event loop. Shutting that down frees the port.
-  package func run(on loop: any EventLoop) async throws {
-    try await LinkRunner(table: table).serve(on: loop)
   }
 
   /// The port that `run` listens at, once it does.

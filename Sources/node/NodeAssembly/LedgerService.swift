@@ -27,7 +27,7 @@ struct LedgerService: NodeService {
   let inBucket: BucketArchive?
   let admission: Admission
   let submissions: Submissions
-  let mailbox: LoopMailbox<OrderingDriver.Message>
+  let mailbox: Mailbox<OrderingDriver.Message>
   let watch: NodeWatch
   let proven: Gate
   let logged: Gate

@@ -21,7 +21,7 @@ internal import Transport
 
 /// A provincial node: the machines, their drivers and the client API, assembled.
 ///
-/// Besides the event loops of the API there is a thread for links and votes, one that executes, one
+/// Besides the event loops of API and links there is a thread that orders, one that executes, one
 /// that writes, and two pools of one per core: for clients and reads, and for what peers sent.
 ///
 /// A class, because incremental builds do not recompile a program when the size of a struct changes
@@ -42,7 +42,7 @@ public final class Node: Service {
   private let ordering: @Sendable () throws -> OrderingDriver
   private let execution: ExecutionDriver
   private let submissions: Submissions
-  private let mailbox: LoopMailbox<OrderingDriver.Message>
+  private let mailbox: Mailbox<OrderingDriver.Message>
   private let checkers: NIOThreadPool
   private let workers: NIOThreadPool
   private let service: LedgerService
@@ -90,7 +90,7 @@ public final class Node: Service {
     let failure = Failure(ledger)
     let submissions = Submissions()
     let watch = NodeWatch()
-    let mailbox = LoopMailbox<OrderingDriver.Message>()
+    let mailbox = Mailbox<OrderingDriver.Message>()
     let proven = Gate(ledger.provenHeight ?? 0)
     let logged = Gate(ledger.executed.logSize)
     let admission: Admission
@@ -113,7 +113,7 @@ public final class Node: Service {
       },
       failed: { error in
         failure.report(error)
-        mailbox.close()
+        mailbox.send(.stop)
       })
     // However slow a bucket is, a worker for each core stays free.
     let workers = NIOThreadPool(
@@ -182,7 +182,7 @@ public final class Node: Service {
             try admission.refresh()
           } catch {
             failure.report(error)
-            mailbox.close()
+            mailbox.send(.stop)
           }
         })
     }
@@ -253,7 +253,9 @@ public final class Node: Service {
     workers.start()
     checkers.start()
     let threads = DispatchGroup()
-    let loop = await startOrdering(threads)
+    start("ordering", threads) { [ordering, failure] in
+      do { try ordering().run() } catch { failure.report(error) }
+    }
     start("execution", threads) { [execution] in execution.runExecution() }
     start("writing", threads) { [execution, ledger, failure] in
       execution.runWriting()
@@ -265,7 +267,7 @@ public final class Node: Service {
         try await withFailure { [self, api, addresses, links, diskWatch, archivist] in
           try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
-              do { try await links.run(on: loop) } catch let error as IOError {
+              do { try await links.run() } catch let error as IOError {
                 throw NodeFault.links(addresses.links.reason(error))
               }
             }
@@ -290,8 +292,7 @@ public final class Node: Service {
     } catch {
       serving = error
     }
-    mailbox.close()
-    try? await loop.shutdownGracefully()
+    mailbox.send(.stop)
     execution.stop()
     await withCheckedContinuation { (done: CheckedContinuation<Void, Never>) in
       threads.notify(queue: .global()) { done.resume() }
@@ -301,22 +302,6 @@ public final class Node: Service {
     try? await checkers.shutdownGracefully()
     logger.info("node stopped", metadata: ["height": "\(ledger.tip?.header.height ?? 0)"])
     if let error = failure.error ?? serving { throw error }
-  }
-
-  /// Starts the thread that orders, and returns its event loop for the links.
-  private func startOrdering(_ threads: DispatchGroup) async -> any EventLoop {
-    await withCheckedContinuation { started in
-      start("ordering", threads) { [ordering, failure] in
-        MultiThreadedEventLoopGroup.withCurrentThreadAsEventLoop { loop in
-          started.resume(returning: loop)
-          loop.execute {
-            do { try ordering().start(on: loop, failed: failure.report) } catch {
-              failure.report(error)
-            }
-          }
-        }
-      }
-    }
   }
 
   /// Returns only once it is cancelled: the first task that ends ends the others, and at a shutdown

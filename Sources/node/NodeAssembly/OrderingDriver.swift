@@ -4,15 +4,13 @@ internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
 internal import Logging
-internal import NIOCore
 internal import NIOPosix
 internal import NodeCore
 internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// Drives the node's machine on the event loop of its links: a vote is read, decided on and
-/// answered by one thread.
+/// Drives the node's machine on a thread of its own (D17): one loop, one switch over actions.
 ///
 /// The machine decides; this loop tells it what happens and does what it asks for. What takes long,
 /// such as signatures of batches, runs on the workers and comes back as a message.
@@ -24,6 +22,7 @@ final class OrderingDriver {
     case peer(PeerMessage, from: PeerID, LinkMessage)
     /// What is stored could not be read for a client or peer.
     case readFailed(reason: String)
+    case stop
   }
 
   private let ledger: Ledger
@@ -39,7 +38,7 @@ final class OrderingDriver {
   private let stages: Stages
   private let logger: Logger
   private let clock: @Sendable () -> Moment
-  private let mailbox: LoopMailbox<Message>
+  private let mailbox: Mailbox<Message>
   /// Told when other keys may be linked.
   private let epochBegan: @Sendable (Epoch) -> Void
   private var core: NodeCore
@@ -58,7 +57,7 @@ final class OrderingDriver {
     core: NodeCore, ledger: Ledger, batchCheck: BatchCheck, execution: ExecutionDriver,
     links: PeerLinks?, checkers: NIOThreadPool, workers: NIOThreadPool, submissions: Submissions,
     watch: NodeWatch,
-    stages: Stages, logger: Logger, mailbox: LoopMailbox<Message>,
+    stages: Stages, logger: Logger, mailbox: Mailbox<Message>,
     clock: @escaping @Sendable () -> Moment, epochBegan: @escaping @Sendable (Epoch) -> Void
   ) {
     self.core = core
@@ -77,39 +76,33 @@ final class OrderingDriver {
     self.epochBegan = epochBegan
   }
 
-  /// Starts the machine, which runs until its mailbox is closed or a step fails.
-  func start(on loop: any EventLoop, failed: @escaping (any Error) -> Void) throws {
+  /// The thread's loop: until told to stop or the node cannot go on.
+  func run() throws {
     try core.handle(.start, at: clock())
     try flush()
-    mailbox.open(on: loop) { [self] messages in
-      do { try step(messages) } catch {
-        failed(error)
-        mailbox.close()
+    while true {
+      let messages = mailbox.receive(waitMs: waitMs())
+      hasChecked = false
+      for (index, message) in messages.enumerated() {
+        // What has been decided does not wait for a long queue behind it.
+        if index > 0, index.isMultiple(of: Self.messagesPerFlush) { try flush() }
+        switch message {
+        case .event(let event): try core.handle(event, at: clock())
+        case .peer(let message, let peer, _):
+          try core.handle(.message(message, from: peer), at: clock())
+        case .readFailed(let reason):
+          try core.handle(.readFailed, at: clock())
+          guard let leftOut = worthTelling(nil, "read") else { break }
+          logger.error(
+            "a read failed: the stored blocks are searched for damage",
+            metadata: ["reason": "\(reason)", Self.leftOut: "\(leftOut)"])
+        case .stop: return
+        }
       }
-      return waitMs()
+      if messages.isEmpty { try core.handle(.tick, at: clock()) }
+      try flush()
+      submissions.expire(nowMs: clock().steadyMs)
     }
-  }
-
-  private func step(_ messages: [Message]) throws {
-    hasChecked = false
-    for (index, message) in messages.enumerated() {
-      // What has been decided does not wait for a long queue behind it.
-      if index > 0, index.isMultiple(of: Self.messagesPerFlush) { try flush() }
-      switch message {
-      case .event(let event): try core.handle(event, at: clock())
-      case .peer(let message, let peer, _):
-        try core.handle(.message(message, from: peer), at: clock())
-      case .readFailed(let reason):
-        try core.handle(.readFailed, at: clock())
-        guard let leftOut = worthTelling(nil, "read") else { break }
-        logger.error(
-          "a read failed: the stored blocks are searched for damage",
-          metadata: ["reason": "\(reason)", Self.leftOut: "\(leftOut)"])
-      }
-    }
-    if messages.isEmpty { try core.handle(.tick, at: clock()) }
-    try flush()
-    submissions.expire(nowMs: clock().steadyMs)
   }
 
   private func waitMs() -> Int {

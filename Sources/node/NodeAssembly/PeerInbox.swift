@@ -5,7 +5,7 @@ internal import Transport
 /// Turns what links deliver into messages for the ordering thread.
 struct PeerInbox: Sendable {
   let suite: any CryptoSuite
-  let mailbox: LoopMailbox<OrderingDriver.Message>
+  let mailbox: Mailbox<OrderingDriver.Message>
   let watch: NodeWatch
 
   /// Called on the links' event loop: decodes small messages, and leaves large ones to the workers.
