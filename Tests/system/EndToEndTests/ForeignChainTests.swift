@@ -156,7 +156,7 @@ extension EndToEnd {
     }
 
     private func adoptedWhileRead(_ world: ForeignWorld) async throws {
-      let (ledger, reader) = (world.ledger, try world.network.identity("insurance"))
+      let (ledger, reader) = (world.ledger, try world.identity("insurance"))
       let record = try #require(AssetID(named: "settlement/110000:S7"))
       let now = UInt64(Date().timeIntervalSince1970 * 1_000)
       let use = try await ledger.open(
