@@ -18,7 +18,7 @@ struct LinkRunner {
   func run() async throws {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     do {
-      try await serve(on: group.next())
+      try await serve(on: group)
     } catch {
       try await group.shutdownGracefully()
       throw error
@@ -26,7 +26,7 @@ struct LinkRunner {
     try await group.shutdownGracefully()
   }
 
-  private func serve(on group: any EventLoop) async throws {
+  private func serve(on group: MultiThreadedEventLoopGroup) async throws {
     let configuration = table.configuration
     let listener = try await ServerBootstrap(group: group)
       .serverChannelOption(.backlog, value: Self.backlog)
@@ -42,24 +42,21 @@ struct LinkRunner {
       .childChannelInitializer { [table] in Self.prepare($0, table, dialled: nil) }
       .bind(host: configuration.host, port: configuration.port).get()
     table.listens(at: listener.localAddress?.port)
-    // Looking on the event loop wakes no other thread. An address is due once until its dial ends.
-    let (due, found) = AsyncStream.makeStream(of: PeerAddress.self)
-    let interval = TimeAmount(Self.dialInterval)
-    let looking = group.scheduleRepeatedTask(initialDelay: .zero, delay: interval) { [table] _ in
-      guard listener.isActive else { return found.finish() }
-      for address in table.due(now: .now()) { found.yield(address) }
-    }
-    defer { looking.cancel() }
     // The event loop goes only after every dialled connection, even one just being made.
     try await withThrowingDiscardingTaskGroup { connections in
       defer { table.stop() }
-      for await address in due { connections.addTask { await dial(address, on: group) } }
-      if !Task.isCancelled { throw ChannelError.ioOnClosedChannel }
+      while !Task.isCancelled {
+        guard listener.isActive else { throw ChannelError.ioOnClosedChannel }
+        for address in table.due(now: .now()) {
+          connections.addTask { await dial(address, on: group) }
+        }
+        try? await Task.sleep(for: Self.dialInterval)
+      }
     }
   }
 
   /// Connects, and returns when the connection has ended.
-  private func dial(_ address: PeerAddress, on group: any EventLoop) async {
+  private func dial(_ address: PeerAddress, on group: MultiThreadedEventLoopGroup) async {
     do {
       let channel = try await ClientBootstrap(group: group)
         .connectTimeout(TimeAmount(table.configuration.limits.handshakeTimeout))
