@@ -18,7 +18,8 @@ let foundation = area(
     .systemLibrary(
       name: "CGFShare", pkgConfig: "libgfshare", providers: [.apt(["libgfshare-dev"])]),
     .systemLibrary(name: "CMalloc"),
-    .target(name: "SM2Curve"),
+    .target(name: "CSM2Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
+    .target(name: "SM2Curve", dependencies: ["CSM2Lanes"]),
     .target(name: "CSM3Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
     .target(
       name: "Cryptography",

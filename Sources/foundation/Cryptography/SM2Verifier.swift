@@ -78,15 +78,32 @@ final class SM2Verifier: Sendable {
     case .openSSL:
       return parsed.isValid(signature, of: message)
     case .tables:
-      let signer = signers.value(for: key.encoded) { Signer(key) }
-      let digest = HashFunction.sm3.hash(prefix: signer.identityDigest, message)
-      guard adopted == .tables else {
-        return signer.table.isValid(
-          signature.bytes, ofDigest: digest.bytes, generator: .smallGenerator)
-      }
-      return table(of: signer, key).isValid(
-        signature.bytes, ofDigest: digest.bytes, generator: .largeGenerator)
+      let (table, signature, digest) = check(signature, of: message, by: key, adopted)
+      return table.isValid(signature, ofDigest: digest, generator: Self.generator(adopted))
     }
+  }
+
+  /// Whether the lanes accept each claim; `nil` without lanes. Any other may still be valid.
+  func acceptInLanes(_ claims: [SignatureClaim]) -> [Bool]? {
+    guard SignatureLanes.isAvailable,
+      claims.allSatisfy({ (try? $0.key.elliptic(.sm, .signing)) != nil })
+    else { return nil }
+    let adopted = adopted.withLock { $0 }
+    let checks = claims.map { check($0.signature, of: $0.message.bytes.span, by: $0.key, adopted) }
+    return SignatureLanes.accept(checks, generator: Self.generator(adopted))
+  }
+
+  private func check(
+    _ signature: Signature, of message: Span<UInt8>, by key: PublicKey, _ adopted: SM2Verification?
+  ) -> SignatureLanes.Check {
+    let signer = signers.value(for: key.encoded) { Signer(key) }
+    let digest = HashFunction.sm3.hash(prefix: signer.identityDigest, message)
+    let table = adopted == .tables ? table(of: signer, key) : signer.table
+    return (table, signature.bytes, digest.bytes)
+  }
+
+  private static func generator(_ adopted: SM2Verification?) -> CombTable {
+    adopted == .tables ? .largeGenerator : .smallGenerator
   }
 
   /// A few gateways and the validators sign most of what a node checks.

@@ -8,24 +8,21 @@ extension CombTable {
   ///   - generator: A table of the generator, at least as large as this one.
   /// - Source: GB/T 32918.2, section 7.
   package func isValid(_ signature: [UInt8], ofDigest digest: [UInt8], generator: Self) -> Bool {
-    let n = AffinePoint.order
-    let (r, s) = (UInt256(signature), UInt256(signature, at: UInt256.byteCount))
-    guard !r.isZero, r < n, !s.isZero, s < n else { return false }
-    let t = r.adding(s, modulo: n)
-    guard !t.isZero else { return false }
+    guard let equation = SignatureEquation(signature: signature, digest: digest) else {
+      return false
+    }
 
     // The two products of s · G + t · P share their doublings.
     precondition(generator.columns <= columns, "the generator's table is at least as large")
-    let (ofKey, ofGenerator) = (terms(of: t), generator.terms(of: s))
+    var terms: [AffinePoint] = []
+    terms.reserveCapacity(columns + generator.columns)
+    appendTerms(of: equation.t, to: &terms)
+    generator.appendTerms(of: equation.s, to: &terms)
     var sum = JacobianPoint.infinity
     for column in (0..<columns).reversed() {
-      sum = sum.doubled + ofKey[column]
-      if column < generator.columns { sum = sum + ofGenerator[column] }
+      sum = sum.doubled + terms[column]
+      if column < generator.columns { sum = sum + terms[columns + column] }
     }
-
-    // The signature tells x modulo n only, and a coordinate may lie between n and p.
-    let x = r.subtracting(UInt256(digest).reduced(modulo: n), modulo: n)
-    let (greaterX, carry) = x.adding(n)
-    return sum.hasX(x) || (carry == 0 && sum.hasX(greaterX))
+    return equation.holds(for: sum)
   }
 }

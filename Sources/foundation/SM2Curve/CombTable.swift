@@ -47,28 +47,35 @@ package struct CombTable: Sendable {
     points = AffinePoint.normalizing(sums)
   }
 
-  /// The point of each column, such that `scalar` · P = Σ 2^column · point; 0 < `scalar` < n.
+  /// Appends the point of each column, such that `scalar` · P = Σ 2^column · point; 0 < `scalar` < n.
   ///
   /// A large table is seldom in the processor's cache. Its points are read in a loop of their own,
   /// where the processor waits for all of them at once.
-  func terms(of scalar: UInt256) -> [AffinePoint] {
+  func appendTerms(of scalar: UInt256, to terms: inout [AffinePoint]) {
     // An even k is taken as −(n − k), and n − k is odd.
     let isOdd = scalar.bit(0) == 1
     let odd = isOdd ? scalar : AffinePoint.order.subtracting(scalar).value
     let limbs: InlineArray = [odd.limb0, odd.limb1, odd.limb2, odd.limb3, 0]
-    let digits = (0..<columns).map { column in
-      // The highest digit is +1; any other is +1 if the bit above it is set.
-      var digits = column == columns - 1 ? points.count : 0
-      for row in 0..<rows {
-        let above = row * columns + column + 1
-        digits |= Int(limbs[above >> 6] &>> (above & 63) & 1) &<< row
-      }
-      return digits
+    // The highest digit is +1; any other is +1 if the bit above it is set.
+    var digits = InlineArray<32, UInt32>(repeating: 0)
+    for row in 0..<rows {
+      let (limb, shift) = (row * columns + 1).quotientAndRemainder(dividingBy: 64)
+      let bits = UInt32(truncatingIfNeeded: limbs[limb] >> shift | limbs[limb + 1] << (64 - shift))
+      // Of a fixed length, so that the compiler unrolls it.
+      for column in digits.indices { digits[column] |= (bits &>> UInt32(column) & 1) &<< row }
     }
-    var terms = digits.map { points[($0 >= points.count ? $0 : ~$0) & (points.count - 1)] }
-    for column in 0..<columns where (digits[column] >= points.count) != isOdd {
-      terms[column] = terms[column].negated
+    let top = UInt32(points.count)
+    digits[columns - 1] |= top
+    let start = terms.count
+    for column in 0..<columns {
+      let digit = digits[column]
+      terms.append(points[Int((digit >= top ? digit : ~digit) & (top - 1))])
     }
-    return terms
+    for column in 0..<columns {
+      // A branch on the sign would be mispredicted every second time.
+      let term = terms[start + column]
+      let negativeMask = Int64(digits[column] &>> UInt32(rows - 1) ^ (isOdd ? 0 : 1)) - 1
+      terms[start + column] = term.replaced(by: term.negated, if: negativeMask)
+    }
   }
 }

@@ -90,7 +90,7 @@ final class Admission: Sendable {
     fileprivate var calls = 0
     /// Transactions that no member has signed.
     fileprivate var unsigned = 0
-    /// What a stranger can make a node check with one request.
+    /// After so many a request ends. The rest of their group has been checked by then.
     private static let unsignedMax = 4
 
     /// Refuses to go on with a request that has caused as much work as one may.
@@ -105,10 +105,31 @@ final class Admission: Sendable {
 
   func beginJudging() -> Judging { Judging(epoch: ledger.epoch.number) }
 
-  /// Whatever is not signed by a member costs no more than its bytes and one check.
-  func judge(_ bytes: [UInt8], _ judging: inout Judging) throws(Problem) -> Verdict {
-    try judging.checkWork()
-    judging.unsigned += 1
+  /// A transaction whose signature has been checked, or the reason why no member has signed it.
+  typealias Signed = Result<(envelope: TransactionEnvelope, member: Member), Problem>
+
+  /// Checks the signatures of up to `SignatureClaim.groupCount` transactions together. One that no
+  /// member has signed costs no more than its bytes and one check.
+  func verify(_ group: ArraySlice<[UInt8]>, _ judging: inout Judging) -> [Signed] {
+    var claims: [SignatureClaim] = []
+    let read: [Signed] = group.map { bytes in
+      Result { () throws(Problem) in
+        try judging.checkWork()
+        let envelope = try envelope(bytes)
+        let (member, key) = try signer(envelope.member, &judging)
+        claims.append(SignatureClaim(envelope.signature, of: envelope.id, by: key))
+        return (envelope, member)
+      }
+    }
+    var answers = stages.verify.time { ledger.suite.areValid(claims) }.makeIterator()
+    return read.map { signed in
+      guard case .success((_, let member)) = signed, answers.next() != true else { return signed }
+      let refusal = Refusal(.wrongSignature, field: "signature", value: "of member \(member.id)")
+      return .failure(Problem(refusal, status: 401))
+    }
+  }
+
+  private func envelope(_ bytes: [UInt8]) throws(Problem) -> TransactionEnvelope {
     let envelope = try decoded(bytes: bytes.count) { () throws(ModelFault) in
       try TransactionEnvelope(bytes, suite: ledger.suite)
     }
@@ -117,17 +138,15 @@ final class Admission: Sendable {
         "transaction.other_chain", status: 409, field: "chain_id", value: envelope.chainID.hex,
         remedy: "this node serves chain \(ledger.genesis.chainID.hex): sign for that chain")
     }
-    let (member, key) = try signer(envelope.member, &judging)
-    try stages.verify.time { () throws(Problem) in
-      guard ledger.suite.isValid(envelope.signature, of: envelope.id.bytes.span, by: key)
-      else {
-        throw Problem(
-          Refusal(.wrongSignature, field: "signature", value: "of member \(member.id)"),
-          status: 401)
-      }
-    }
+    return envelope
+  }
+
+  func judge(_ signed: Signed, bytes: Int, _ judging: inout Judging) throws(Problem) -> Verdict {
+    try judging.checkWork()
+    judging.unsigned += 1
+    let (envelope, member) = try signed.get()
     judging.unsigned -= 1
-    let transaction = try decoded(bytes: bytes.count) { () throws(ModelFault) in
+    let transaction = try decoded(bytes: bytes) { () throws(ModelFault) in
       try Transaction(opening: envelope)
     }
     judging.calls += transaction.callCount

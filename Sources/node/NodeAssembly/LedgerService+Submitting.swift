@@ -37,10 +37,15 @@ extension LedgerService {
   private func admit(_ transactions: [[UInt8]], _ request: Submissions.Request) -> Bool {
     var judging = admission.beginJudging()
     var accepted: [Transaction] = []
+    var group: [Admission.Signed] = []
+    let width = SignatureClaim.groupCount
     for (place, bytes) in transactions.enumerated() {
+      if place.isMultiple(of: width) {
+        group = admission.verify(transactions[place...].prefix(width), &judging)
+      }
       let height = ledger.executed.height
       do throws(Problem) {
-        switch try admission.judge(bytes, &judging) {
+        switch try admission.judge(group[place % width], bytes: bytes.count, &judging) {
         case .repeated(let id, let outcome):
           request.reply(.success(outcome.response(to: id, isRepeated: true)), at: place)
         case .new(let transaction):

@@ -114,9 +114,15 @@ public struct BatchCheck: Sendable {
     var keys: [String: PublicKey] = [:]
     let result = Result { () throws(BatchFault) in
       if openCount == 0, !question.isWanted { throw .settled }
-      for transaction in unproven {
-        work += 1
-        try check(transaction, &keys)
+      for start in stride(from: 0, to: unproven.count, by: SignatureClaim.groupCount) {
+        let group = unproven[start...].prefix(SignatureClaim.groupCount)
+        work += group.count
+        let claims = try group.map { (transaction) throws(BatchFault) in
+          try claim(of: transaction, &keys)
+        }
+        for (transaction, isValid) in zip(group, suite.areValid(claims)) where !isValid {
+          throw .wrongSignature(transaction: transaction.id, member: transaction.member)
+        }
       }
       return CheckedBatch(batch, epoch: question.epoch)
     }
@@ -126,16 +132,14 @@ public struct BatchCheck: Sendable {
   }
 
   /// - Parameter keys: Of the members that came before in this batch.
-  private func check(
-    _ transaction: Transaction, _ keys: inout [String: PublicKey]
-  ) throws(BatchFault) {
+  private func claim(
+    of transaction: Transaction, _ keys: inout [String: PublicKey]
+  ) throws(BatchFault) -> SignatureClaim {
     guard transaction.chainID == chainID else { throw .otherChain(transaction.chainID) }
     let member = transaction.member
     guard let key = keys[member] ?? key(member) else { throw .unknownMember(member) }
     keys[member] = key
-    guard suite.isValid(transaction.signature, of: transaction.id.bytes.span, by: key) else {
-      throw .wrongSignature(transaction: transaction.id, member: transaction.member)
-    }
+    return SignatureClaim(transaction.signature, of: transaction.id, by: key)
   }
 
   /// Encodes a batch for peers.

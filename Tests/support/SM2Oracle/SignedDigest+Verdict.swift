@@ -1,5 +1,5 @@
 internal import COpenSSL
-internal import SM2Curve
+package import SM2Curve
 
 extension SignedDigest {
   /// The answer of OpenSSL and the tables together.
@@ -10,7 +10,7 @@ extension SignedDigest {
   }
 
   /// Asks OpenSSL, and our arithmetic with each table of the generator; for a quarter of all
-  /// cases also with the large table of the key.
+  /// cases also with the large table of the key. The lanes must never accept what OpenSSL refuses.
   package var verdict: Verdict {
     let expected = isValidForOpenSSL
     let table = CombTable(validatedKey: key.encoded)
@@ -21,9 +21,15 @@ extension SignedDigest {
     }
     let isAgreed = tables.allSatisfy {
       $0.isValid(r.bytes + s.bytes, ofDigest: e.bytes, generator: $1) == expected
+        && (expected || SignatureLanes.accept([check(with: $0)], generator: $1) == [false])
     }
     guard isAgreed else { return .disputed }
     return expected ? .valid : .invalid
+  }
+
+  /// This signature as the lanes take it.
+  package func check(with table: CombTable) -> SignatureLanes.Check {
+    (table, r.bytes + s.bytes, e.bytes)
   }
 
   private var isValidForOpenSSL: Bool {

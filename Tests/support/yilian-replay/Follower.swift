@@ -48,10 +48,14 @@ struct Follower {
     let (ledger, suite) = (chain.ledger, chain.world.suite)
     let batches = try encoded.map { try BatchCheck.decode($0, suite: suite) }
     let transactions = batches.flatMap(\.transactions)
-    for transaction in transactions {
-      guard try ledger.transaction(transaction.submission) == nil,
-        suite.isValid(transaction.signature, of: transaction.id.bytes.span, by: key)
-      else { throw ReplayFault(description: "transaction \(transaction.id) is not new and valid") }
+    for start in stride(from: 0, to: transactions.count, by: SignatureClaim.groupCount) {
+      let group = transactions[start...].prefix(SignatureClaim.groupCount)
+      let claims = group.map { SignatureClaim($0.signature, of: $0.id, by: key) }
+      for (transaction, isValid) in zip(group, suite.areValid(claims)) {
+        guard try ledger.transaction(transaction.submission) == nil, isValid else {
+          throw ReplayFault(description: "transaction \(transaction.id) is not new and valid")
+        }
+      }
     }
     let block = try chain.block(batches.map(\.digest))
     try ledger.prepare(block, batches: batches, journal: [], sync: false)

@@ -1,0 +1,203 @@
+#include "sm2_lanes.h"
+
+#if defined(__x86_64__)
+
+#include <immintrin.h>
+#include <stdint.h>
+#include <string.h>
+
+bool sm2_lanes_available(void) { return __builtin_cpu_supports("avx2"); }
+
+/// Only functions with one of these marks contain AVX2 instructions.
+#define AVX2 __attribute__((target("avx2")))
+#define INLINE AVX2 __attribute__((always_inline)) static inline
+#define UNROLLED _Pragma("clang loop unroll(full)")
+
+enum { LIMBS = 9, BITS = 29, MASK = (1 << BITS) - 1, WORDS = 4 };
+
+/// The same limb or word of each lane.
+typedef int64_t Limb __attribute__((vector_size(32)));
+typedef uint64_t Word __attribute__((vector_size(32)));
+
+/// A number modulo p in each lane, as Σ limb[i] · 2^(29 i), in Montgomery's form for R = 2²⁶¹.
+///
+/// Numbers are signed and not reduced, so sums and differences need no carries. Two bounds hold:
+/// - A limb is at most about `weight` · 2²⁹ in size. Products and `carried` numbers have weight 1
+///   and limbs from about 0 up, so the difference of two has weight 1, and their sum weight 2.
+/// - A number is at most 32 p in size, so its top limb has weight 1.
+typedef struct { Limb limb[LIMBS]; } Number;
+
+/// The point (x / z², y / z³), with |x| ≤ 7 p, |y| ≤ 5 p and |z| ≤ 1.5 p.
+typedef struct { Number x, y, z; } Point;
+
+#define EACH_LIMB(expression)                                        \
+  Number result;                                                     \
+  UNROLLED for (int i = 0; i < LIMBS; i++) result.limb[i] = (expression); \
+  return result
+
+INLINE Number plus(Number a, Number b) { EACH_LIMB(a.limb[i] + b.limb[i]); }
+INLINE Number minus(Number a, Number b) { EACH_LIMB(a.limb[i] - b.limb[i]); }
+INLINE Number twice(Number a) { return plus(a, a); }
+
+/// The same number with weight 1.
+INLINE Number carried(Number a) {
+  EACH_LIMB((i < LIMBS - 1 ? a.limb[i] & MASK : a.limb[i]) + (i ? a.limb[i - 1] >> BITS : (Limb){0}));
+}
+
+/// Multiplies the low 32 bits, with their signs.
+INLINE Limb times(Limb a, Limb b) { return (Limb)_mm256_mul_epi32((__m256i)a, (__m256i)b); }
+
+/// Writes a · b / R, which lies between a · b / R and that plus p. The weights' product is at most
+/// 3, so a column stays below 28 · 2⁵⁸ < 2⁶³.
+INLINE void reduce(Number *restrict result, const Number *a, const Number *b, bool is_square) {
+  // AVX2 shifts 64 bits without their sign only, so 2⁶³ is added to each column.
+  const uint64_t bias = 1ull << 63;
+  Word m[LIMBS], carry = (Word){0} + (bias >> BITS);
+  UNROLLED for (int k = 0; k < 2 * LIMBS - 1; k++) {
+    Limb products = {0};
+    UNROLLED for (int i = 0; i < LIMBS; i++) {
+      int j = k - i;
+      if (j < 0 || j >= LIMBS || (is_square && j < i)) continue;
+      products += times(a->limb[i], is_square && i == j ? a->limb[j] : b->limb[j]);
+    }
+    // Adding m · p clears a limb m, and later columns gain m · (2⁶⁴ − 2⁹⁶ − 2²²⁴ + 2²⁵⁶).
+    Word column = (Word)products + (bias - (bias >> BITS));
+    if (k >= 2 && k - 2 < LIMBS) column += m[k - 2] << (64 - 2 * BITS);
+    if (k >= 3 && k - 3 < LIMBS) column -= m[k - 3] << (96 - 3 * BITS);
+    if (k >= 7 && k - 7 < LIMBS) column -= m[k - 7] << (224 - 7 * BITS);
+    if (k >= 8) column += m[k - 8] << (256 - 8 * BITS);
+    column += carry;
+    carry = column >> BITS;
+    if (k < LIMBS) m[k] = column & MASK;
+    else result->limb[k - LIMBS] = (Limb)(column & MASK);
+  }
+  result->limb[LIMBS - 1] = (Limb)(carry - (bias >> BITS));
+}
+
+AVX2 __attribute__((noinline)) static Number product_at(const Number *a, const Number *b) {
+  Number result;
+  reduce(&result, a, b, false);
+  return result;
+}
+
+AVX2 __attribute__((noinline)) static Number square_at(const Number *a) {
+  Number result, doubled = twice(*a);
+  reduce(&result, a, &doubled, true);
+  return result;
+}
+
+INLINE Number product(Number a, Number b) { return product_at(&a, &b); }
+/// For weight 1.
+INLINE Number square(Number a) { return square_at(&a); }
+
+// The formulas are those of `JacobianPoint`. Each multiplies z, so a z of zero stays zero.
+// The comments give sizes in multiples of p: a product has at most 1 + |a| · |b| / 32.
+
+AVX2 static void double_point(Point *p) {
+  Number two_y = twice(p->y);                                        // 10
+  Number zz = square(p->z), two_yy = product(two_y, p->y);           // 1.1, 2.6
+  Number third = product(minus(p->x, zz), plus(p->x, zz));           // 3.1
+  Number scaled_x = product(p->x, twice(two_yy));                    // −1.2 to 2.2
+  Number slope = carried(plus(twice(third), third));                 // 9.3
+  Number half_scaled_y = square(two_yy);                             // 0 to 1.3
+  p->z = product(two_y, p->z);                                       // 1.5
+  p->x = carried(minus(square(slope), twice(scaled_x)));             // −4.4 to 6.2
+  Number tangent = product(slope, minus(scaled_x, p->x));            // −2.2 to 3.2
+  p->y = carried(minus(tangent, twice(half_scaled_y)));              // 4.8
+}
+
+/// Adds an affine point whose coordinates lie between 0 and 32 p.
+AVX2 static void add_point(Point *p, const Number *x, const Number *y) {
+  Number zz = square(p->z), yz = product(*y, p->z);                  // 1.1, 2.5
+  Number run = minus(product(*x, zz), p->x);                         // 9.1
+  Number rise = minus(product(yz, zz), p->y);                        // 6.1
+  Number run_square = square(run), rise_square = square(rise);       // 0 to 3.6, 0 to 2.2
+  Number cube = product(run_square, run);                            // −1.1 to 2.1
+  Number scaled_x = product(p->x, run_square);                       // −0.8 to 1.8
+  p->z = product(p->z, run);                                         // 1.5
+  p->x = carried(minus(minus(rise_square, cube), twice(scaled_x)));  // −5.7 to 4.9
+  Number chord = product(rise, minus(scaled_x, p->x));               // −1.5 to 2.5
+  p->y = carried(minus(chord, product(p->y, cube)));                 // 2.9
+}
+
+/// Splits the number in `words`, times 2^`shift`, into limbs.
+INLINE Number unpacked(const Word words[WORDS], int shift) {
+  Number result;
+  UNROLLED for (int i = 0; i < LIMBS; i++) {
+    Word limb = {0};
+    UNROLLED for (int j = 0; j < WORDS; j++) {
+      int up = 64 * j + shift - BITS * i;
+      if (up > -64 && up < BITS) limb |= up < 0 ? words[j] >> -up : words[j] << up;
+    }
+    result.limb[i] = (Limb)(limb & MASK);
+  }
+  return result;
+}
+
+/// Reads the coordinate at `index` of each lane. Five more bits turn 2²⁵⁶ into R.
+INLINE Number coordinate(const uint64_t *lanes[SM2_LANES], size_t index) {
+  Word words[WORDS];
+  UNROLLED for (int j = 0; j < WORDS; j++) {
+    size_t at = WORDS * index + j;
+    words[j] = (Word){lanes[0][at], lanes[1][at], lanes[2][at], lanes[3][at]};
+  }
+  return unpacked(words, 5);
+}
+
+AVX2 static void add_term(Point *sum, const uint64_t *lanes[SM2_LANES], size_t term) {
+  Number x = coordinate(lanes, 2 * term), y = coordinate(lanes, 2 * term + 1);
+  add_point(sum, &x, &y);
+}
+
+/// The lowest 256 bits of one lane of a product.
+AVX2 static void store(const Number *number, size_t lane, uint64_t words[WORDS]) {
+  memset(words, 0, WORDS * sizeof *words);
+  for (int i = 0; i < LIMBS; i++) {
+    uint64_t limb = number->limb[i][lane];
+    int word = BITS * i / 64, up = BITS * i % 64;
+    words[word] |= limb << up;
+    if (up + BITS > 64 && word + 1 < WORDS) words[word + 1] |= limb >> (64 - up);
+  }
+}
+
+AVX2 void sm2_lanes_sum(
+    const void *terms, size_t key_count, size_t generator_count, size_t count, void *sums) {
+  const uint64_t *lanes[SM2_LANES];
+  for (size_t i = 0; i < SM2_LANES; i++) {
+    // An empty lane repeats the first.
+    lanes[i] = (const uint64_t *)terms + 2 * WORDS * (key_count + generator_count) * (i < count ? i : 0);
+  }
+  // 2²⁵⁶ − p, which is below 2²²⁵.
+  const Word zero = {0}, rest[WORDS] = {zero + 1, zero + 0xffffffff, zero, zero + (1ull << 32)};
+  Number one = unpacked(rest, 5);
+
+  size_t column = key_count - 1;
+  Point sum = {
+    product(coordinate(lanes, 2 * column), one), product(coordinate(lanes, 2 * column + 1), one), one,
+  };
+  for (;;) {
+    if (column < generator_count) add_term(&sum, lanes, key_count + column);
+    if (column-- == 0) break;
+    double_point(&sum);
+    add_term(&sum, lanes, column);
+  }
+
+  // Back to the form for 2²⁵⁶. These products are less than 2²²³ outside of 0 to p, so one that is
+  // outside is stored as p or more.
+  Number x = product(sum.x, unpacked(rest, 0)), z = product(sum.z, unpacked(rest, 0));
+  for (size_t i = 0; i < count; i++) {
+    store(&x, i, (uint64_t *)sums + 2 * WORDS * i);
+    store(&z, i, (uint64_t *)sums + 2 * WORDS * i + WORDS);
+  }
+}
+
+#else
+
+bool sm2_lanes_available(void) { return false; }
+
+void sm2_lanes_sum(
+    const void *terms, size_t key_count, size_t generator_count, size_t count, void *sums) {
+  __builtin_trap();
+}
+
+#endif
