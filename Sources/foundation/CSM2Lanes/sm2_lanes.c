@@ -3,8 +3,6 @@
 #if defined(__x86_64__)
 
 #include <immintrin.h>
-#include <stdint.h>
-#include <string.h>
 
 bool sm2_lanes_available(void) { return __builtin_cpu_supports("avx2"); }
 
@@ -14,9 +12,11 @@ bool sm2_lanes_available(void) { return __builtin_cpu_supports("avx2"); }
 #define UNROLLED _Pragma("clang loop unroll(full)")
 
 enum { LIMBS = 9, BITS = 29, MASK = (1 << BITS) - 1, WORDS = 4 };
+/// The shift that turns Montgomery's form for 2²⁵⁶ into that for R.
+enum { TO_R = LIMBS * BITS - 256 };
 
 /// The same limb or word of each lane.
-typedef int64_t Limb __attribute__((vector_size(32)));
+typedef int64_t Limb __attribute__((vector_size(32), aligned(8)));
 typedef uint64_t Word __attribute__((vector_size(32)));
 
 /// A number modulo p in each lane, as Σ limb[i] · 2^(29 i), in Montgomery's form for R = 2²⁶¹.
@@ -29,6 +29,7 @@ typedef struct { Limb limb[LIMBS]; } Number;
 
 /// The point (x / z², y / z³), with |x| ≤ 7 p, |y| ≤ 5 p and |z| ≤ 1.5 p.
 typedef struct { Number x, y, z; } Point;
+_Static_assert(sizeof(Point) == SM2_LANES_SUM_WORDS * sizeof(uint64_t), "callers keep points");
 
 #define EACH_LIMB(expression)                                        \
   Number result;                                                     \
@@ -106,7 +107,7 @@ AVX2 static void double_point(Point *p) {
   p->y = carried(minus(tangent, twice(half_scaled_y)));              // 4.8
 }
 
-/// Adds an affine point whose coordinates lie between 0 and 32 p.
+/// Adds an affine point whose x lies between 0 and 32 p.
 AVX2 static void add_point(Point *p, const Number *x, const Number *y) {
   Number zz = square(p->z), yz = product(*y, p->z);                  // 1.1, 2.5
   Number run = minus(product(*x, zz), p->x);                         // 9.1
@@ -134,14 +135,44 @@ INLINE Number unpacked(const Word words[WORDS], int shift) {
   return result;
 }
 
-/// Reads the coordinate at `index` of each lane. Five more bits turn 2²⁵⁶ into R.
+/// 2²⁵⁶ − p, which is below 2²²⁵, times 2^`shift`.
+INLINE Number beyond_prime(int shift) {
+  const Word zero = {0}, words[WORDS] = {zero + 1, zero + 0xffffffff, zero, zero + (1ull << 32)};
+  return unpacked(words, shift);
+}
+
+INLINE Point jacobian(Number x, Number y) {
+  Number one = beyond_prime(TO_R);
+  return (Point){product(x, one), product(y, one), one};
+}
+
+/// Writes a coordinate for each lane, `stride` coordinates apart.
+AVX2 static void store(const Number *number, uint64_t *coordinates, size_t stride) {
+  // Back to the form for 2²⁵⁶. This product is less than 2²²³ outside of 0 to p, so if it is outside,
+  // its lowest 256 bits are p or more.
+  Number small = product(*number, beyond_prime(0));
+  UNROLLED for (int j = 0; j < WORDS; j++) {
+    Word word = {0};
+    UNROLLED for (int i = 0; i < LIMBS; i++) {
+      int up = BITS * i - 64 * j;
+      if (up > -BITS && up < 64) word |= up < 0 ? (Word)small.limb[i] >> -up : (Word)small.limb[i] << up;
+    }
+    UNROLLED for (int lane = 0; lane < SM2_LANES; lane++) {
+      coordinates[WORDS * stride * lane + j] = word[lane];
+    }
+  }
+}
+
+// Public values.
+
+/// Reads the coordinate at `index` of each lane.
 INLINE Number coordinate(const uint64_t *lanes[SM2_LANES], size_t index) {
   Word words[WORDS];
   UNROLLED for (int j = 0; j < WORDS; j++) {
     size_t at = WORDS * index + j;
     words[j] = (Word){lanes[0][at], lanes[1][at], lanes[2][at], lanes[3][at]};
   }
-  return unpacked(words, 5);
+  return unpacked(words, TO_R);
 }
 
 AVX2 static void add_term(Point *sum, const uint64_t *lanes[SM2_LANES], size_t term) {
@@ -149,46 +180,61 @@ AVX2 static void add_term(Point *sum, const uint64_t *lanes[SM2_LANES], size_t t
   add_point(sum, &x, &y);
 }
 
-/// The lowest 256 bits of one lane of a product.
-AVX2 static void store(const Number *number, size_t lane, uint64_t words[WORDS]) {
-  memset(words, 0, WORDS * sizeof *words);
-  for (int i = 0; i < LIMBS; i++) {
-    uint64_t limb = number->limb[i][lane];
-    int word = BITS * i / 64, up = BITS * i % 64;
-    words[word] |= limb << up;
-    if (up + BITS > 64 && word + 1 < WORDS) words[word + 1] |= limb >> (64 - up);
-  }
-}
-
 AVX2 void sm2_lanes_sum(
     const void *terms, size_t key_count, size_t generator_count, size_t count, void *sums) {
   const uint64_t *lanes[SM2_LANES];
+  size_t lane_words = 2 * WORDS * (key_count + generator_count);
+  // An empty lane repeats the first.
   for (size_t i = 0; i < SM2_LANES; i++) {
-    // An empty lane repeats the first.
-    lanes[i] = (const uint64_t *)terms + 2 * WORDS * (key_count + generator_count) * (i < count ? i : 0);
+    lanes[i] = (const uint64_t *)terms + lane_words * (i < count ? i : 0);
   }
-  // 2²⁵⁶ − p, which is below 2²²⁵.
-  const Word zero = {0}, rest[WORDS] = {zero + 1, zero + 0xffffffff, zero, zero + (1ull << 32)};
-  Number one = unpacked(rest, 5);
-
   size_t column = key_count - 1;
-  Point sum = {
-    product(coordinate(lanes, 2 * column), one), product(coordinate(lanes, 2 * column + 1), one), one,
-  };
+  Point sum = jacobian(coordinate(lanes, 2 * column), coordinate(lanes, 2 * column + 1));
   for (;;) {
     if (column < generator_count) add_term(&sum, lanes, key_count + column);
     if (column-- == 0) break;
     double_point(&sum);
     add_term(&sum, lanes, column);
   }
+  store(&sum.x, sums, 2);
+  store(&sum.z, (uint64_t *)sums + WORDS, 2);
+}
 
-  // Back to the form for 2²⁵⁶. These products are less than 2²²³ outside of 0 to p, so one that is
-  // outside is stored as p or more.
-  Number x = product(sum.x, unpacked(rest, 0)), z = product(sum.z, unpacked(rest, 0));
-  for (size_t i = 0; i < count; i++) {
-    store(&x, i, (uint64_t *)sums + 2 * WORDS * i);
-    store(&z, i, (uint64_t *)sums + 2 * WORDS * i + WORDS);
+// Secrets.
+
+/// Reads all eight points, and keeps the one that each lane wants.
+AVX2 static void choose(Number *x, Number *y, const uint64_t *block, uint32_t digits) {
+  Limb own = ((Limb){0} + digits) >> (Limb){0, 8, 16, 24};
+  Limb negative = (own >> 3 & 1) - 1, wanted = (own ^ negative) & 7;
+  Word words[2 * WORDS] = {0};
+  UNROLLED for (int point = 0; point < 8; point++) {
+    Word mask = (Word)(wanted == point);
+    UNROLLED for (int j = 0; j < 2 * WORDS; j++) words[j] |= block[2 * WORDS * point + j] & mask;
   }
+  *x = unpacked(words, TO_R);
+  *y = unpacked(words + WORDS, TO_R);
+  UNROLLED for (int i = 0; i < LIMBS; i++) y->limb[i] = (y->limb[i] ^ negative) - negative;
+}
+
+AVX2 void sm2_lanes_begin(void *sum, const void *block, uint32_t digits) {
+  Number x, y;
+  choose(&x, &y, block, digits);
+  *(Point *)sum = jacobian(x, y);
+}
+
+AVX2 void sm2_lanes_add(void *sum, const void *block, uint32_t digits) {
+  Number x, y;
+  choose(&x, &y, block, digits);
+  add_point(sum, &x, &y);
+}
+
+AVX2 void sm2_lanes_double(void *sum) { double_point(sum); }
+
+AVX2 void sm2_lanes_end(const void *sum, void *coordinates) {
+  const Point *point = sum;
+  store(&point->x, coordinates, 3);
+  store(&point->y, (uint64_t *)coordinates + WORDS, 3);
+  store(&point->z, (uint64_t *)coordinates + 2 * WORDS, 3);
 }
 
 #else
@@ -199,5 +245,10 @@ void sm2_lanes_sum(
     const void *terms, size_t key_count, size_t generator_count, size_t count, void *sums) {
   __builtin_trap();
 }
+
+void sm2_lanes_begin(void *sum, const void *block, uint32_t digits) { __builtin_trap(); }
+void sm2_lanes_add(void *sum, const void *block, uint32_t digits) { __builtin_trap(); }
+void sm2_lanes_double(void *sum) { __builtin_trap(); }
+void sm2_lanes_end(const void *sum, void *coordinates) { __builtin_trap(); }
 
 #endif

@@ -64,26 +64,40 @@ struct SM2Wrapper: Sendable {
     products.reserveCapacity(2 * secrets.count)
     defer { products.withUnsafeMutableBytes { sodium_memzero($0.baseAddress, $0.count) } }
     nonces.withBytes { nonces in
-      for index in secrets.indices {
-        let nonce = nonces.extracting(droppingFirst: index * SM2Nonce.byteCount)
-        products.append(SecretComb.generator.multiply(by: nonce, over: &denominator))
-        products.append(table.multiply(by: nonce, over: &denominator))
-      }
+      begin(.generator, times: nonces, over: &denominator, into: &products)
+      begin(table, times: nonces, over: &denominator, into: &products)
     }
     SecretComb.invert(&denominator)
-    func finish(_ index: Int) -> SecretBytes? {
-      .written(count: 2 * EllipticCurve.coordinateByteCount) {
+    var points: [SecretBytes] = []
+    for index in products.indices.reversed() {
+      let point = SecretBytes.written(count: 2 * EllipticCurve.coordinateByteCount) {
         SecretComb.multiply(products[index], by: &denominator, into: &$0)
       }
+      guard let point else { return nil }
+      points.append(point)
     }
-    var all: [[UInt8]] = []
-    for index in secrets.indices.reversed() {
-      guard let shared = finish(2 * index + 1), let point = finish(2 * index),
-        let wrapped = wrap(secrets[index], point: point, shared: shared)
-      else { return nil }
-      all.append(wrapped)
+    points.reverse()
+    let all = secrets.indices.compactMap {
+      wrap(secrets[$0], point: points[$0], shared: points[secrets.count + $0])
     }
-    return all.reversed()
+    return all.count == secrets.count ? all : nil
+  }
+
+  /// Begins the product with each nonce, four at a time if there are lanes.
+  private static func begin(
+    _ table: SecretComb, times nonces: Span<UInt8>, over denominator: inout SecretComb.Denominator,
+    into products: inout [SecretComb.Product]
+  ) {
+    var rest = nonces
+    while SignatureLanes.isAvailable, rest.count >= 4 * SM2Nonce.byteCount {
+      let four = table.multiply(byFour: rest, over: &denominator)
+      for lane in four.indices { products.append(four[lane]) }
+      rest = rest.extracting(droppingFirst: 4 * SM2Nonce.byteCount)
+    }
+    while !rest.isEmpty {
+      products.append(table.multiply(by: rest, over: &denominator))
+      rest = rest.extracting(droppingFirst: SM2Nonce.byteCount)
+    }
   }
 
   private static func wrap(

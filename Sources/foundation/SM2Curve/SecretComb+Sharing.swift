@@ -14,14 +14,18 @@ extension SecretComb {
     fileprivate let point: JacobianPoint
     fileprivate let rangeMask: Int64
     fileprivate let denominatorBefore: FieldElement
+
+    init(_ point: JacobianPoint, rangeMask: Int64, over denominator: inout Denominator) {
+      (self.point, self.rangeMask, denominatorBefore) = (point, rangeMask, denominator.value)
+      denominator.value = denominator.value * point.z
+    }
   }
 
   /// Begins the product of P and a secret of 32 bytes.
   @inline(never)
   package func multiply(by secret: Span<UInt8>, over denominator: inout Denominator) -> Product {
     let (point, rangeMask) = sum(for: UInt256(reading: secret))
-    defer { denominator.value = denominator.value * point.z }
-    return Product(point: point, rangeMask: rangeMask, denominatorBefore: denominator.value)
+    return Product(point, rangeMask: rangeMask, over: &denominator)
   }
 
   @inline(never)

@@ -18,7 +18,7 @@ package struct SecretComb: Sendable {
   package static let generator = SecretComb(.generator)
 
   /// Eight for each block, with +1 in row 3. Bit i of an index is set if row i has +1.
-  private let points: [AffinePoint]
+  let points: [AffinePoint]
 
   /// Makes the table of a public key, `0x04 ‖ x ‖ y`, which must be known to lie on the curve.
   package init(validatedKey key: [UInt8]) { self.init(AffinePoint(validatedKey: key)) }
@@ -57,9 +57,7 @@ package struct SecretComb: Sendable {
 
   /// The same point before its inversion, with a mask of -1 if `scalar` < n.
   func sum(for scalar: UInt256) -> (point: JacobianPoint, rangeMask: Int64) {
-    // An even k is taken as −(n − k), and n − k is odd.
-    let evenMask = ~mask(ofBit: scalar.bit(0))
-    let odd = scalar.replaced(by: AffinePoint.order.subtracting(scalar).value, if: evenMask)
+    let odd = OddScalar(scalar)
     let first = term(of: odd, block: 15, column: 3)
     var sum = JacobianPoint(x: first.x, y: first.y, z: .one)
     add(odd, blocks: 15, column: 3, to: &sum)
@@ -67,26 +65,21 @@ package struct SecretComb: Sendable {
       sum = sum.doubled
       add(odd, blocks: 16, column: 2 - step, to: &sum)
     }
-    let y = sum.y.replaced(by: .zero - sum.y, if: evenMask)
-    return (JacobianPoint(x: sum.x, y: y, z: sum.z), scalar.subtracting(AffinePoint.order).carry)
+    return (odd.signed(sum), odd.rangeMask)
   }
 
   /// Adds the terms in one column of the lowest `blocks`, that of block 0 last.
-  private func add(_ odd: UInt256, blocks: Int, column: Int, to sum: inout JacobianPoint) {
+  private func add(_ odd: OddScalar, blocks: Int, column: Int, to sum: inout JacobianPoint) {
     counting(to: blocks, with: &sum) { sum, step in
       sum = sum.adding(distinct: term(of: odd, block: blocks - 1 - step, column: column))
     }
   }
 
   /// The point that the four digits in one column of a block stand for.
-  private func term(of odd: UInt256, block: Int, column: Int) -> AffinePoint {
-    // The highest digit is +1; any other is +1 if the bit above it is set.
-    func digit(_ row: Int) -> Int {
-      let above = 16 * block + 4 * row + column + 1
-      return odd.bit(above) | above >> 8
-    }
-    let negativeMask = ~mask(ofBit: digit(3))
-    let wanted = ((digit(0) | digit(1) << 1 | digit(2) << 2) ^ Int(negativeMask)) & 7
+  private func term(of odd: OddScalar, block: Int, column: Int) -> AffinePoint {
+    let digits = odd.digits(block: block, column: column)
+    let negativeMask = ~mask(ofBit: digits >> 3)
+    let wanted = (digits ^ Int(negativeMask)) & 7
     var point = AffinePoint(x: .zero, y: .zero)
     counting(to: 8, with: &point) { point, index in
       let isWanted = ((index ^ wanted) &- 1) >> 3 & 1

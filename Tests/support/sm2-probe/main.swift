@@ -3,7 +3,9 @@
 import SM2Curve
 
 @inline(never) @_optimize(none)
-func unwrittenBytes() -> [UInt8] { Array(unsafeUninitializedCapacity: 32) { $1 = 32 } }
+func unwrittenBytes(_ count: Int = 32) -> [UInt8] {
+  Array(unsafeUninitializedCapacity: count) { $1 = count }
+}
 
 @inline(never)
 func leakByBranch(_ byte: UInt8) { if byte & 1 == 1 { print("odd") } }
@@ -18,6 +20,13 @@ func probe() {
   SecretComb.invert(secret: secret.span, into: &inverseBytes)
   var bytes = output.mutableSpan
   _ = SecretComb.generator.multiply(by: nonce.span, into: &bytes)
+  if SignatureLanes.isAvailable {
+    var denominator = SecretComb.Denominator()
+    let nonces = unwrittenBytes(4 * 32)
+    let products = SecretComb.generator.multiply(byFour: nonces.span, over: &denominator)
+    SecretComb.invert(&denominator)
+    _ = SecretComb.multiply(products[3], by: &denominator, into: &bytes)
+  }
   if CommandLine.arguments.contains("branch") { leakByBranch(bytes[0]) }
   _ = SecretComb.generator.sign(
     digest: digest.span, secret: secret.span, inverse: inverse.span, nonce: nonce.span, into: &bytes
