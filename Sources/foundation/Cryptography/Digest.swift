@@ -86,6 +86,8 @@ public struct Digest: Hashable, Sendable {
 
   /// The first eight bytes as a number.
   @inlinable package var firstWord: UInt64 { word0 }
+  /// The last eight bytes as a number.
+  @inlinable package var lastWord: UInt64 { word3 }
 
   @inlinable func word(_ index: Int) -> UInt64 {
     switch index {

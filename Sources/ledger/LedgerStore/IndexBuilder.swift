@@ -189,11 +189,7 @@ private struct Pass {
 
   mutating func set(percent: Int) throws(LedgerFault) {
     let change: IndexChange
-    do {
-      // This fetches the pages side by side.
-      _ = try version.entries(of: waiting.map(\.key))
-      change = try IndexChange(setting: waiting, in: version)
-    } catch {
+    do { change = try IndexChange(setting: waiting, in: version) } catch {
       throw LedgerFault(error)
     }
     version = try change.applied()

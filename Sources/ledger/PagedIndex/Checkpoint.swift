@@ -4,15 +4,16 @@ internal import Synchronization
 
 /// The file from which a start gets the trie of one version.
 ///
-///     "YLINDEX1" ‖ length 1 ‖ label ‖ branch ‖ … ‖ CRC-32C of all that 4
-///     branch   depth 1 ‖ count of entries 1 ‖ page 4 ‖ checksum 4 ‖ hash 32
+///     "YLINDEX2" ‖ length 1 ‖ label ‖ branch ‖ … ‖ CRC-32C of all that 4
+///     branch   depth 1 ‖ count of entries 1 ‖ page 4 ‖ checksum 4 ‖ hash 32 ‖ filter 32
 ///
 /// The branches are those without a node, from left to right. An empty one has no entries.
 package enum Checkpoint {
   private static let fileName: String = "index.checkpoint"
   private static let draftName: String = "index.checkpoint.new"
-  private static let magic: [UInt8] = Array("YLINDEX1".utf8)
-  private static let branchBytes: Int = 42
+  private static let magic: [UInt8] = Array("YLINDEX2".utf8)
+  private static let filterStart: Int = 42
+  private static let branchBytes: Int = filterStart + KeyFilter.byteCount
   /// Bytes that are read or written in one call.
   fileprivate static let portionBytes: Int = 64 << 10
 
@@ -27,7 +28,7 @@ package enum Checkpoint {
     var (written, checksum): (Int, UInt32) = (0, 0)
     var walk = Walk(from: version.top, in: index)
     while let (branch, depth) = walk.next() {
-      write(branch, depth: depth, to: &bytes)
+      write(branch, depth: depth, of: index, to: &bytes)
       guard bytes.count >= portionBytes else { continue }
       try file.write(bytes, at: written)
       checksum = bytes.checksum(of: bytes.indices, after: checksum)
@@ -54,13 +55,17 @@ package enum Checkpoint {
     guard try reader.take(magic.count) == magic else { throw malformed }
     let label = try reader.take(Int(try reader.take(1)[0]))
     var memory = PagedIndex.Memory(saved: 0)
-    var used: [UInt32] = []
+    var (used, filters): ([UInt32], [KeyFilter]) = ([], [])
     // Left branches that wait for their siblings.
     var open: [(branch: Branch, depth: Int)] = []
     while open.last?.depth != 0 {
-      var (branch, depth) = read(try reader.take(branchBytes))
+      let bytes = try reader.take(branchBytes)
+      var (branch, depth) = read(bytes)
       guard depth >= open.last?.depth ?? 0 else { throw malformed }
-      if case .page(let link) = branch.link { used.append(link.number) }
+      if case .page(let link) = branch.link {
+        used.append(link.number)
+        filters.append(KeyFilter(reading: bytes, at: filterStart))
+      }
       while open.last?.depth == depth {
         let left = open.removeLast().branch
         branch = Branch(
@@ -74,6 +79,10 @@ package enum Checkpoint {
     guard try reader.take(4).integer(at: 0) == checksum else { throw malformed }
     memory.pages = Slots(used: used)
     memory.pages.hold(0)
+    for number in 0..<(used.max().map { $0 + 1 } ?? 0) {
+      memory.filters.put(KeyFilter(), at: number)
+    }
+    for (number, filter) in zip(used, filters) { memory.filters.put(filter, at: number) }
     let index = PagedIndex(suite: suite, folder: folder, pages: pages, memory: memory)
     return (PagedIndex.Version(of: index, number: 0, top: open[0].branch), label)
   }
@@ -95,14 +104,19 @@ package enum Checkpoint {
     throw .damaged(reason: "the file \(name) is missing")
   }
 
-  private static func write(_ branch: Branch, depth: Int, to bytes: inout [UInt8]) {
-    var link = PageLink(number: 0, checksum: 0, count: 0)
-    if case .page(let page) = branch.link { link = page }
+  private static func write(
+    _ branch: Branch, depth: Int, of index: PagedIndex, to bytes: inout [UInt8]
+  ) {
+    var (link, filter) = (PageLink(number: 0, checksum: 0, count: 0), KeyFilter())
+    if case .page(let page) = branch.link {
+      (link, filter) = (page, index.memory.withLock { $0.filters[page.number] })
+    }
     bytes.append(UInt8(depth))
     bytes.append(link.count)
     bytes.append(bigEndian: link.number)
     bytes.append(bigEndian: link.checksum)
     bytes.append(digest: branch.hash)
+    filter.write(to: &bytes)
   }
 
   private static func read(_ bytes: [UInt8]) -> (branch: Branch, depth: Int) {

@@ -32,6 +32,8 @@ package struct IndexChange {
     let base: PageLink?
     /// A range of `entryBytes`.
     let appended: Range<Int>
+    /// Of the appended keys.
+    let filter: KeyFilter
     let depth: Int
   }
 
@@ -59,7 +61,9 @@ package struct IndexChange {
     pages.reserveCapacity(entries.count)
     parts.reserveCapacity(Page.parts.upperBound * entries.count)
     var scratch: [IndexEntry] = []
-    top = try set(entries, entries.indices, in: base.top, depth: 0, base.index.trie, &scratch)
+    let trie = base.index.trie
+    base.index.pages.announce(trie.pages(of: entries.map(\.key), from: base.top))
+    top = try set(entries, entries.indices, in: base.top, depth: 0, trie, &scratch)
     hashes.run(suite)
   }
 
@@ -152,8 +156,13 @@ package struct IndexChange {
     _ entries: [IndexEntry], _ range: Range<Int>, to base: PageLink?, depth: Int
   ) -> Draft.Target {
     let start = entryBytes.count
-    for position in range { entries[position].write(to: &entryBytes) }
-    pages.append(PageDraft(base: base, appended: start..<entryBytes.count, depth: depth))
+    var filter = KeyFilter()
+    for position in range {
+      entries[position].write(to: &entryBytes)
+      filter.add(entries[position].key)
+    }
+    pages.append(
+      PageDraft(base: base, appended: start..<entryBytes.count, filter: filter, depth: depth))
     parts += repeatElement(.empty, count: Page.parts.upperBound)
     return .page(Int32(pages.count - 1))
   }

@@ -12,7 +12,8 @@ package enum PagedIndexFault: Error, Hashable, Sendable {
 /// A Merkle map with the hashes of `IndexTree`, in which a key costs one page at any size.
 ///
 /// A binary trie in memory leads to pages in a file. One read says whether a key exists, where its
-/// value is, and what its siblings are. One thread writes, and any thread reads.
+/// value is, and what its siblings are; a filter tells most absent keys without it.
+/// One thread writes, and any thread reads.
 /// - Source: docs/spec/09-storage.md, rule L13.
 package final class PagedIndex: Sendable {
   /// One state of the index. Its nodes and pages stay for as long as this object lives.
@@ -39,12 +40,14 @@ package final class PagedIndex: Sendable {
     var trie: Trie = Trie()
     var nodes: Slots = Slots()
     var pages: Slots = Slots()
+    /// By page number.
+    var filters: Chunks<KeyFilter> = Chunks()
     /// The version of the checkpoint, which holds its pages but not its nodes.
     var saved: UInt64?
 
     mutating func add(_ node: Trie.Node) -> Link {
       let number = nodes.take()
-      trie.put(node, at: number)
+      trie.nodes.put(node, at: number)
       return .node(number)
     }
   }
@@ -99,7 +102,14 @@ extension IndexChange {
       try index.pages.write(tail, after: Int(pages[position].base?.count ?? 0), of: link)
       return link
     }
-    let top = index.memory.withLock { addNodes(over: links, to: &$0) }
+    let top = index.memory.withLock { memory in
+      for (page, number) in zip(pages, numbers) {
+        var filter = page.filter
+        if page.base != nil { filter.add(allOf: memory.filters[number]) }
+        memory.filters.put(filter, at: number)
+      }
+      return addNodes(over: links, to: &memory)
+    }
     return PagedIndex.Version(of: index, number: base.number + 1, top: top)
   }
 

@@ -31,25 +31,9 @@ struct Trie {
     let right: Branch
   }
 
-  /// Nodes lie in chunks, so that growing never moves many.
-  private static let chunkNodes: UInt32 = 16_384
+  var nodes: Chunks<Node> = Chunks()
 
-  private var chunks: [[Node]] = []
-
-  subscript(number: UInt32) -> Node {
-    chunks[Int(number / Self.chunkNodes)][Int(number % Self.chunkNodes)]
-  }
-
-  /// - Parameter number: One that was in use, or the lowest that never was.
-  mutating func put(_ node: Node, at number: UInt32) {
-    let (chunk, offset) = (Int(number / Self.chunkNodes), Int(number % Self.chunkNodes))
-    if chunk == chunks.count { chunks.append([]) }
-    if offset == chunks[chunk].count {
-      chunks[chunk].append(node)
-    } else {
-      chunks[chunk][offset] = node
-    }
-  }
+  subscript(number: UInt32) -> Node { nodes[number] }
 
   /// The page in which each key would lie.
   ///

@@ -5,7 +5,14 @@ extension PagedIndex.Version {
   /// The entries of these keys, in their order; `nil` for a key that the version lacks.
   package func entries(of keys: [Digest]) throws(PagedIndexFault) -> [IndexEntry?] {
     defer { withExtendedLifetime(self) {} }
-    let links = index.memory.withLock { $0.trie.pages(of: keys, from: top) }
+    let links = index.memory.withLock { memory in
+      var links = memory.trie.pages(of: keys, from: top)
+      for position in keys.indices {
+        guard let page = links[position]?.number else { continue }
+        if !memory.filters[page].mayHave(keys[position]) { links[position] = nil }
+      }
+      return links
+    }
     index.pages.announce(links)
     return try keys.indices.map { (position) throws(PagedIndexFault) -> IndexEntry? in
       guard let link = links[position] else { return nil }
