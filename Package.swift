@@ -415,7 +415,7 @@ let yilian = area(
         "Clocks", "Console", "Workflows", "LedgerClient", "RouterCore", "LightVerifier",
         "LedgerModel",
         "Documents", "Backup", "Succession", "Audit", "Layout", "ForeignChains",
-        "BuiltinContracts", "NetworkLayout", "Wording", "Wire", "Cryptography",
+        "BuiltinContracts", "NetworkLayout", "Wording", "Wire", "Cryptography", "CMalloc",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ], path: "Sources/yilian"),

@@ -1,5 +1,6 @@
 internal import Buckets
 internal import BuiltinContracts
+internal import CMalloc
 internal import Consensus
 internal import Cryptography
 internal import Execution
@@ -249,7 +250,7 @@ public final class Node: Service {
         "chain": "\(ledger.genesis.chainID)", "height": "\(ledger.tip?.header.height ?? 0)",
         "api": "\(apiAddress)", "epoch": "\(ledger.epoch.number)",
       ])
-    Allocator.keepFreedMemory()
+    yilian_keep_freed_memory()
     workers.start()
     checkers.start()
     let threads = DispatchGroup()

@@ -29,8 +29,7 @@ func replay(_ arguments: [String]) throws {
     let blocks = Int(arguments[3]), let counted = Int(arguments[4]), blocks > 0, counted >= 0
   else { throw ReplayFault(description: usage) }
   // As a node does.
-  mallopt(M_MMAP_THRESHOLD, 32 << 20)
-  mallopt(M_TRIM_THRESHOLD, 64 << 20)
+  yilian_keep_freed_memory()
   SM2Verification.tables.adopt()
   let follower = try Follower(folder: arguments[1], isReal: arguments[2] == "real")
   let calls = arguments[2] == "single" ? 1 : Follower.blockRecords

@@ -186,7 +186,8 @@ struct FieldReader {
     Self.nodes(at: dialect.fields[field], places).map(document.text)
   }
 
-  func required<Value>(
+  // Mutating, or the reader would be copied before an argument that mutates it.
+  mutating func required<Value>(
     _ value: Value?, _ field: Dialect.Field
   ) throws(DocumentFault) -> Value {
     if let value { return value }

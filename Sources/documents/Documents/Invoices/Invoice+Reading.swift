@@ -79,7 +79,8 @@ extension FieldReader {
   /// The header of a file says code and number as well, such as `99060125-0000004046`: another
   /// number is another invoice's. Platforms that write something else there say nothing by it.
   fileprivate func checkIdentifier(code: String, number: String) throws(DocumentFault) {
-    for text in texts(.identifier) {
+    let usual = code + "-" + number
+    for text in texts(.identifier) where text != usual {
       let parts = text.withoutWideLetters.split { !$0.isLetter && !$0.isNumber }
       guard parts.count >= 2, parts[parts.count - 2] == code, let last = parts.last,
         last.utf8.allSatisfy(\.isDigit),

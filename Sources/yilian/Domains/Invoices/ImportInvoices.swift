@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import CMalloc
 internal import Foundation
 internal import LedgerClient
 internal import NetworkLayout
@@ -36,6 +37,7 @@ struct ImportInvoices: AsyncParsableCommand {
   @Flag(help: .json) var json = false
 
   func run() async throws {
+    yilian_keep_freed_memory()
     var rows: [ImportRow] = []
     var saysSubjects = true
     try await withLedger(connection) { ledger in
