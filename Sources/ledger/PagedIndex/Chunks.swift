@@ -1,5 +1,5 @@
 /// An array that lies in chunks, so that growing never moves many elements.
-struct Chunks<Element> {
+struct Chunks<Element: Sendable> {
   private static var chunkCount: UInt32 { 16_384 }
 
   private var chunks: [[Element]] = []

@@ -37,6 +37,12 @@ package struct IndexChange {
     let depth: Int
   }
 
+  /// Buffers that serve one page after the other.
+  private struct Scratch {
+    var entries: [IndexEntry] = []
+    var page: [UInt8] = []
+  }
+
   let base: PagedIndex.Version
   private(set) var top: Draft = Draft(hash: .empty, target: .kept(.empty))
   private(set) var hashes: HashPlan = HashPlan()
@@ -60,7 +66,7 @@ package struct IndexChange {
     nodes.reserveCapacity(8 * entries.count)
     pages.reserveCapacity(entries.count)
     parts.reserveCapacity(Page.parts.upperBound * entries.count)
-    var scratch: [IndexEntry] = []
+    var scratch = Scratch()
     let trie = base.index.trie
     base.index.pages.announce(trie.pages(of: entries.map(\.key), from: base.top))
     top = try set(entries, entries.indices, in: base.top, depth: 0, trie, &scratch)
@@ -100,7 +106,7 @@ package struct IndexChange {
   /// Sets sorted entries below a branch, and copies the nodes on their paths.
   private mutating func set(
     _ entries: [IndexEntry], _ range: Range<Int>, in branch: Branch, depth: Int, _ trie: Trie,
-    _ scratch: inout [IndexEntry]
+    _ scratch: inout Scratch
   ) throws(PagedIndexFault) -> Draft {
     if range.isEmpty { return Draft(hash: hashes.known(branch.hash), target: .kept(branch.link)) }
     switch branch.link {
@@ -113,9 +119,10 @@ package struct IndexChange {
         try set(entries, left, in: node.left, depth: depth + 1, trie, &scratch),
         try set(entries, right, in: node.right, depth: depth + 1, trie, &scratch))
     case .page(let link):
-      scratch.removeAll(keepingCapacity: true)
-      for position in range { scratch.append(entries[position]) }
-      return set(&scratch, in: try base.index.pages.page(link), depth: depth)
+      scratch.entries.removeAll(keepingCapacity: true)
+      for position in range { scratch.entries.append(entries[position]) }
+      let page = try base.index.pages.page(link, through: &scratch.page)
+      return set(&scratch.entries, in: page, depth: depth)
     }
   }
 

@@ -16,10 +16,27 @@ final class PageFile: Sendable {
     cache = Mutex(PageCache(capacity: cachedPages))
   }
 
-  /// Checks all that comes from the file: a wrong "absent" would split this node off its chain.
   func page(_ link: PageLink) throws(PagedIndexFault) -> Page {
     if let bytes = cache.withLock({ $0[link] }) { return Page(link: link, bytes: bytes) }
     var bytes = cache.withLock { $0.takeSpare() }
+    try read(link, into: &bytes)
+    cache.withLock { if $0[link] == nil { $0.keep(bytes, of: link) } }
+    return Page(link: link, bytes: bytes)
+  }
+
+  /// A page that the caller is about to change. Of a large index hardly any is needed again soon,
+  /// so it displaces no other, and `buffer` stays in the processor's cache from page to page.
+  func page(_ link: PageLink, through buffer: inout [UInt8]) throws(PagedIndexFault) -> Page {
+    let (kept, isFull) = cache.withLock { ($0[link], $0.isFull) }
+    if let kept { return Page(link: link, bytes: kept) }
+    guard isFull else { return try page(link) }
+    if buffer.isEmpty { buffer = [UInt8](repeating: 0, count: Page.byteCount) }
+    try read(link, into: &buffer)
+    return Page(link: link, bytes: buffer)
+  }
+
+  /// Checks all that comes from the file: a wrong "absent" would split this node off its chain.
+  private func read(_ link: PageLink, into bytes: inout [UInt8]) throws(PagedIndexFault) {
     do { try file.read(into: &bytes, at: Int(link.number) * Page.byteCount) } catch {
       throw .damaged(reason: "page \(link.number) cannot be read: \(error)")
     }
@@ -27,8 +44,6 @@ final class PageFile: Sendable {
     guard bytes.count == Page.byteCount, bytes.checksum(of: 0..<end) == link.checksum else {
       throw .damaged(reason: "page \(link.number) does not have its checksum")
     }
-    cache.withLock { if $0[link] == nil { $0.keep(bytes, of: link) } }
-    return Page(link: link, bytes: bytes)
   }
 
   /// Lets the device fetch these pages side by side.
@@ -74,6 +89,8 @@ private struct PageCache {
   init(capacity: Int) {
     self.capacity = capacity
   }
+
+  var isFull: Bool { ring.count == capacity }
 
   /// A page with further entries serves older links too.
   func has(_ link: PageLink) -> Bool {
