@@ -22,7 +22,7 @@ typedef uint64_t Word __attribute__((vector_size(32)));
 /// A number modulo p in each lane, as Σ limb[i] · 2^(29 i), in Montgomery's form for R = 2²⁶¹.
 ///
 /// Numbers are signed and not reduced, so sums and differences need no carries. Two bounds hold:
-/// - A limb is at most about `weight` · 2²⁹ in size. Products and `carried` numbers have weight 1
+/// - A limb is at most about `weight` · 2²⁹ in size. Products and carried numbers have weight 1
 ///   and limbs from about 0 up, so the difference of two has weight 1, and their sum weight 2.
 /// - A number is at most 32 p in size, so its top limb has weight 1.
 typedef struct { Limb limb[LIMBS]; } Number;
@@ -31,29 +31,29 @@ typedef struct { Limb limb[LIMBS]; } Number;
 typedef struct { Number x, y, z; } Point;
 _Static_assert(sizeof(Point) == SM2_LANES_SUM_WORDS * sizeof(uint64_t), "callers keep points");
 
-#define EACH_LIMB(expression)                                        \
-  Number result;                                                     \
-  UNROLLED for (int i = 0; i < LIMBS; i++) result.limb[i] = (expression); \
-  return result
+/// Sets each limb i of a number to an expression.
+#define SET(number, expression) \
+  UNROLLED for (int i = 0; i < LIMBS; i++) (number).limb[i] = (expression)
 
-INLINE Number plus(Number a, Number b) { EACH_LIMB(a.limb[i] + b.limb[i]); }
-INLINE Number minus(Number a, Number b) { EACH_LIMB(a.limb[i] - b.limb[i]); }
-INLINE Number twice(Number a) { return plus(a, a); }
-
-/// The same number with weight 1.
-INLINE Number carried(Number a) {
-  EACH_LIMB((i < LIMBS - 1 ? a.limb[i] & MASK : a.limb[i]) + (i ? a.limb[i - 1] >> BITS : (Limb){0}));
+/// Gives a number the weight 1.
+INLINE void carry(Number *a) {
+  Limb carried = {0};
+  UNROLLED for (int i = 0; i < LIMBS; i++) {
+    Limb limb = a->limb[i];
+    a->limb[i] = (i < LIMBS - 1 ? limb & MASK : limb) + carried;
+    carried = limb >> BITS;
+  }
 }
 
 /// Multiplies the low 32 bits, with their signs.
 INLINE Limb times(Limb a, Limb b) { return (Limb)_mm256_mul_epi32((__m256i)a, (__m256i)b); }
 
-/// Writes a · b / R, which lies between a · b / R and that plus p. The weights' product is at most
-/// 3, so a column stays below 28 · 2⁵⁸ < 2⁶³.
+/// Writes the product, which lies between a · b / R and that plus p. The weights' product is at most
+/// 3, so a column stays below 28 · 2⁵⁸ < 2⁶³. For a square, b is twice a.
 INLINE void reduce(Number *restrict result, const Number *a, const Number *b, bool is_square) {
   // AVX2 shifts 64 bits without their sign only, so 2⁶³ is added to each column.
   const uint64_t bias = 1ull << 63;
-  Word m[LIMBS], carry = (Word){0} + (bias >> BITS);
+  Word m[LIMBS], carried = (Word){0} + (bias >> BITS);
   UNROLLED for (int k = 0; k < 2 * LIMBS - 1; k++) {
     Limb products = {0};
     UNROLLED for (int i = 0; i < LIMBS; i++) {
@@ -67,58 +67,73 @@ INLINE void reduce(Number *restrict result, const Number *a, const Number *b, bo
     if (k >= 3 && k - 3 < LIMBS) column -= m[k - 3] << (96 - 3 * BITS);
     if (k >= 7 && k - 7 < LIMBS) column -= m[k - 7] << (224 - 7 * BITS);
     if (k >= 8) column += m[k - 8] << (256 - 8 * BITS);
-    column += carry;
-    carry = column >> BITS;
+    column += carried;
+    carried = column >> BITS;
     if (k < LIMBS) m[k] = column & MASK;
     else result->limb[k - LIMBS] = (Limb)(column & MASK);
   }
-  result->limb[LIMBS - 1] = (Limb)(carry - (bias >> BITS));
+  result->limb[LIMBS - 1] = (Limb)(carried - (bias >> BITS));
 }
 
-AVX2 __attribute__((noinline)) static Number product_at(const Number *a, const Number *b) {
+AVX2 __attribute__((noinline)) static Number product(const Number *a, const Number *b) {
   Number result;
   reduce(&result, a, b, false);
   return result;
 }
 
-AVX2 __attribute__((noinline)) static Number square_at(const Number *a) {
-  Number result, doubled = twice(*a);
-  reduce(&result, a, &doubled, true);
+/// For weight 1.
+AVX2 __attribute__((noinline)) static Number square(const Number *a) {
+  Number result, twice;
+  SET(twice, 2 * a->limb[i]);
+  reduce(&result, a, &twice, true);
   return result;
 }
-
-INLINE Number product(Number a, Number b) { return product_at(&a, &b); }
-/// For weight 1.
-INLINE Number square(Number a) { return square_at(&a); }
 
 // The formulas are those of `JacobianPoint`. Each multiplies z, so a z of zero stays zero.
 // The comments give sizes in multiples of p: a product has at most 1 + |a| · |b| / 32.
 
 AVX2 static void double_point(Point *p) {
-  Number two_y = twice(p->y);                                        // 10
-  Number zz = square(p->z), two_yy = product(two_y, p->y);           // 1.1, 2.6
-  Number third = product(minus(p->x, zz), plus(p->x, zz));           // 3.1
-  Number scaled_x = product(p->x, twice(two_yy));                    // −1.2 to 2.2
-  Number slope = carried(plus(twice(third), third));                 // 9.3
-  Number half_scaled_y = square(two_yy);                             // 0 to 1.3
-  p->z = product(two_y, p->z);                                       // 1.5
-  p->x = carried(minus(square(slope), twice(scaled_x)));             // −4.4 to 6.2
-  Number tangent = product(slope, minus(scaled_x, p->x));            // −2.2 to 3.2
-  p->y = carried(minus(tangent, twice(half_scaled_y)));              // 4.8
+  Number two_y, four_yy, below, above, slope, distance;
+  SET(two_y, 2 * p->y.limb[i]);                                 // 10
+  Number zz = square(&p->z), two_yy = product(&two_y, &p->y);   // 1.1, 2.6
+  SET(below, p->x.limb[i] - zz.limb[i]);
+  SET(above, p->x.limb[i] + zz.limb[i]);
+  SET(four_yy, 2 * two_yy.limb[i]);
+  Number third = product(&below, &above);                       // 3.1
+  Number scaled_x = product(&p->x, &four_yy);                   // −1.2 to 2.2
+  SET(slope, 3 * third.limb[i]);                                // 9.3
+  carry(&slope);
+  Number half_scaled_y = square(&two_yy);                       // 0 to 1.3
+  Number slope_square = square(&slope);                         // 0 to 3.8
+  Number z = product(&two_y, &p->z);                            // 1.5
+  SET(p->z, z.limb[i]);
+  SET(p->x, slope_square.limb[i] - 2 * scaled_x.limb[i]);       // −4.4 to 6.2
+  carry(&p->x);
+  SET(distance, scaled_x.limb[i] - p->x.limb[i]);
+  Number tangent = product(&slope, &distance);                  // −2.2 to 3.2
+  SET(p->y, tangent.limb[i] - 2 * half_scaled_y.limb[i]);       // 4.8
+  carry(&p->y);
 }
 
 /// Adds an affine point whose x lies between 0 and 32 p.
 AVX2 static void add_point(Point *p, const Number *x, const Number *y) {
-  Number zz = square(p->z), yz = product(*y, p->z);                  // 1.1, 2.5
-  Number run = minus(product(*x, zz), p->x);                         // 9.1
-  Number rise = minus(product(yz, zz), p->y);                        // 6.1
-  Number run_square = square(run), rise_square = square(rise);       // 0 to 3.6, 0 to 2.2
-  Number cube = product(run_square, run);                            // −1.1 to 2.1
-  Number scaled_x = product(p->x, run_square);                       // −0.8 to 1.8
-  p->z = product(p->z, run);                                         // 1.5
-  p->x = carried(minus(minus(rise_square, cube), twice(scaled_x)));  // −5.7 to 4.9
-  Number chord = product(rise, minus(scaled_x, p->x));               // −1.5 to 2.5
-  p->y = carried(minus(chord, product(p->y, cube)));                 // 2.9
+  Number zz = square(&p->z), yz = product(y, &p->z);            // 1.1, 2.5
+  Number run = product(x, &zz), rise = product(&yz, &zz);
+  SET(run, run.limb[i] - p->x.limb[i]);                         // 9.1
+  SET(rise, rise.limb[i] - p->y.limb[i]);                       // 6.1
+  Number run_square = square(&run);                             // 0 to 3.6
+  Number rise_square = square(&rise);                           // 0 to 2.2
+  Number cube = product(&run_square, &run);                     // −1.1 to 2.1
+  Number scaled_x = product(&p->x, &run_square);                // −0.8 to 1.8
+  Number z = product(&p->z, &run), distance;                    // 1.5
+  SET(p->z, z.limb[i]);
+  SET(p->x, rise_square.limb[i] - cube.limb[i] - 2 * scaled_x.limb[i]);  // −5.7 to 4.9
+  carry(&p->x);
+  SET(distance, scaled_x.limb[i] - p->x.limb[i]);
+  Number chord = product(&rise, &distance);                     // −1.5 to 2.5
+  Number scaled_y = product(&p->y, &cube);                      // −0.4 to 1.4
+  SET(p->y, chord.limb[i] - scaled_y.limb[i]);                  // 2.9
+  carry(&p->y);
 }
 
 /// Splits the number in `words`, times 2^`shift`, into limbs.
@@ -143,14 +158,14 @@ INLINE Number beyond_prime(int shift) {
 
 INLINE Point jacobian(Number x, Number y) {
   Number one = beyond_prime(TO_R);
-  return (Point){product(x, one), product(y, one), one};
+  return (Point){product(&x, &one), product(&y, &one), one};
 }
 
 /// Writes a coordinate for each lane, `stride` coordinates apart.
 AVX2 static void store(const Number *number, uint64_t *coordinates, size_t stride) {
   // Back to the form for 2²⁵⁶. This product is less than 2²²³ outside of 0 to p, so if it is outside,
   // its lowest 256 bits are p or more.
-  Number small = product(*number, beyond_prime(0));
+  Number factor = beyond_prime(0), small = product(number, &factor);
   UNROLLED for (int j = 0; j < WORDS; j++) {
     Word word = {0};
     UNROLLED for (int i = 0; i < LIMBS; i++) {
@@ -213,7 +228,7 @@ AVX2 static void choose(Number *x, Number *y, const uint64_t *block, uint32_t di
   }
   *x = unpacked(words, TO_R);
   *y = unpacked(words + WORDS, TO_R);
-  UNROLLED for (int i = 0; i < LIMBS; i++) y->limb[i] = (y->limb[i] ^ negative) - negative;
+  SET(*y, (y->limb[i] ^ negative) - negative);
 }
 
 AVX2 void sm2_lanes_begin(void *sum, const void *block, uint32_t digits) {

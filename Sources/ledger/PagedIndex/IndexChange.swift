@@ -68,7 +68,9 @@ package struct IndexChange {
     parts.reserveCapacity(Page.parts.upperBound * entries.count)
     var scratch = Scratch()
     let trie = base.index.trie
-    base.index.pages.announce(trie.pages(of: entries.map(\.key), from: base.top))
+    if base.index.used.pages > base.index.pages.cachedMax {
+      base.index.pages.announce(trie.pages(of: entries.map(\.key), from: base.top))
+    }
     top = try set(entries, entries.indices, in: base.top, depth: 0, trie, &scratch)
     hashes.run(suite)
   }

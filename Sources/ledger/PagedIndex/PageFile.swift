@@ -2,17 +2,18 @@ internal import Cryptography
 internal import Storage
 internal import Synchronization
 
-/// The file of pages. Those that were read or written last stay in memory, so that executing and
+/// The file of pages. Those that were looked up or made last stay in memory, so that executing and
 /// committing a block share one read of each.
 final class PageFile: Sendable {
   /// Fewer pages are read about as fast one by one.
   private static let announcedMin: Int = 8
 
+  let cachedMax: Int
   private let file: any RandomAccessFile
   private let cache: Mutex<PageCache>
 
   init(_ file: any RandomAccessFile, cachedPages: Int) {
-    self.file = file
+    (self.file, cachedMax) = (file, cachedPages)
     cache = Mutex(PageCache(capacity: cachedPages))
   }
 
