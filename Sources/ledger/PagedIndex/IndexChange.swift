@@ -41,7 +41,12 @@ package struct IndexChange {
   private struct Scratch {
     var entries: [IndexEntry] = []
     var page: [UInt8] = []
+    /// The nodes and pages of the change's first so many entries need no fetching.
+    var fetched: Int
   }
+
+  /// Keys whose nodes and pages are fetched side by side: these nodes fit the processor's cache.
+  private static let fetchedMax: Int = 128
 
   let base: PagedIndex.Version
   private(set) var top: Draft = Draft(hash: .empty, target: .kept(.empty))
@@ -66,12 +71,9 @@ package struct IndexChange {
     nodes.reserveCapacity(8 * entries.count)
     pages.reserveCapacity(entries.count)
     parts.reserveCapacity(Page.parts.upperBound * entries.count)
-    var scratch = Scratch()
-    let trie = base.index.trie
-    if base.index.used.pages > base.index.pages.cachedMax {
-      base.index.pages.announce(trie.pages(of: entries.map(\.key), from: base.top))
-    }
-    top = try set(entries, entries.indices, in: base.top, depth: 0, trie, &scratch)
+    let isCached = base.index.used.pages <= base.index.pages.cachedMax
+    var scratch = Scratch(fetched: isCached ? entries.count : 0)
+    top = try set(entries, entries.indices, in: base.top, depth: 0, base.index.trie, &scratch)
     hashes.run(suite)
   }
 
@@ -115,6 +117,11 @@ package struct IndexChange {
     case .empty:
       return build(entries, range, depth: depth)
     case .node(let number):
+      if range.upperBound > scratch.fetched, range.count <= Self.fetchedMax {
+        let keys = entries[range].map(\.key)
+        base.index.pages.announce(trie.pages(of: keys, from: branch, depth: depth))
+        scratch.fetched = range.upperBound
+      }
       replaced.nodes.append(number)
       let (node, (left, right)) = (trie[number], entries.halves(of: range, depth: depth))
       return parent(

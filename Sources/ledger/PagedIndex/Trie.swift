@@ -39,9 +39,10 @@ struct Trie {
   ///
   /// All keys descend one level together. No step depends on the one before it, so the processor
   /// fetches many nodes at once from a trie that is larger than its cache.
-  func pages(of keys: [Digest], from root: Branch) -> [PageLink?] {
+  /// - Parameter depth: Of `root`, below which all keys lie.
+  func pages(of keys: [Digest], from root: Branch, depth: Int = 0) -> [PageLink?] {
     var links = [Link](repeating: root.link, count: keys.count)
-    var (depth, hasMoved) = (0, true)
+    var (depth, hasMoved) = (depth, true)
     while hasMoved {
       hasMoved = false
       for index in keys.indices {

@@ -136,19 +136,41 @@ struct PagedIndexTests {
     var (version, plain) = (try create(), Plain())
     try set((0..<9).map(key), &version, &plain, &random)
     try Checkpoint.save(version, label: [7])
-    for (name, checked, all) in [("index.checkpoint", 56, 56), ("index", 9 * 72, 9 * 72 + 456)] {
+    for (name, checked, all) in [("index.checkpoint", 88, 88), ("index", 9 * 72, 9 * 72 + 456)] {
       let file = try #require(folder.open(name))
       for offset in 0..<all {
         var byte: [UInt8] = [0]
         try file.read(into: &byte, at: offset)
         try file.write([byte[0] ^ 4], at: offset)
         if offset < checked {
-          #expect(throws: PagedIndexFault.self) { try load().entries(of: [key(50)]) }
+          #expect(throws: PagedIndexFault.self) { try load().entries(of: [key(5)]) }
+          #expect(throws: PagedIndexFault.self) { try load().path(to: key(50)) }
         } else {
           try expect(try load(), is: plain, at: (0..<9).map(key))
         }
         try file.write(byte, at: offset)
       }
+    }
+  }
+
+  @Test("Few absent keys cost a read, also after a restart, and no present key is filtered out")
+  func filters() throws {
+    var random = SeededGenerator(seed: 7)
+    var (version, plain) = (try create(), Plain())
+    for start in stride(from: 0, to: 6_000, by: 200) {
+      try set((start..<start + 200).map(key), &version, &plain, &random)
+    }
+    try Checkpoint.save(version, label: [])
+    let loaded = try load()
+    // From here on each read fails.
+    let zeros = [UInt8](repeating: 0, count: 4 << 20)
+    try #require(folder.open("index")).write(zeros, at: 0)
+    func reads(_ numbers: Range<Int>, in version: PagedIndex.Version) -> Int {
+      numbers.count { (try? version.entries(of: [key($0)])) != [nil] }
+    }
+    for version in [version, loaded] {
+      #expect(reads(0..<6_000, in: version) == 6_000)
+      #expect(reads(6_000..<8_000, in: version) < 100)
     }
   }
 
@@ -158,7 +180,7 @@ struct PagedIndexTests {
     var (version, plain) = (try create(), Plain())
     try set((0..<60_000).map(key), &version, &plain, &random)
     try Checkpoint.save(version, label: [])
-    #expect(version.index.used.pages * 42 > 65_536)
+    #expect(version.index.used.pages * 74 > 65_536)
     #expect(try load().root == version.root)
     try expect(try load(), is: plain, at: (59_990..<60_010).map(key))
   }
