@@ -5,7 +5,7 @@ import Testing
 
 @testable import Cryptography
 
-@Suite("Signatures that are verified together get the answers of one by one")
+@Suite("SM2 in lanes gives the results of one by one")
 struct SM2LanesTests {
   @Test(
     "Lanes accept exactly the valid ones among ordinary signatures, with tables of any size",
@@ -46,6 +46,43 @@ struct SM2LanesTests {
       #expect(signed.verdict == .valid)
       let checks = [signed.check(with: CombTable(validatedKey: key.encoded)), neighbour]
       #expect(SignatureLanes.accept(checks, generator: .smallGenerator) == [false, true])
+    }
+  }
+
+  @Test(
+    "Four secrets together give OpenSSL's products",
+    .enabled(if: SignatureLanes.isAvailable), arguments: SM2Chance.seeds)
+  func secrets(seed: UInt64) throws {
+    var chance = SM2Chance(seed)
+    let key = try #require(Point(secret: chance.number()))
+    let table = SecretComb(validatedKey: key.encoded)
+    let small = (1...8).map { Number(integerLiteral: $0) }
+    let powers = (0..<256).map(Number.init(twoTo:))
+    let all = small + small.map { 0 - $0 } + powers + (0..<200).map { _ in chance.number() + 0 }
+    for start in stride(from: 0, to: all.count, by: 4) {
+      let secrets = Array(all[start..<start + 4])
+      let bytes = secrets.flatMap(\.bytes)
+      var denominator = SecretComb.Denominator()
+      let products = table.multiply(byFour: bytes.span, over: &denominator)
+      SecretComb.invert(&denominator)
+      for lane in (0..<4).reversed() {
+        let point = SecretBytes.written(count: 64) {
+          SecretComb.multiply(products[lane], by: &denominator, into: &$0)
+        }
+        let expected = try #require(key.times(secrets[lane], plusGeneratorTimes: 0))
+        try #require(point?.copyBytes() == Array(expected.encoded.dropFirst()))
+      }
+    }
+  }
+
+  @Test("An unfit nonce in any lane, or after the lanes, wraps nothing", arguments: 0..<5)
+  func unfitNonce(place: Int) {
+    let secrets = (0..<5).map { _ in SecretBytes(randomByteCount: 16) }
+    for (nonce, isFit): (Number, Bool) in [(1, true), (0, false), (.order, false), (.max, false)] {
+      var nonces: [Number] = [5, 6, 7, 8, 9]
+      nonces[place] = nonce
+      let joined = SecretBytes(copying: nonces.flatMap(\.bytes))
+      #expect((SM2Wrapper.wrap(each: secrets, to: .generator, nonces: joined) != nil) == isFit)
     }
   }
 

@@ -71,6 +71,14 @@ struct BatchCheckTests {
     #expect(judge([old, known, new]).work == Self.lookups + 3)
   }
 
+  @Test("A wrong signature is found at each place of each group", arguments: 0..<9)
+  func forgedAmongMany(place: Int) throws {
+    var transactions = try (1...9).map { try transaction($0) }
+    let forged = transactions[place].with(signature: transactions[(place + 1) % 9].signature)
+    transactions[place] = forged
+    expect(.wrongSignature(transaction: forged.id, member: forged.member), of: transactions)
+  }
+
   @Test("A batch that can have no effect is not held, unless a proposal names it")
   func settled() throws {
     let (old, late) = try (transaction(1), transaction(2))
