@@ -1,4 +1,4 @@
-internal import Cryptography
+package import Cryptography
 public import LedgerModel
 
 /// One validator's part in Simplex consensus: events in, effects out.
@@ -163,6 +163,9 @@ extension Replica {
 
   /// Journal records of views below this one are of no more use.
   public var journalFloor: UInt64 { deliveredTip.view }
+
+  /// The final block whose ancestors the driver has been asked for.
+  package var awaitedAncestors: Digest? { ancestorsAsked?.subject.block }
 
   /// The certificates held about a view, for a peer that misses them: none, one or two.
   public func certificates(inView view: UInt64) -> [Certificate] {

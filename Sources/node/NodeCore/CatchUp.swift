@@ -13,8 +13,6 @@ struct CatchUp {
   }
 
   private var requests: [Request] = []
-  /// Blocks are known to be final that this node does not hold.
-  var isNeeded = false
   /// Who had the last good answer. Its word about its height is believed until it fails.
   private(set) var provider: PeerID?
   private var rests = Rests()

@@ -81,7 +81,7 @@ extension NodeCore {
       let peers = from.flatMap { peer(ofValidator: $0) }.map { [$0] } ?? validatorPeers
       send(.certificateRequest(epoch: epoch.number, views: views), to: peers)
     case .requestMissing(.ancestors, _):
-      catchUp.isNeeded = true
+      break  // `deliver` looks for them.
     case .halt(let breach):
       throw .safetyBreach(breach)
     }

@@ -7,11 +7,11 @@ internal import LedgerStore
 extension NodeCore {
   /// Hands over final blocks in order, as far as they are held.
   mutating func deliver() throws(NodeCoreFault) {
+    if let newest = replica?.awaitedAncestors, let chain = heldChain(upTo: newest) {
+      try tell(.ancestors(of: newest, chain: chain))
+    }
     while let hash = undelivered.first {
-      guard var block = try held(hash) else {
-        catchUp.isNeeded = true
-        return
-      }
+      guard var block = try held(hash) else { return }
       undelivered.removeFirst()
       // A quorum synced the block before its votes left: no power cut undoes it, and its results
       // follow from it. But the next epoch's validators must not begin on what may come again.
@@ -19,6 +19,33 @@ extension NodeCore {
         office.count > 1 && !block.block.header.endsEpoch || settings.sabotage == .skipSync
       try handOver(block)
     }
+  }
+
+  /// Whether blocks are known to be final that this node cannot hand over yet.
+  var lacksFinalBlocks: Bool { !undelivered.isEmpty || replica?.awaitedAncestors != nil }
+
+  /// The blocks after the machine's newest delivered one, by the parents of the headers in memory.
+  ///
+  /// A peer's finalization may overtake the votes of earlier views, which then count no more.
+  /// Fetching these blocks would wait for a peer's next status.
+  private func heldChain(upTo newest: Digest) -> [Digest]? {
+    var chain = [newest]
+    while chain.count <= Bound.blocksBehind, let header = proposed[chain[0]]?.header,
+      header.height > finalised?.height ?? 0
+    {
+      if header.parent == replica?.deliveredTip.block { return chain }
+      chain.insert(header.parent, at: 0)
+    }
+    return nil
+  }
+
+  /// Whether a proposal that the machine takes no more may be a final block that is missing.
+  /// It needs no signature, because only a certificate or a final child can name its hash.
+  func mayBeMissing(_ header: BlockHeader) -> Bool {
+    let height = finalised?.height ?? 0
+    return lacksFinalBlocks && header.view <= replica?.finalizedTip.view ?? 0
+      && height < header.height && header.height <= height + Bound.blocksBehind
+      && !proposed.values.contains { $0.header.view == header.view }
   }
 
   /// A final block with all its batches, if they are here.
@@ -120,13 +147,13 @@ extension NodeCore {
     // The first peer that is heard of may lie, and so may one that gave a good answer before:
     // others are asked as soon as they tell of more.
     let isToldByFew = told.count <= epoch.validators.maxFaulty
-    let isDoubtful = (agreed <= height || isToldByFew) && !catchUp.isNeeded
-    if best <= height, catchUp.isNeeded || isStuck {
+    let isDoubtful = (agreed <= height || isToldByFew) && !lacksFinalBlocks
+    if best <= height, lacksFinalBlocks || isStuck {
       best = told.reduce(0) { max($0, $1.height) }
     }
     guard best > height else { return }
     let isFarBehind = best > height + Bound.blocksBehind
-    guard replica == nil || catchUp.isNeeded || isFarBehind || isStuck else { return }
+    guard replica == nil || lacksFinalBlocks || isFarBehind || isStuck else { return }
     let ahead = told.filter {
       height < $0.height && $0.height <= best && $0.peer != inspection.peers.request?.peer
     }
@@ -173,7 +200,6 @@ extension NodeCore {
       if undelivered.first == header.hash { undelivered.removeFirst() }
       try handOver(block)
     }
-    catchUp.isNeeded = !undelivered.isEmpty
     guard let newest = blocks.last?.block, newest.header.hash == finalised?.hash,
       let certificate = newest.finalization
     else { return }

@@ -277,7 +277,9 @@ extension NodeCore {
       actions.append(.note(.refused(peer, reason: "proposal.vote")))
       return
     }
-    if checks.keys.contains(where: { $0.block == header.hash }) { keep(header, batches) }
+    if checks.keys.contains(where: { $0.block == header.hash }) || mayBeMissing(header) {
+      keep(header, batches)
+    }
     guard isAuthentic(vote, from: peer) else { return }
     keep(header, batches)
     try tell(.vote(vote))
