@@ -79,8 +79,9 @@ extension FieldReader {
   /// The header of a file says code and number as well, such as `99060125-0000004046`: another
   /// number is another invoice's. Platforms that write something else there say nothing by it.
   fileprivate func checkIdentifier(code: String, number: String) throws(DocumentFault) {
-    let usual = code + "-" + number
-    for text in texts(.identifier) where text != usual {
+    // The usual form needs no look at each character's kind.
+    let usualEnd = Array((code + "-" + number).utf8.reversed())
+    for text in texts(.identifier) where !text.utf8.reversed().starts(with: usualEnd) {
       let parts = text.withoutWideLetters.split { !$0.isLetter && !$0.isNumber }
       guard parts.count >= 2, parts[parts.count - 2] == code, let last = parts.last,
         last.utf8.allSatisfy(\.isDigit),
