@@ -116,8 +116,9 @@ struct BenchCommand: LedgerCommand {
     if let soak {
       return try await self.soak(ledger, workload, seconds: soak)
     }
-    var report = try await BenchReport(
-      ledger: ledger, record: record, payload: payload, batchSize: batchSize)
+    var report = BenchReport(
+      record: record, payload: payload, batchSize: batchSize,
+      before: try await ledger.connection.status())
     Terminal.error("measuring bare signature verification …")
     let bare = try await BareVerify(suite: ledger.suite).rates()
     report.bareVerifyRate = bare.usual

@@ -1,5 +1,4 @@
 internal import Foundation
-internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 
@@ -17,13 +16,6 @@ struct BenchReport {
   var streamed: BenchResult?
   var batches: BenchResult?
   var after = WireStatusResponse()
-
-  init(ledger: RemoteLedger, record: BenchRecord, payload: Int, batchSize: Int) async throws {
-    self.record = record
-    self.payload = payload
-    self.batchSize = batchSize
-    before = try await ledger.connection.status()
-  }
 
   var markdown: String {
     var lines = ["# Bench report", "", "## Conditions", ""]
@@ -94,16 +86,16 @@ struct BenchReport {
   ]
 
   private func row(_ result: BenchResult) -> [String] {
-    let cpu = Double(result.after.cpuMs - result.before.cpuMs) * 1_000 / Double(result.records)
-    let blocks = result.after.stages.blocks - result.before.stages.blocks
+    let cpu = Self.rise(result.before.cpuMs, result.after.cpuMs) * 1_000 / Double(result.records)
+    let blocks = Self.rise(result.before.stages.blocks, result.after.stages.blocks)
     let (records, allMs) = (Double(result.records), Double(result.cpuMs.reduce(0, +)))
     return [
       "\(result.clients)", "\(result.records)", "\(result.refused)",
       Self.whole(result.recordsPerSecond), Self.hundredth(result.percentile(0.5)),
       Self.hundredth(result.percentile(0.99)), Self.hundredth(result.percentile(0.999)),
-      "\(blocks)", Self.tenth(records / Double(max(1, blocks))), Self.tenth(cpu),
+      Self.whole(blocks), Self.tenth(records / max(blocks, 1)), Self.tenth(cpu),
       "\(result.cpuMs.count)", Self.tenth(allMs * 1_000 / records),
-      Self.hundredth(allMs / Double(max(1, blocks))),
+      Self.hundredth(allMs / max(blocks, 1)),
     ]
   }
 
@@ -119,7 +111,7 @@ struct BenchReport {
       (old.signNs, new.signNs), (old.executeNs, new.executeNs), (old.merkleNs, new.merkleNs),
       (old.storeNs, new.storeNs),
     ]
-    let micros = parts.map { Double($0.1 - $0.0) / 1_000 / Double(result.records) }
+    let micros = parts.map { Self.rise($0.0, $0.1) / 1_000 / Double(result.records) }
     let all = micros.reduce(0, +)
     let name = "\(result.clients) clients, \(result.load)"
     return [name] + micros.map(Self.tenth) + [
@@ -128,7 +120,7 @@ struct BenchReport {
   }
 
   private var footprint: [[String]] {
-    let records = Double(max(1, after.stages.records - before.stages.records))
+    let records = max(Self.rise(before.stages.records, after.stages.records), 1)
     let disk = Double(after.diskBytes) - Double(before.diskBytes)
     return [
       ["resident memory of the node after the run", "\(after.residentBytes / 1_000_000) MB"],
@@ -139,6 +131,11 @@ struct BenchReport {
       ["disk of the node after", "\(after.diskBytes / 1_000_000) MB"],
       ["disk per record of this run, before compaction", "\(Self.whole(disk / records)) bytes"],
     ]
+  }
+
+  /// The rise of a node's counter; not a number if it fell, because the node was restarted.
+  private static func rise(_ old: UInt64, _ new: UInt64) -> Double {
+    new < old ? .nan : Double(new - old)
   }
 
   private static func whole(_ value: Double) -> String { String(format: "%.0f", value) }
