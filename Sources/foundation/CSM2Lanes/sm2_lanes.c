@@ -48,8 +48,8 @@ INLINE void carry(Number *a) {
 /// Multiplies the low 32 bits, with their signs.
 INLINE Limb times(Limb a, Limb b) { return (Limb)_mm256_mul_epi32((__m256i)a, (__m256i)b); }
 
-/// Writes the product, which lies between a · b / R and that plus p. The weights' product is at most
-/// 3, so a column stays below 28 · 2⁵⁸ < 2⁶³. For a square, b is twice a.
+/// Writes the product, which lies between a · b / R and that plus p. The weights' product is at
+/// most 3, so a column stays below 28 · 2⁵⁸ < 2⁶³. For a square, b is twice a.
 INLINE void reduce(Number *restrict result, const Number *a, const Number *b, bool is_square) {
   // AVX2 shifts 64 bits without their sign only, so 2⁶³ is added to each column.
   const uint64_t bias = 1ull << 63;
@@ -163,14 +163,15 @@ INLINE Point jacobian(Number x, Number y) {
 
 /// Writes a coordinate for each lane, `stride` coordinates apart.
 AVX2 static void store(const Number *number, uint64_t *coordinates, size_t stride) {
-  // Back to the form for 2²⁵⁶. This product is less than 2²²³ outside of 0 to p, so if it is outside,
-  // its lowest 256 bits are p or more.
+  // Back to the form for 2²⁵⁶. This product is less than 2²²³ outside of 0 to p, so if it is
+  // outside, its lowest 256 bits are p or more.
   Number factor = beyond_prime(0), small = product(number, &factor);
   UNROLLED for (int j = 0; j < WORDS; j++) {
     Word word = {0};
     UNROLLED for (int i = 0; i < LIMBS; i++) {
       int up = BITS * i - 64 * j;
-      if (up > -BITS && up < 64) word |= up < 0 ? (Word)small.limb[i] >> -up : (Word)small.limb[i] << up;
+      Word limb = (Word)small.limb[i];
+      if (up > -BITS && up < 64) word |= up < 0 ? limb >> -up : limb << up;
     }
     UNROLLED for (int lane = 0; lane < SM2_LANES; lane++) {
       coordinates[WORDS * stride * lane + j] = word[lane];

@@ -47,7 +47,7 @@ package struct CombTable: Sendable {
     points = AffinePoint.normalizing(sums)
   }
 
-  /// Appends the point of each column, such that `scalar` · P = Σ 2^column · point; 0 < `scalar` < n.
+  /// Appends each column's point, such that `scalar` · P = Σ 2^column · point; 0 < `scalar` < n.
   ///
   /// A large table is seldom in the processor's cache. Its points are read in a loop of their own,
   /// where the processor waits for all of them at once.

@@ -19,11 +19,11 @@ bool sm2_lanes_available(void);
 /// lanes, where 0 < `count` ≤ 4 and `generator_count` ≤ `key_count`.
 ///
 /// `sums` gets the Jacobian x and z of all four lanes. A sum is void unless both are below p
-/// and z is not zero. That is so whenever an addition meets equal points, opposite ones or infinity.
+/// and z is not zero. It is void whenever an addition met equal or opposite points, or infinity.
 void sm2_lanes_sum(
     const void *terms, size_t key_count, size_t generator_count, size_t count, void *sums);
 
-// The steps of a multiplication by secrets. They have no branch, and no address depends on a secret.
+// The steps of a multiplication by secrets. No branch or address depends on a secret.
 
 /// The uint64_t at `sum`, which hold a point for each lane.
 enum { SM2_LANES_SUM_WORDS = 108 };
