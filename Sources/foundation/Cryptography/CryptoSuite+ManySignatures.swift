@@ -2,7 +2,7 @@ internal import SM2Curve
 
 /// The claim that a key has signed a digest, such as a transaction's id.
 package struct SignatureClaim: Sendable {
-  /// So many claims take SM2 about the time of one.
+  /// So many claims take SM2 about the time of two.
   package static var groupCount: Int { SignatureLanes.width }
 
   let signature: Signature

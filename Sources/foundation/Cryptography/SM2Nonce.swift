@@ -5,7 +5,7 @@ enum SM2Nonce {
   static let byteCount = 32
   /// A nonce is unfit once in 2³²; four in a row mean that the machine errs.
   private static let attemptCountMax = 4
-  /// Bytes of stack to wipe: several times what the arithmetic takes.
+  /// Bytes of stack to wipe: twice what the arithmetic takes in lanes.
   private static let stackByteCount = 16_384
 
   /// Gives `attempt` new nonces until it has a result.

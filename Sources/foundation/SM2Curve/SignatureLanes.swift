@@ -1,6 +1,6 @@
 internal import CSM2Lanes
 
-/// Verifies up to four signatures together, in about the time of one.
+/// Verifies up to four signatures together, in about the time of two.
 ///
 /// Lanes only ever accept. A signature that they pass over may still be valid, so the caller asks
 /// `CombTable.isValid` about it.
