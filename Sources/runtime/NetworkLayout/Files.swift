@@ -47,10 +47,17 @@ public enum Files {
     return bytes
   }
 
+  /// Replaces a file at once. A pipe or a device is written to, and stays.
   /// - Parameter isSecret: Only the owner may read it.
   public static func write(
     _ bytes: [UInt8], to file: URL, isSecret: Bool = false
   ) throws(LayoutFault) {
+    switch Destination(file) {
+    case .file: break
+    case .descriptor(let number): return try write(bytes, toInherited: number, named: file)
+    case .stream: return try write(bytes, toStream: file)
+    case .refused(let reason): throw .unwritable(path: file.path, reason: reason)
+    }
     // Foundation would set the permissions only after it has written the bytes.
     if isSecret { return try replace(key: bytes, at: file) }
     do {
@@ -86,6 +93,9 @@ public enum Files {
 
   /// Replaces a key's file at once: whatever happens, the old one or the new one is there.
   public static func replace(key bytes: [UInt8], at file: URL) throws(LayoutFault) {
+    guard Destination(file) == .file else {
+      throw .unwritable(path: file.path, reason: "it is not a regular file: name a file")
+    }
     let new = unfinished(file)
     // Left by one that was broken off.
     unsafe unlink(new.path)
