@@ -87,16 +87,19 @@ struct BenchCommand: LedgerCommand {
     guard record == .light || isUsual else {
       throw ValidationError("--record is real: leave out --payload, --ladder and --soak.")
     }
-    guard shared >= 0, streamed >= 0, 1...8_192 ~= window else {
-      throw ValidationError("Use --shared and --streamed from 0, --window 1 to 8192.")
-    }
-    guard 1...Limits.callsPerTransaction ~= batchSize else {
-      throw ValidationError("--batch-size is \(batchSize): use 1 to 8192.")
-    }
-    guard 1...100_000 ~= payload, singles > 0, batched >= 0, 1...64 ~= batchClients else {
+    let counts: [(option: String, value: Int, range: ClosedRange<Int>)] = [
+      ("--singles", singles, 1...Int.max), ("--shared", shared, 0...Int.max),
+      ("--streamed", streamed, 0...Int.max), ("--window", window, 1...8_192),
+      ("--batched", batched, 0...Int.max), ("--batch-clients", batchClients, 1...64),
+      ("--batch-size", batchSize, 1...Limits.callsPerTransaction),
+      ("--payload", payload, 1...100_000),
+    ]
+    for (option, value, range) in counts where !range.contains(value) {
+      guard range.upperBound < .max else {
+        throw ValidationError("\(option) is \(value): use \(range.lowerBound) or more.")
+      }
       throw ValidationError(
-        "Use --payload 1 to 100000, --singles from 1, --batched from 0, --batch-clients 1 to 64."
-      )
+        "\(option) is \(value): use \(range.lowerBound) to \(range.upperBound).")
     }
   }
 

@@ -31,6 +31,7 @@ struct TrailOptions: ParsableArguments {
     let answer = try await ledger.trail(of: asset, most: most ?? .max)
     if let bundle { try Files.write(answer.bundle.encoded, to: URL(filePath: bundle)) }
     guard let trail = answer.fact else {
+      if let bundle { Terminal.error("wrote the proof of absence to \(bundle)") }
       throw Failure.refused(
         "there is no \(subject): its absence is proven at \(answer.header.stateInWords)")
     }

@@ -171,6 +171,14 @@ extension EndToEnd {
       #expect(soak.status == 2 && soak.error.contains("--record is real"), "\(soak)")
     }
 
+    @Test(
+      "A count of the benchmark that is out of range is named with its value",
+      arguments: [("--singles", "1 or more"), ("--batch-clients", "1 to 64")])
+    func countOutOfRange(option: String, remedy: String) async throws {
+      let outcome = try await network.run(["bench", option, "0"])
+      #expect(outcome.status == 2 && outcome.error.contains("\(option) is 0: use \(remedy)"))
+    }
+
     @Test("A ladder reports each step, updates real accounts, and needs the role for it")
     func ladder() async throws {
       try await done(

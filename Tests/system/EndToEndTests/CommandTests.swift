@@ -176,6 +176,14 @@ extension EndToEnd {
       try await expectRead(by: "auditor", of: blue, false)
     }
 
+    @Test("The trail of an absent invoice says that it saved the proof of that")
+    func absence() async throws {
+      let file = network.folder.url.appending(path: "absence.bundle").path
+      let trail = try await network.yilian(
+        "invoice", "trail", "46060199", "9999999999", "--bundle", file)
+      #expect(trail.status == 1 && trail.error.contains("proof of absence to \(file)"), "\(trail)")
+    }
+
     @Test("A saved proof verifies offline, with another genesis or any byte altered it does not")
     func bundle() async throws {
       let flushed = try Samples.invoice("0004")
