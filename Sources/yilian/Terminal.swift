@@ -84,7 +84,11 @@ enum Terminal {
       try FileHandle.standardOutput.write(contentsOf: Data((text + "\n").utf8))
     } catch {
       // Whoever read the output has gone: there is nobody left to write for.
-      exit(0)
+      var status = stat()
+      fstat(STDOUT_FILENO, &status)
+      if [S_IFIFO, S_IFSOCK].contains(status.st_mode & S_IFMT) { exit(0) }
+      Self.error("standard output cannot be written, so it is incomplete: is its disk full?")
+      exit(2)
     }
   }
 

@@ -45,7 +45,7 @@ enum Destination: Equatable {
     }
   }
 
-  private init(mode: mode_t) {
+  init(mode: mode_t) {
     switch mode & S_IFMT {
     case S_IFREG: self = .file
     case S_IFIFO, S_IFCHR: self = .stream
@@ -76,8 +76,11 @@ extension Files {
   static func write(
     _ bytes: [UInt8], toInherited descriptor: Int32, named file: URL
   ) throws(LayoutFault) {
-    // The program's own files and sockets have `FD_CLOEXEC`.
-    guard fcntl(descriptor, F_GETFD) == 0 else {
+    // The program's own files have `FD_CLOEXEC`, but its sockets and event queues may not.
+    var status = stat()
+    guard fcntl(descriptor, F_GETFD) == 0, unsafe fstat(descriptor, &status) == 0,
+      descriptor <= STDERR_FILENO || [.file, .stream].contains(Destination(mode: status.st_mode))
+    else {
       throw .unwritable(path: file.path, reason: "the caller has not opened it: name a file")
     }
     try send(bytes, to: descriptor, named: file)

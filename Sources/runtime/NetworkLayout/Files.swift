@@ -31,6 +31,11 @@ extension LayoutFault: CustomStringConvertible {
 /// Reading and writing the files of a folder.
 public enum Files {
   public static func read(_ file: URL) throws(LayoutFault) -> [UInt8] {
+    var status = stat()
+    // Foundation reads regular files only, and would blame the permissions.
+    if unsafe stat(file.path, &status) == 0, Destination(mode: status.st_mode) == .stream {
+      throw .unreadable(path: file.path, reason: "it is not a regular file: name a file")
+    }
     do {
       return [UInt8](try Data(contentsOf: file))
     } catch {
@@ -52,6 +57,7 @@ public enum Files {
   public static func write(
     _ bytes: [UInt8], to file: URL, isSecret: Bool = false
   ) throws(LayoutFault) {
+    try createFolder(for: file)
     switch Destination(file) {
     case .file: break
     case .descriptor(let number): return try write(bytes, toInherited: number, named: file)
@@ -61,8 +67,6 @@ public enum Files {
     // Foundation would set the permissions only after it has written the bytes.
     if isSecret { return try replace(key: bytes, at: file) }
     do {
-      try FileManager.default.createDirectory(
-        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
       try Data(bytes).write(to: file, options: .atomic)
     } catch {
       throw .unwritable(path: file.path, reason: error.localizedDescription)
@@ -71,12 +75,7 @@ public enum Files {
 
   /// Writes a key's file, which only the owner may read. It must be new: no key replaces another.
   public static func create(key bytes: [UInt8], at file: URL) throws(LayoutFault) {
-    do {
-      try FileManager.default.createDirectory(
-        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-    } catch {
-      throw .unwritable(path: file.path, reason: error.localizedDescription)
-    }
+    try prepare(keyFile: file)
     let descriptor = unsafe open(file.path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
     guard descriptor >= 0 else {
       guard errno != EEXIST else { throw .exists(path: file.path) }
@@ -93,9 +92,7 @@ public enum Files {
 
   /// Replaces a key's file at once: whatever happens, the old one or the new one is there.
   public static func replace(key bytes: [UInt8], at file: URL) throws(LayoutFault) {
-    guard Destination(file) == .file else {
-      throw .unwritable(path: file.path, reason: "it is not a regular file: name a file")
-    }
+    try prepare(keyFile: file)
     let new = unfinished(file)
     // Left by one that was broken off.
     unsafe unlink(new.path)
@@ -112,6 +109,25 @@ public enum Files {
     guard fsync(folder) == 0 else {
       throw .unwritable(path: file.path, reason: unsafe String(cString: strerror(errno)))
     }
+  }
+
+  private static func prepare(keyFile file: URL) throws(LayoutFault) {
+    try createFolder(for: file)
+    guard Destination(file) == .file else {
+      throw .unwritable(path: file.path, reason: "it is not a regular file: name a file")
+    }
+  }
+
+  /// Creates the folder that a file needs, and those above it.
+  /// - Throws: `exists` if that reveals the file. `new/../old` leads nowhere until `new` exists, so
+  ///   the caller took it for a free name.
+  package static func createFolder(for file: URL) throws(LayoutFault) {
+    let (files, folder) = (FileManager.default, file.deletingLastPathComponent())
+    let mayAppear = file.pathComponents.contains("..") && !files.fileExists(atPath: file.path)
+    do { try files.createDirectory(at: folder, withIntermediateDirectories: true) } catch {
+      throw .unwritable(path: file.path, reason: error.localizedDescription)
+    }
+    if mayAppear, files.fileExists(atPath: file.path) { throw .exists(path: file.path) }
   }
 
   /// Where `replace` writes first. People do not give their own files such a name.

@@ -95,11 +95,9 @@ struct BenchCommand: LedgerCommand {
       ("--payload", payload, 1...100_000),
     ]
     for (option, value, range) in counts where !range.contains(value) {
-      guard range.upperBound < .max else {
-        throw ValidationError("\(option) is \(value): use \(range.lowerBound) or more.")
-      }
-      throw ValidationError(
-        "\(option) is \(value): use \(range.lowerBound) to \(range.upperBound).")
+      throw value < range.lowerBound
+        ? ValidationError("\(option) is \(value): give a count of at least \(range.lowerBound).")
+        : ValidationError("\(option) is \(value): give a count of at most \(range.upperBound).")
     }
   }
 

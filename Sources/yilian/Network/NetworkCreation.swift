@@ -56,6 +56,7 @@ struct NetworkCreation {
   static func whole(_ folder: URL, _ make: () throws -> Void) throws {
     let files = FileManager.default
     let isNew = !files.fileExists(atPath: folder.path)
+    try Files.createFolder(for: folder)
     // The folder may be a disk of its own.
     func contents() -> [URL] {
       let all = (try? files.contentsOfDirectory(atPath: folder.path)) ?? []
@@ -65,7 +66,8 @@ struct NetworkCreation {
     do {
       try make()
     } catch {
-      for file in isNew ? [folder] : contents() { try? files.removeItem(at: file) }
+      for file in contents() { try? files.removeItem(at: file) }
+      if isNew { rmdir(folder.path) }
       throw error
     }
   }

@@ -52,6 +52,7 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
         refusal = error
       }
     }
+    if facts || !(Kind.isPublic || connection.namesMember) { opening.warn(unwritten: [files]) }
     if json { try Terminal.json(view) } else { view.show(Kind.name) }
     if let refusal {
       throw Failure.refused("the sealed content stays closed: \(Failure(refusal).reason)")

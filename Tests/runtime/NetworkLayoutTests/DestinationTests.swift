@@ -61,6 +61,33 @@ import Testing
     #expect([out, link].map(kind) == [S_IFIFO, S_IFLNK])
   }
 
+  @Test("A path through a missing folder replaces nothing", arguments: [false, true])
+  func detour(isSecret: Bool) throws {
+    func write(_ byte: UInt8, through missing: String) throws {
+      let file = URL(filePath: "\(folder.path)/\(missing)/../out")
+      try Files.write([byte], to: file, isSecret: isSecret)
+    }
+    try write(1, through: "a")
+
+    #expect(refusal { try write(2, through: "b") }.contains("exists already"))
+    #expect(try Files.read(out) == [1])
+  }
+
+  @Test("A socket among the descriptors gets nothing, since it may be the link to a node")
+  func ownSocket() throws {
+    var ends: [Int32] = [0, 0]
+    try #require(socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue), 0, &ends) == 0)
+    defer { for end in ends { close(end) } }
+    let path = URL(filePath: "/dev/fd/\(ends[0])")
+    #expect(refusal { try Files.write([1], to: path) }.contains("has not opened it"))
+  }
+
+  @Test("Reading a pipe names the cause")
+  func reading() throws {
+    try #require(mkfifo(out.path, 0o600) == 0)
+    #expect(refusal { _ = try Files.read(out) }.hasSuffix("not a regular file: name a file"))
+  }
+
   @Test("A pipe without a reader is refused at once")
   func unread() throws {
     try #require(mkfifo(out.path, 0o600) == 0)

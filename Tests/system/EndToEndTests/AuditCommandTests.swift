@@ -173,10 +173,11 @@ extension EndToEnd {
 
     @Test(
       "A count of the benchmark that is out of range is named with its value",
-      arguments: [("--singles", "1 or more"), ("--batch-clients", "1 to 64")])
-    func countOutOfRange(option: String, remedy: String) async throws {
-      let outcome = try await network.run(["bench", option, "0"])
-      #expect(outcome.status == 2 && outcome.error.contains("\(option) is 0: use \(remedy)"))
+      arguments: [("--singles", "0", "at least 1"), ("--batch-clients", "65", "at most 64")])
+    func countOutOfRange(option: String, value: String, remedy: String) async throws {
+      let outcome = try await network.run(["bench", option, value])
+      #expect(outcome.status == 2)
+      #expect(outcome.error.contains("\(option) is \(value): give a count of \(remedy)"))
     }
 
     @Test("A ladder reports each step, updates real accounts, and needs the role for it")

@@ -176,6 +176,15 @@ extension EndToEnd {
       try await expectRead(by: "auditor", of: blue, false)
     }
 
+    @Test("A file that needs a member is not skipped in silence")
+    func unwritten() async throws {
+      let invoice = try Samples.invoice("0004")
+      let file = network.folder.url.appending(path: "unwritten.xml").path
+      let shown = try await network.yilian(
+        "invoice", "show", invoice.code, invoice.number, "--original", file)
+      #expect(shown.status == 0 && shown.error.contains("\(file) is not written"), "\(shown)")
+    }
+
     @Test("The trail of an absent invoice says that it saved the proof of that")
     func absence() async throws {
       let file = network.folder.url.appending(path: "absence.bundle").path

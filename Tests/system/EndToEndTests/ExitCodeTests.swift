@@ -30,6 +30,29 @@ extension EndToEnd {
       #expect(!(outcome.error + outcome.output).isEmpty)
     }
 
+    @Test("A creation that fails removes nothing that was there")
+    func failedCreation() async throws {
+      try await TestNetwork.with { network in
+        let (files, link) = (FileManager.default, "\(network.path)/link")
+        try files.createSymbolicLink(atPath: link, withDestinationPath: "unmounted/disk")
+        let name = network.folder.url.lastPathComponent
+        for path in [link, "\(network.path)/a/../../\(name)", "\(network.path)/b/.."] {
+          let outcome = try await Programs.yilian("network", "create", "--dir", path)
+          #expect(outcome.status == 2, "\(outcome)")
+          #expect(files.fileExists(atPath: network.folder.genesis.path))
+          #expect(try files.destinationOfSymbolicLink(atPath: link) == "unmounted/disk")
+        }
+      }
+    }
+
+    @Test("Output to a full disk is exit code 2")
+    func fullDisk() async throws {
+      let script = #"exec "$0" read --json "$1"/0011-* >/dev/full"#
+      let outcome = try await Programs.run(
+        URL(filePath: "/bin/sh"), ["-c", script, Programs.yilian.path, Samples.invoices.path])
+      #expect(outcome.status == 2 && outcome.error.contains("incomplete"), "\(outcome)")
+    }
+
     @Test("The node's program has exit code 2 for wrong usage and 1 for a home that is none")
     func nodeUsage() async throws {
       #expect(try await Programs.run(Programs.node, ["run"]).status == 2)

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import LedgerClient
+internal import Wording
 
 /// Who opens sealed content at a member.
 struct OperatorOption: ParsableArguments {
@@ -25,5 +26,12 @@ struct OpeningOptions: ParsableArguments {
 
   func reason(_ command: String, by identity: Identity) -> AuthorisationReason {
     person.reason(purpose ?? command, by: identity)
+  }
+
+  /// Names the outputs that were asked for although the content stays closed.
+  func warn(unwritten paths: [String?]) {
+    for case let path? in paths {
+      Terminal.error("\(path) is not written: name a member with --as, and leave out --facts")
+    }
   }
 }

@@ -82,6 +82,8 @@ struct ShowInvoice: LedgerCommand {
       } catch {
         refusal = error
       }
+    } else {
+      opening.warn(unwritten: [original, standard, files, foreign.evidence])
     }
     if json { try Terminal.json(view) } else { view.show() }
     if let refusal {
