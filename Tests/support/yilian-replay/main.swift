@@ -8,8 +8,10 @@ internal import TestLedger
 
 let usage = """
   usage: yilian-replay FOLDER light|real|single BLOCKS COUNTED
+         yilian-replay FOLDER fill ASSETS
   Adds BLOCKS of 1,024 records to the ledger in FOLDER, and then COUNTED more. Prints the
   microseconds of CPU for each record of the former, with checkpoints and merging.
+  'fill' adds ASSETS keys without records to its index; a million take 0.2 GB of disk.
   """
 
 func microseconds(_ clock: clockid_t) -> Int {
@@ -24,13 +26,18 @@ func setCounting(_ isOn: Bool) {
   unsafeBitCast(symbol, to: (@convention(c) (Bool) -> Void).self)(isOn)
 }
 
+func fill(_ arguments: [String]) throws {
+  guard arguments.count == 4, let assets = Int(arguments[3]), 1...1_000_000_000 ~= assets else {
+    throw ReplayFault(description: "ASSETS is one number from 1 to 1000000000\n\(usage)")
+  }
+  var filler = Filler(try Follower(folder: arguments[1], isReal: false).chain)
+  try filler.add(assets: assets)
+}
+
 func replay(_ arguments: [String]) throws {
   guard arguments.count == 5, ["light", "real", "single"].contains(arguments[2]),
     let blocks = Int(arguments[3]), let counted = Int(arguments[4]), blocks > 0, counted >= 0
   else { throw ReplayFault(description: usage) }
-  // As a node does.
-  yilian_keep_freed_memory()
-  SM2Verification.tables.adopt()
   let follower = try Follower(folder: arguments[1], isReal: arguments[2] == "real")
   let calls = arguments[2] == "single" ? 1 : Follower.blockRecords
   let first = Int(follower.chain.height) + 1
@@ -54,7 +61,13 @@ func replay(_ arguments: [String]) throws {
   follower.chain.ledger.saveIndex()
 }
 
-do { try replay(CommandLine.arguments) } catch {
+// As a node does.
+yilian_keep_freed_memory()
+SM2Verification.tables.adopt()
+do {
+  let arguments = CommandLine.arguments
+  try arguments.dropFirst(2).first == "fill" ? fill(arguments) : replay(arguments)
+} catch {
   FileHandle.standardError.write(Data("\(error)\n".utf8))
   exit(1)
 }
