@@ -3,10 +3,13 @@ package import FabricGateway
 internal import ForeignChains
 internal import Foundation
 internal import GRPCCore
-internal import GRPCNIOTransportHTTP2Posix
+internal import GRPCNIOTransportCore
 internal import GatewayKit
 internal import HTTPServer
 internal import Logging
+internal import NIOCore
+internal import NIOPosix
+internal import NIOSSL
 internal import SwiftProtobuf
 internal import Wire
 
@@ -16,17 +19,19 @@ extension FabricPeer {
   /// Serves over gRPC with TLS, as `peer0.a` under the authority `a`.
   package func serve(on port: Int, checksClients: Bool = false) async throws {
     let folder = TestMember.folder.path
-    let transport = HTTP2ServerTransport.Posix(
-      address: .ipv4(host: "127.0.0.1", port: port),
-      transportSecurity: .tls(
-        certificateChain: [.file(path: "\(folder)/a-peer.pem", format: .pem)],
-        privateKey: .file(path: "\(folder)/a-peer.key", format: .pem)
-      ) { tls in
-        guard checksClients else { return }
-        tls.clientCertificateVerification = .noHostnameVerification
-        tls.trustRoots = .certificates([.file(path: "\(folder)/a.pem", format: .pem)])
-      })
-    var router = RPCRouter<HTTP2ServerTransport.Posix>()
+    var tls = TLSConfiguration.makeServerConfiguration(
+      certificateChain: try NIOSSLCertificate.fromPEMFile("\(folder)/a-peer.pem").map {
+        .certificate($0)
+      },
+      privateKey: .privateKey(try NIOSSLPrivateKey(file: "\(folder)/a-peer.key", format: .pem)))
+    (tls.minimumTLSVersion, tls.applicationProtocols) = (.tlsv12, ["h2"])
+    if checksClients {
+      tls.certificateVerification = .noHostnameVerification
+      tls.trustRoots = .certificates(try NIOSSLCertificate.fromPEMFile("\(folder)/a.pem"))
+    }
+    let transport = HTTP2ServerTransport.Custom(
+      listenerFactory: TLSListener(port: port, tls: try NIOSSLContext(configuration: tls)))
+    var router = RPCRouter<HTTP2ServerTransport.Custom<TLSListener>>()
     for method in FabricMethod.allCases {
       router.registerHandler(
         forMethod: MethodDescriptor(
@@ -54,6 +59,31 @@ extension FabricPeer {
         code: error as? GatewayFault == .timedOut ? .deadlineExceeded : .unavailable,
         message: "\(error)")
     }
+  }
+}
+
+/// gRPC's own listener would bring a second BoringSSL into the build.
+private struct TLSListener: HTTP2ServerTransport.ListenerFactory {
+  typealias Connections = HTTP2ServerTransport.ConnectionConfigurator
+
+  let port: Int
+  let tls: NIOSSLContext
+  let eventLoopGroup: any EventLoopGroup = NIOSingletons.posixEventLoopGroup
+
+  func makeListeningChannel(
+    listenerConfigurator: HTTP2ServerTransport.ListenerConfigurator,
+    connectionConfigurator: Connections
+  ) async throws -> NIOAsyncChannel<Connections.ConnectionChannel, Never> {
+    try await ServerBootstrap(group: eventLoopGroup)
+      .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+      .serverChannelInitializer { listenerConfigurator.configure(channel: $0) }
+      .bind(host: "127.0.0.1", port: port) { channel in
+        channel.eventLoop.makeCompletedFuture {
+          try channel.pipeline.syncOperations.addHandler(NIOSSLServerHandler(context: tls))
+        }.flatMap {
+          connectionConfigurator.configure(channel: channel, tls: .configured(requireALPN: false))
+        }
+      }
   }
 }
 
