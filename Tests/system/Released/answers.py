@@ -113,23 +113,32 @@ def differences(old, new, path="", anchors=ANCHORS):
         yield f"{path} was {before}, and is {after}"
 
 
+def expect_same(what, answer, differences_of, seconds):
+    """Asks again for so many seconds while the answer differs."""
+    found = []
+
+    def is_same():
+        new = answer()
+        found[:] = differences_of(new)
+        if found and new.get("said"):
+            found.insert(0, new["said"])
+        return not found
+
+    expect(what, eventually(is_same, seconds), "; ".join(found[:4]))
+
+
 def compare(group, anchors=ANCHORS):
     # A saved proof names the header that it was saved with.
     anchors = () if group == "files" else anchors
 
     def compare_one(query, old):
-        found = []
-
-        def is_same():
-            new = ask(query, network_of(group))
-            found[:] = differences(old, new, anchors=anchors)
-            if found and new.get("said"):
-                found.insert(0, new["said"])
-            return not found
-
-        # A desk may rebuild its projection first.
-        seconds = 10 if query.startswith("desk") and not failed else 0
-        expect(f"{group}: {query}", eventually(is_same, seconds), "; ".join(found[:4]))
+        expect_same(
+            f"{group}: {query}",
+            lambda: ask(query, network_of(group)),
+            lambda new: differences(old, new, anchors=anchors),
+            # A desk may rebuild its projection first.
+            seconds=10 if query.startswith("desk") and not failed else 0,
+        )
 
     kept = recorded(group)
     # Opening a record adds to its trail, so those queries keep their order.

@@ -1,22 +1,23 @@
-"""Unpacks an archive of the release as if its programs had run in this folder."""
+"""Unpacks an archive of a release as if its programs had run in this folder."""
 
 import os
+import time
 from pathlib import Path
 
 from harness import RELEASE, output
 
 
-def unpack(name):
-    output("tar", "--no-same-owner", "-xpJf", RELEASE / f"{name}.tar.xz")
+def unpack(name, release=RELEASE):
+    output("tar", "--no-same-owner", "-xpJf", release / f"{name}.tar.xz")
     # A desk forgets attempts that are a week old.
-    for file in Path().glob("province/desk-*/attempts/*"):
-        os.utime(file)
+    for file in Path().glob("**/desk-*/attempts/*"):
+        os.utime(file, (time.time(), time.time()))
     for file in Path().rglob("newest-vote"):
         make_original(file)
 
 
 def make_original(file):
-    """Gives `newest-vote` the mark that c3bef3d would have written had the file been made here.
+    """Gives `newest-vote` the mark that its node would have written had it made the file here.
 
     A node does not vote from a copy of its home, which it recognises by the birth time and inode
     of that file (spec 09, L10). An upgrade leaves homes where they are.

@@ -1,4 +1,4 @@
-"""Runs the released `scripts/demo`, byte for byte, with its own manifests and input files."""
+"""Runs the demo of each release, byte for byte, with its own manifests and input files."""
 
 import os
 import shlex
@@ -6,7 +6,7 @@ import shutil
 from pathlib import Path
 
 from archive import unpack
-from harness import RELEASE, ROOT, expect, program, run
+from harness import NATION_RELEASE, RELEASE, ROOT, expect, program, run
 
 
 def write_script(path, command):
@@ -15,6 +15,7 @@ def write_script(path, command):
 
 
 def check():
+    """`scripts/demo` of c3bef3d."""
     unpack("chains")
     for folder in "checkout/scripts", "checkout/Tests", "tools":
         Path(folder).mkdir(parents=True)
@@ -27,8 +28,18 @@ def check():
     write_script("tools/swift", f"echo {shlex.quote(str(program('yilian').parent))}")
 
     path = f"{Path('tools').resolve()}:{os.defpath}"
-    done = run("bash", "checkout/scripts/demo", env=os.environ | {"PATH": path}, timeout=None)
+    expect_end("checkout/scripts/demo", "proved: 44 invoices", PATH=path)
+
+
+def check_nation():
+    """`packaging/demo` of 36038563."""
+    unpack("demo-files", NATION_RELEASE)
+    expect_end(NATION_RELEASE / "demo", "proved: a month of invoices", YILIAN_FILES=os.getcwd())
+
+
+def expect_end(script, last_words, **variables):
+    done = run("bash", script, env=os.environ | variables, timeout=None)
     Path("demo.log").write_text(done.stdout + done.stderr)
     steps = [line for line in done.stdout.splitlines() if line.startswith("== ")]
-    holds = done.returncode == 0 and "proved: 44 invoices" in done.stdout
+    holds = done.returncode == 0 and last_words in done.stdout
     expect("the demo runs to its end", holds, f"{steps[-1:]}\n{done.stderr[-600:]}")

@@ -5,6 +5,7 @@ import json
 import os
 import shlex
 import subprocess
+import tempfile
 import time
 import urllib.error
 import urllib.request
@@ -13,6 +14,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 RELEASES = ROOT / "Tests/Fixtures/releases"
 RELEASE = RELEASES / "c3bef3d"
+NATION_RELEASE = RELEASES / "36038563"
 PROGRAMS = ["yilian", "yilian-node", "yilian-router", "yilian-desk"]
 PATIENCE = 60
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -59,6 +61,14 @@ def must(line):
     printed = output(program("yilian"), *shlex.split(line))
     passed.append(line)
     return json.loads(printed) if "--json" in line else printed
+
+
+def newest_rules():
+    """The newest version of the rules that the programs know, which a new chain gets."""
+    with tempfile.TemporaryDirectory() as folder:
+        create = "network create --nodes 1 --desks none --dir net"
+        output(program("yilian"), *create.split(), cwd=folder)
+        return int(read_json(f"{folder}/net/genesis.json")["settings"]["rules_version"])
 
 
 def start(network):

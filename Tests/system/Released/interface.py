@@ -13,6 +13,7 @@ import sys
 import library_facts
 import program_facts
 import schema_facts
+import source_facts
 from harness import PROGRAMS, RELEASES, ROOT, expect, program, use_programs
 from schema_facts import REQUIRES
 
@@ -27,15 +28,17 @@ def current():
         schema_facts.metrics(ROOT),
         library_facts.python(ROOT),
         library_facts.javascript(ROOT),
+        library_facts.javascript_routes(ROOT),
         library_facts.java(ROOT),
         library_facts.swift(ROOT),
+        source_facts.configurations(ROOT),
+        source_facts.patients(ROOT),
     ]
     return {fact for reader in readers for fact in reader}
 
 
-def released():
-    snapshots = [lzma.decompress(f.read_bytes()) for f in RELEASES.glob("*/interface.txt.xz")]
-    return {fact for snapshot in snapshots for fact in snapshot.decode().splitlines()}
+def released(release):
+    return set(lzma.decompress((release / "interface.txt.xz").read_bytes()).decode().splitlines())
 
 
 def broken(before, now):
@@ -49,13 +52,19 @@ def broken(before, now):
 
 
 def check():
-    before = released()
+    """Each release is judged by itself: a later one must not excuse a newly required argument."""
     now = current()
-    faults = broken(before, now)
-    for fault in faults:
-        print(fault)
-    print(f"{len(before)} facts, {len(faults)} broken, {len(now - before)} new")
-    expect("every released fact holds", before and not faults, f"{len(faults)} are broken")
+    releases = sorted(file.parent for file in RELEASES.glob("*/interface.txt.xz"))
+    expect("there are snapshots", releases)
+    for release in releases:
+        before = released(release)
+        faults = broken(before, now)
+        for fault in faults:
+            print(fault)
+        print(f"{release.name}: {len(before)} facts, {len(faults)} broken, {len(now - before)} new")
+        expect(
+            f"every fact of {release.name} holds", before and not faults, f"{len(faults)} broken"
+        )
 
 
 if __name__ == "__main__":

@@ -42,6 +42,7 @@ def python(source):
 
     folder = source / "clients/python/yilian"
     modules = {file.stem: ast.parse(file.read_text()).body for file in folder.glob("*.py")}
+    modules |= {str(file): ast.parse(file.read_text()).body for file in folder.glob("*/*.py")}
     imported = [
         alias.asname or alias.name
         for node in modules["__init__"]
@@ -61,6 +62,7 @@ def python(source):
         "Origin",
         "Success",
         "Refusal",
+        "Routes",
     }
     for body in modules.values():
         yield from names("python yilian", [n for n in body if getattr(n, "name", "") in offered])
@@ -89,6 +91,19 @@ def javascript(source):
                         yield f"{member}{REQUIRES}argument {position}"
             for field in re.findall(r"(\w+)\??:", re.sub(r"\([^()]*\)", "", part)):
                 yield f"{path} {name}.{field}"
+
+
+def javascript_routes(source):
+    for file in (source / "clients/javascript/desk").rglob("routes.js"):
+        for name, arguments in re.findall(
+            r"^  (?:async )?(\w+)\(([^)]*)\) \{", file.read_text(), re.M
+        ):
+            if name != "constructor":
+                path = f"javascript Routes.{name}()"
+                yield path
+                yield from (
+                    f"{path} argument {n} {a.split()[0]}" for n, a in enumerate(split(arguments), 1)
+                )
 
 
 def java(source):

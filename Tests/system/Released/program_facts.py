@@ -115,8 +115,12 @@ def running():
         must(f"network start --dir {net}")
         token = (net / "a/desk-issuer/first-token").read_text().strip()
         yield from openapi("desk", web(PORT + 500, "/v1/openapi.json", token)[1])
-        for program, port in [("node", PORT), ("router", PORT + 2)]:
-            page = fetch(port, "/metrics")[1].decode()
+        for program, *request in [
+            ("node", PORT, "/metrics"),
+            ("router", PORT + 2, "/metrics"),
+            ("desk", PORT + 500, "/v1/metrics", token),
+        ]:
+            page = fetch(*request)[1].decode()
             for name, sort in re.findall(r"^# TYPE (\w+) (\w+)", page, re.MULTILINE):
                 yield f"metric of a {program} {name} {sort}"
         must(f"network stop --dir {net}")

@@ -11,9 +11,11 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 import traceback
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
 from pathlib import Path
 
 import data_format
@@ -26,11 +28,15 @@ import new_rules
 import self_test
 import stored_chains
 import stored_desks
+import stored_nation
 import successors
 import version
 
 # The slowest come first, so that the others run beside them.
 PARTS = {
+    "nation": stored_nation.check,
+    "demo-nation": demo.check_nation,
+    "rules-nation": stored_nation.check_newest_rules,
     "demo": demo.check,
     "rules-province": new_rules.province,
     "province": stored_chains.province,
@@ -50,13 +56,23 @@ PARTS = {
     "frozen": frozen.check,
     "self-test": self_test.check,
 }
+# The options that a part takes.
+OPTIONS = {"nation": ["days", "rules"], "rules-nation": ["days"]}
 PARTS_AT_ONCE = 3
 SECONDS_PER_PART = 900
+SECONDS_PER_NATION = 1800
+# A nation has 20 processes, and needs a core.
+NATIONS = ["nation", "demo-nation", "rules-nation"]
+free_cores = threading.Semaphore(len(os.sched_getaffinity(0)))
 
 
-def run_here(name):
+def arguments_of(name, options):
+    return {key: value for key in OPTIONS.get(name, []) if (value := getattr(options, key))}
+
+
+def run_here(name, options):
     try:
-        PARTS[name]()
+        PARTS[name](**arguments_of(name, options))
     except RuntimeError as error:
         harness.expect("the part runs to its end", False, error)
     except Exception:
@@ -64,13 +80,20 @@ def run_here(name):
     return len(harness.passed), len(harness.failed)
 
 
-def run_isolated(name, programs, keep):
+def run_in_turn(name, options):
+    with free_cores if name in NATIONS else nullcontext():
+        return run_isolated(name, options)
+
+
+def run_isolated(name, options):
     began = time.monotonic()
     folder = tempfile.mkdtemp(prefix=f"yilian-released-{name}.")
+    seconds = SECONDS_PER_NATION if name in NATIONS else SECONDS_PER_PART
     command = [
-        *("timeout", "--foreground", "--signal=KILL", str(SECONDS_PER_PART)),
+        *("timeout", "--foreground", "--signal=KILL", str(seconds)),
         Path(__file__).with_name("isolated"),
-        *(sys.executable, "-B", __file__, programs, name, "--here"),
+        *(sys.executable, "-B", __file__, options.programs.resolve(), name, "--here"),
+        *(f"--{key}={value}" for key, value in arguments_of(name, options).items()),
     ]
     done = subprocess.run(
         command,
@@ -90,7 +113,7 @@ def run_isolated(name, programs, keep):
         lines.append(f"✘ ended with exit code {done.returncode} and no result")
         passed, failed = 0, 1
     lines.append(f"{passed + failed} checks in {time.monotonic() - began:.0f} s")
-    if keep:
+    if options.keep:
         lines.append(f"kept {folder}")
     else:
         shutil.rmtree(folder)
@@ -103,23 +126,29 @@ def main():
     parser.add_argument("programs", type=Path, help="the folder with the four programs")
     parser.add_argument("parts", nargs="*", help=f"of {', '.join(PARTS)} (default: all)")
     parser.add_argument("--keep", action="store_true", help="keep each part's folder and logs")
+    parser.add_argument("--skip", nargs="+", default=[], metavar="PART", help="leave these out")
+    parser.add_argument("--days", type=int, help="put the stored nation's clock so far ahead")
+    parser.add_argument("--rules", type=int, help="move the part 'nation' to these rules first")
     parser.add_argument("--here", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_intermixed_args()
     programs = options.programs.resolve()
-    for name in options.parts:
+    for name in options.parts + options.skip:
         if name not in PARTS:
             parser.error(f"there is no part '{name}': use {', '.join(PARTS)}")
     for name in harness.PROGRAMS:
         if not (programs / name).is_file():
             parser.error(f"{programs} has no {name}: run 'swift build', or name another folder")
 
+    parts = [name for name in options.parts or PARTS if name not in options.skip]
+    if not parts:
+        parser.error("--skip leaves no part to run")
+
     if options.here:
         harness.use_programs(programs)
-        results = [run_here(name) for name in options.parts]
+        results = [run_here(name, options) for name in options.parts]
     else:
         with ThreadPoolExecutor(PARTS_AT_ONCE) as pool:
-            parts = options.parts or PARTS
-            results = list(pool.map(lambda name: run_isolated(name, programs, options.keep), parts))
+            results = list(pool.map(lambda name: run_in_turn(name, options), parts))
     passed, failed = map(sum, zip(*results))
     print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0

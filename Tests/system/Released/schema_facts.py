@@ -15,6 +15,7 @@ def documents(source):
         ("node", "openapi.yaml"),
         ("contracts", "contracts-openapi.json"),
         ("gateway", "gateway-openapi.yaml"),
+        ("provider", "provider-openapi.yaml"),
     ]:
         read = json.loads if file.endswith(".json") else yaml.safe_load
         yield from openapi(title, read((source / "docs" / file).read_text()))

@@ -114,20 +114,20 @@ def check_operators():
     expect("a repeated step gets its first answer", found.get("transaction") == first, found)
 
 
+def check_client(language, command, expected):
+    paths = {"PYTHONPATH": "callers/python", "NODE_PATH": "/usr/share/nodejs"}
+    done = run(*command, env=os.environ | paths)
+    holds = done.returncode == 0 and done.stdout.strip() == expected
+    expect(f"the released {language} client", holds, done.stdout + done.stderr[-500:])
+
+
 def check_clients(token):
     """Programs that use the client libraries of the release."""
-
-    def check(language, command, expected):
-        paths = {"PYTHONPATH": "callers/python", "NODE_PATH": "/usr/share/nodejs"}
-        done = run(*command, env=os.environ | paths)
-        holds = done.returncode == 0 and done.stdout.strip() == expected
-        expect(f"the released {language} client", holds, done.stdout + done.stderr[-500:])
-
     Path("new.xml").write_bytes(sample("0011").read_bytes().replace(b"7766385917", b"7766385918"))
     python = [sys.executable, "-B", "-c", PYTHON_CALLER, token, "new.xml"]
-    check("Python", python, "recorded 1 True")
+    check_client("Python", python, "recorded 1 True")
     javascript = ["node", "--input-type=module", "-e", JAVASCRIPT_CALLER, "--", token]
-    check("JavaScript", javascript, "true 29290 null")
+    check_client("JavaScript", javascript, "true 29290 null")
 
 
 def check_callers():
@@ -198,12 +198,13 @@ def renew_expired_trust():
             )
 
 
-def expect_settled(packet, options, wanted):
-    def outcome():
-        state = json.loads(yilian(f"packet show {packet} {options}").stdout)["state"]
-        return state in ("acknowledged", "compensated") and state
+def settlement(packet, options):
+    state = json.loads(yilian(f"packet show {packet} {options}").stdout)["state"]
+    return state in ("acknowledged", "compensated") and state
 
-    found = eventually(outcome)
+
+def expect_settled(packet, options, wanted):
+    found = eventually(lambda: settlement(packet, options))
     expect(f"{packet} is {wanted}", found == wanted, found or "under way")
 
 

@@ -1,5 +1,7 @@
-"""Receives the events of the webhook that the stored finance desk has."""
+"""Receives the events of the webhooks that the stored desks have."""
 
+import base64
+import hmac
 import json
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -7,15 +9,31 @@ events = []
 
 
 class Handler(BaseHTTPRequestHandler):
+    def is_authentic(self, body):
+        return self.headers["Authorization"] == "Bearer hook"
+
     def do_POST(self):
-        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        if self.headers["Authorization"] == "Bearer hook":
-            events.extend(body["events"])
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        if self.is_authentic(body):
+            events.extend(json.loads(body)["events"])
         self.send_response(204)
         self.end_headers()
 
     def log_message(self, *_):
         pass
+
+
+class SignedHandler(Handler):
+    def is_authentic(self, body):
+        signed = (
+            f"{self.headers['webhook-id']}.{self.headers['webhook-timestamp']}.".encode() + body
+        )
+        signature = hmac.digest(b"a webhook's key, only for a test", signed, "sha256")
+        return base64.b64encode(signature).decode() in self.headers.get("webhook-signature", "")
+
+
+def serve_signed():
+    HTTPServer(("127.0.0.1", 22990), SignedHandler).serve_forever()
 
 
 def serve():
