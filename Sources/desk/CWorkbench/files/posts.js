@@ -30,6 +30,13 @@ export function isListed({ name }) {
   return !USERS[name] || has(USERS[name]) || has(['auditor']) || !Object.values(USERS).some(has);
 }
 
+/**
+ * Whether both the operator and the post have a role of the chain.
+ * @param {string} role
+ */
+export const worksAs = (role) => us.roles.includes(role)
+  && Boolean(us.memberRoles[us.member]?.includes(role));
+
 /** @param {string} member */
 export const titleOfPost = (member) => us.titles[member] ?? member;
 

@@ -3,9 +3,9 @@
 import { call, desk, pathOf } from '../api.js';
 import { h, joined, svg } from '../dom.js';
 import { addressOf, kindNamed, linkTo, organisation } from '../kinds.js';
-import { worksAs } from '../Money/work.js';
 import { recordPage } from '../Pages/record.js';
 import { button, message, note, recorded, section, table } from '../parts.js';
+import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { amount, DAY_MS, listed, t, time, word, yuan } from '../words.js';
 import { isIdentityNumber } from './account.js';

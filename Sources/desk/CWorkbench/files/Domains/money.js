@@ -4,8 +4,8 @@ import { desk } from '../api.js';
 import * as batch from '../Money/batch.js';
 import * as claims from '../Money/claim.js';
 import { payablePage } from '../Money/payable.js';
-import { worksAs } from '../Money/work.js';
 import { button } from '../parts.js';
+import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { t, word } from '../words.js';
 

@@ -9,6 +9,7 @@ import {
   ageWarning, attempt, chooseFiles, columns, failure, link, listBadge, message, note, payNothing,
   printButton, recorded, section, table,
 } from '../parts.js';
+import { worksAs } from '../posts.js';
 import { list, read } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { stepButtons, stepDialog, take } from '../steps.js';
@@ -16,7 +17,7 @@ import { timeline } from '../timeline.js';
 import { button, heading, us } from '../typed.js';
 import { amount, counted, day, listed, t, word, yuan } from '../words.js';
 import { stageStrip } from './stages.js';
-import { ask, goOn, hasHandled, mainButton, run, worksAs } from './work.js';
+import { ask, goOn, hasHandled, mainButton, run } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 

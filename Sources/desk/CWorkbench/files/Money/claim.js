@@ -11,6 +11,7 @@ import {
   ageWarning, badge, columns, dialog, failure, message, note, pairs, payNothing, printButton,
   recorded, section,
 } from '../parts.js';
+import { worksAs } from '../posts.js';
 import { read } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { stepButtons, stepDialog, take } from '../steps.js';
@@ -21,7 +22,7 @@ import { calculationList } from './calculation.js';
 import { counterPage } from './counter.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
-import { ask, goOn, hasHandled, mainButton, run, worksAs } from './work.js';
+import { ask, goOn, hasHandled, mainButton, run } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 

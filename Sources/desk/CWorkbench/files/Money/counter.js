@@ -7,13 +7,14 @@ import { control, form, valuesOf } from '../forms.js';
 import { addressOf, kindNamed, linkTo } from '../kinds.js';
 import { droppedFiles } from '../Pages/dropped.js';
 import { attempt, badge, chooseFiles, message, note, recorded, section } from '../parts.js';
+import { worksAs } from '../posts.js';
 import { read } from '../Proofs/ledger.js';
 import { go } from '../router.js';
 import { button, heading, us } from '../typed.js';
 import { day, dayAt, duration, glossary, t, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
 import { refusal } from './refusals.js';
-import { newName, run, worksAs } from './work.js';
+import { newName, run } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 

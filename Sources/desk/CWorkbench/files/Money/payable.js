@@ -5,11 +5,12 @@ import { control, form, valuesOf } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, linkTo, statusOf } from '../kinds.js';
 import { eachProven } from '../Pages/list.js';
 import { ageWarning, chooseFiles, link, note, recorded, section, table } from '../parts.js';
+import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { button, heading, search, us } from '../typed.js';
 import { amount, counted, day, t, word, yuan } from '../words.js';
 import { dueStep, grantedOf } from './claim.js';
-import { ask, newName, run, worksAs } from './work.js';
+import { ask, newName, run } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 

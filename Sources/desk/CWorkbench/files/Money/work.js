@@ -20,13 +20,6 @@ import { dayAt, happened, t } from '../words.js';
  */
 
 /**
- * Whether both the operator and the post have a role of the chain.
- * @param {string} role
- */
-export const worksAs = (role) => us.roles.includes(role)
-  && Boolean(us.memberRoles[us.member]?.includes(role));
-
-/**
  * Whether this post or this person has worked on a claim or batch.
  * @param {Proven} record
  */

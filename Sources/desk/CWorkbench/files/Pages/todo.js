@@ -5,11 +5,10 @@ import { h } from '../dom.js';
 import { waitingIn } from '../eyes.js';
 import { addressOf, kindNamed, linkTo, recordTable, statusOf, titleOf } from '../kinds.js';
 import { waitingSince } from '../Money/stages.js';
-import { worksAs } from '../Money/work.js';
 import {
   badge, button, columns, failure, heading, link, note, pairs, recorded, section, table,
 } from '../parts.js';
-import { isListed } from '../posts.js';
+import { isListed, worksAs } from '../posts.js';
 import { packets, read, search } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
 import { go, redraw } from '../router.js';
