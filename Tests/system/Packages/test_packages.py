@@ -126,7 +126,7 @@ class Clients(Installed):
         self.quick_start("java/QuickStart.java", "java", "-cp", ":".join(map(str, jars)))
 
     def test_the_swift_examples_as_this_package_builds_them(self):
-        self.swift(ROOT / ".build/debug")
+        self.swift(Path(os.environ["YILIAN_PROGRAMS"]))
 
     @slow
     def test_swift_from_a_git_url(self):

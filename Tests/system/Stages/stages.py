@@ -1,0 +1,145 @@
+"""The stages of scripts/test, and the share of the machine that each takes."""
+
+import os
+import sys
+from pathlib import Path
+
+from scheduler import Stage
+
+CORES = len(os.sched_getaffinity(0))
+# A test that starts programs mostly waits for blocks, so a core has room for two and a half.
+LIMITS = {"slots": 5 * CORES // 2, "nations": CORES, "background": CORES}
+NETWORK = {"slots": 1}
+# Four chains with their routers and desks: 20 processes.
+NATION = {"nations": 1, "slots": 2}
+SECONDS_PER_STAGE = 7200
+
+CONNECTING = r"^(Gateway|LedgerClient|NodeAPI|Projection|Transport)Tests\."
+END_TO_END = r"^EndToEndTests\."
+FLOWS = r"^FlowsTests\."
+OF_RULES = r"^(Execution|Relay|Workflows)Tests\."
+# These tests, or the programs that they run, would miss their deadlines in the background.
+DEADLINES = r"\.(Print|SeveralInvoices|HostileFile|ThreadLane|PeerConnection)Tests"
+SLOW = (
+    r"^SimulatorTests\.|\.(Mutation|Variation|Recognition|AlteredByte|Checkpoint|FaultyNation)Tests"
+    r"|\.(History|ArrivalOrder|BulkForm|PagedIndex|PlainXML|Migration|BaseTable)Tests"
+)
+RELEASED_NATIONS = ["nation", "rules-nation", "demo-nation"]
+
+
+def isolated(*command):
+    limit = ["timeout", "--foreground", "--signal=KILL", SECONDS_PER_STAGE]
+    return [*limit, "Tests/system/Released/isolated", "env", *command]
+
+
+def as_root(command):
+    return command if os.geteuid() == 0 else ["sudo", "env", f"PATH={os.environ['PATH']}", *command]
+
+
+def background(name, *command):
+    """A stage that only computes. It gets the time that the others leave."""
+    return Stage(name, ["nice", "-n", 19, *isolated(*command)], {"background": 1})
+
+
+def swift_tests(programs, only=None, skip=()):
+    """`swift test` locks the build folder, so that two could not run at once."""
+    return [
+        *(programs / "yilianPackageTests.xctest", "--testing-library", "swift-testing"),
+        *(["--filter", only] if only else []),
+        *(word for pattern in skip for word in ("--skip", pattern)),
+    ]
+
+
+def source_checks(layers_after=None):
+    unittest = [sys.executable, "-B", "-m", "unittest", "discover", "--start-directory"]
+    return [
+        Stage("lint", ["scripts/lint"]),
+        Stage("layers", [".ci/layers"], after=layers_after),
+        Stage("layer-rules", [*unittest, "Tests/system/Layers"]),
+        Stage("stage-rules", [*unittest, "Tests/system/Stages"]),
+    ]
+
+
+def fast(programs):
+    unit = swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, SLOW])
+    return [
+        Stage("build", ["scripts/build-tests"]),
+        # SwiftPM locks .build both to build in it and to describe the package.
+        *source_checks(layers_after="build"),
+        Stage("unit", unit, after="build"),
+    ]
+
+
+def preparation():
+    """These may install packages, so they have the machine's network."""
+    build = Stage("build", ["scripts/build-tests", "--ci"])
+    return [build, Stage("tools", ["scripts/setup-tools"]), *source_checks()]
+
+
+def tests(programs, kind, newest_rules, packages):
+    """The queue. `kind` chooses the limits of the counts, and `packages` is a new folder."""
+    live_counts = as_root(isolated("Benchmarks/live-counts", programs, "--hold", kind))
+    return [
+        # Alone, because other load changes how often threads sleep.
+        Stage("live-counts", live_counts, dict.fromkeys(LIMITS, sys.maxsize)),
+        *with_programs(programs, packages),
+        *computing(programs, kind, newest_rules),
+    ]
+
+
+def with_programs(programs, packages):
+    """The longest first, but for `packaging`, for which two long stages wait."""
+
+    def suite(name, script, *arguments, takes=NETWORK):
+        return Stage(name, isolated(f"scripts/test-{script}", programs, *arguments), takes)
+
+    def serial(name, only, skip=()):
+        return Stage(name, isolated(*swift_tests(programs, only, skip), "--no-parallel"), NETWORK)
+
+    def released(name, *arguments, takes):
+        return Stage(name, as_root(isolated("scripts/test-released", programs, *arguments)), takes)
+
+    first, second = (f"{END_TO_END}EndToEnd/[{letters}]" for letters in ("A-F", "G-M"))
+    package = isolated("scripts/package", "--programs", programs, "--out", packages, "--fast")
+    return [
+        Stage("packaging", package, NETWORK),
+        serial("end-to-end-1", first),
+        serial("end-to-end-2", second),
+        serial("end-to-end-3", END_TO_END, skip=[first, second]),
+        suite("desk", "desk"),
+        suite("workbench", "workbench"),
+        # It runs two pages at once.
+        suite("manual", "manual", takes={"nations": 2, "slots": 3}),
+        # It makes its own namespaces, in which it boots containers.
+        Stage("operations", ["scripts/test-operations", packages], NETWORK, after="packaging"),
+        suite("monitoring", "monitoring"),
+        # It runs three parts at once.
+        released("released", "--skip", *RELEASED_NATIONS, takes={"slots": 3}),
+        # The only test with the machine's network: pip fetches the Python client's dependencies.
+        Stage("packages", ["scripts/test-packages", packages], NATION, after="packaging"),
+        suite("bureau", "workbench", "--pattern", "bureau_day.py", takes=NATION),
+        *(released(f"released-{part}", part, takes=NATION) for part in RELEASED_NATIONS),
+        *(
+            suite(file.stem.replace("_", "-"), "flows", "--pattern", file.name, takes=NATION)
+            for file in sorted(Path("Tests/desk/DeskStories").glob("flow_*.py"))
+        ),
+        serial("connections", CONNECTING),
+        suite("buckets", "buckets"),
+        serial("deadlines", DEADLINES),
+        suite("clients", "clients"),
+    ]
+
+
+def computing(programs, kind, newest_rules):
+    yield background(
+        "unit", *swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, FLOWS])
+    )
+    yield background("memory-nation", "YILIAN_NATION_SEEDS=20", *swift_tests(programs, FLOWS))
+    for version in range(1, newest_rules):
+        of_rules = swift_tests(programs, OF_RULES, skip=[DEADLINES])
+        yield background(f"rules-{version}", f"YILIAN_TEST_RULES={version}", *of_rules)
+    counts = ["Benchmarks/counts", programs, "--hold", kind]
+    # An unoptimised build is too slow to fill ten million assets in.
+    if kind != "debug":
+        yield background("large-counts", *counts, "--fill", 10_000_000)
+    yield background("counts", *counts)
