@@ -227,7 +227,7 @@ let documents = area(
     .target(name: "Layout", dependencies: ["Documents", "CLibZip", "CHarfBuzz", "CQREncode"]),
   ])
 
-// The client library, and every business operation in `Workflows`.
+// The client library, every business operation in `Workflows`, and automatic work in `Flows`.
 let client = area(
   "Sources/client",
   [
@@ -241,7 +241,7 @@ let client = area(
       name: "LedgerClient",
       dependencies: [
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "Wire", "Cryptography",
-        "Telemetry", "OutboundHTTP", "ForeignChains", "Clocks",
+        "Telemetry", "OutboundHTTP", "ForeignChains", "Clocks", "NetworkLayout",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -265,6 +265,14 @@ let client = area(
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
       ]),
+    .target(
+      name: "Flows",
+      dependencies: [
+        "Workflows", "Clocks", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts",
+        "Documents", "NetworkLayout", "Wording", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "Logging", package: "swift-log"),
+      ]),
   ])
 
 // A member's API server and its workbench.
@@ -280,7 +288,7 @@ let desk = area(
       dependencies: [
         "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
-        "OutboundHTTP", "ForeignChains", "Wire", "Cryptography", "Telemetry",
+        "OutboundHTTP", "ForeignChains", "Wire", "Cryptography", "Telemetry", "Flows",
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -474,6 +482,16 @@ let testSupport = area(
         "Execution", "Documents", "LedgerStore", "LedgerModel", "Wire",
         "Cryptography", "SM2Oracle",
       ]),
+    // A test target, because it uses internal parts of the node and the router.
+    .testTarget(
+      name: "MemoryNation",
+      dependencies: [
+        "Flows", "Workflows", "LedgerClient", "RouterAssembly", "RouterCore", "NodeAssembly",
+        "HTTPServer", "Execution", "BuiltinContracts", "Documents", "Clocks", "NetworkLayout",
+        "LedgerStore", "LightVerifier", "LedgerModel", "Storage", "Wording", "Wire", "Cryptography",
+        "TestLedger", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "Logging", package: "swift-log"),
+      ]),
     .target(
       name: "GatewayConformance", dependencies: ["GatewayKit"], path: "Tests/GatewayConformance"),
     .target(
@@ -662,8 +680,15 @@ let clientTests = area(
       dependencies: [
         "Workflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout", "BuiltinContracts",
         "LedgerStore", "LightVerifier", "LedgerModel", "Storage", "Wording", "Wire", "Cryptography",
-        "NodeAssembly", "HTTPServer", "Execution", "RouterCore",
+        "MemoryNation", "Execution",
         "TestLedger", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .testTarget(
+      name: "FlowsTests",
+      dependencies: [
+        "MemoryNation", "Flows", "Workflows", "LedgerClient", "BuiltinContracts", "Documents",
+        "Clocks", "NetworkLayout", "LedgerStore", "LightVerifier", "LedgerModel", "Wording", "Wire",
+        "Cryptography", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(
       name: "AuditTests",
@@ -682,6 +707,7 @@ let deskTests = area(
       name: "DeskTests",
       dependencies: [
         "Desk", "BuiltinContracts", "NetworkLayout", "HTTPServer", "Wire", "Cryptography",
+        "Flows", "Workflows", "LedgerClient", "Clocks", "TestSupport",
         "LedgerModel", "TestLedger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
   ])

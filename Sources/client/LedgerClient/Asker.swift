@@ -43,6 +43,14 @@ public final class Asker: Sendable {
     }
   }
 
+  /// The identity whose turn it is; `nil` for a stranger.
+  var identity: Identity? {
+    state.withLock { state in
+      if state.identity == nil { state.identity = .some(identities[state.turn]()) }
+      return state.identity ?? nil
+    }
+  }
+
   /// The header that says who asks this, valid for a minute; `nil` for a stranger.
   /// - Parameters:
   ///   - target: The request's method, path and query.
@@ -50,10 +58,6 @@ public final class Asker: Sendable {
   func header(
     _ target: String, body: [UInt8]?, genesis: Genesis
   ) -> (String, String)? {
-    let identity = state.withLock { state in
-      if state.identity == nil { state.identity = .some(identities[state.turn]()) }
-      return state.identity ?? nil
-    }
     guard let identity else { return nil }
     let suite = genesis.suite
     var question = WireQueryBody()

@@ -26,8 +26,10 @@ public struct NodeConnection: Sendable {
   private var asker: (asker: Asker, genesis: Genesis)?
   private var responder: Responder?
 
-  /// Answers a path and a request's body in the place of a node.
-  package typealias Responder = @Sendable (String, [UInt8]?) async throws(ClientFault) -> [UInt8]
+  /// Answers a request in the place of a node. The member is `nil` for a stranger.
+  package typealias Responder =
+    @Sendable (_ path: String, _ body: [UInt8]?, _ member: String?) async throws(ClientFault)
+    -> [UInt8]
 
   /// Prepares a connection; nothing is sent before the first question.
   /// - Parameters:
@@ -126,7 +128,9 @@ public struct NodeConnection: Sendable {
   func fetch(
     _ path: String, post body: [UInt8]? = nil, accepting: [UInt] = [200], isPublic: Bool = true
   ) async throws(ClientFault) -> [UInt8] {
-    if let responder { return try await responder(path, body) }
+    if let responder {
+      return try await responder(path, body, isPublic ? nil : asker?.asker.identity?.member)
+    }
     let deadline = NIODeadline.now() + TimeAmount(timeout)
     let turn = asker?.asker.turn
     let response = try await open(path, post: body, isPublic: isPublic, deadline: deadline)

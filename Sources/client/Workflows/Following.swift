@@ -1,51 +1,30 @@
-package import Foundation
-package import LedgerClient
-internal import NetworkLayout
+/// The pauses after failures in a row: twice as long each time, from 1 to 30 seconds.
+package struct Backoff: Sendable {
+  private var seconds: Int = 1
 
-/// A file that says where to resume reading a chain's log. Its calls block.
-package struct LogCursor: Sendable {
-  private let file: URL
+  package init() {}
 
-  package init(file: URL) { self.file = file }
-
-  /// The log's beginning without a readable file, since followers can repeat their work.
-  package func read() -> LogPlace {
-    func text(_ file: URL) -> String {
-      String(decoding: (try? Files.read(file)) ?? [], as: UTF8.self)
-    }
-    return LogPlace(position: UInt64(text(file)) ?? 0, history: text(historyFile))
+  package mutating func nextSeconds() -> Int {
+    defer { seconds = min(2 * seconds, 30) }
+    return seconds
   }
-
-  package func write(_ place: LogPlace) throws {
-    // The position first: with an older history, it is read as no further than that history.
-    try Files.write(Array("\(place.position)".utf8), to: file)
-    try Files.write(Array(place.history.utf8), to: historyFile)
-  }
-
-  /// Beside the position, which stays a plain number that every version reads.
-  private var historyFile: URL { file.appendingPathExtension("history") }
 }
 
-/// Runs one round after the other until the task is cancelled. After a failure it pauses, twice as
-/// long each time, from 1 to 30 seconds.
-/// - Parameters:
-///   - failed: Reports the failure, or throws to give up.
-///   - pausing: Waits for a pause, or less.
+/// Runs one round after the other until the task is cancelled, and pauses after a failure.
+/// - Parameter failed: Reports the failure, or throws to give up.
 package func keepRunning(
-  _ round: () async throws -> Void, failed: (any Error, _ pauseSeconds: Int) throws -> Void,
-  pausing: (Duration) async throws -> Void = { try await Task.sleep(for: $0) }
+  _ round: () async throws -> Void, failed: (any Error, _ pauseSeconds: Int) throws -> Void
 ) async throws {
-  let pauses = 1...30
-  var pause = pauses.lowerBound
+  var backoff = Backoff()
   while !Task.isCancelled {
     do {
       try await round()
-      pause = pauses.lowerBound
+      backoff = Backoff()
     } catch {
       guard !Task.isCancelled else { return }
+      let pause = backoff.nextSeconds()
       try failed(error, pause)
-      try? await pausing(.seconds(pause))
-      pause = min(2 * pause, pauses.upperBound)
+      try? await Task.sleep(for: .seconds(pause))
     }
   }
 }

@@ -2,8 +2,8 @@ package import Clocks
 package import Documents
 package import LedgerClient
 package import LedgerModel
-internal import LightVerifier
-internal import Wire
+package import LightVerifier
+package import Wire
 package import Wording
 
 /// A member who acts on a chain. Every workflow runs in a session, and knows nothing else of the
@@ -25,6 +25,28 @@ package struct Session: Sendable {
 
   /// The member who acts, as the chain has it now.
   package func member() async throws -> Member { try await ledger.member(identity.member) }
+
+  /// The proven values of those assets that exist, and that the member may still ask for.
+  package func visible(
+    _ assets: [AssetID]
+  ) async throws -> (values: [ProvenValue], bundles: [WireProofBundle]) {
+    let most = 1_024
+    var (values, bundles) = ([ProvenValue](), [WireProofBundle]())
+    var (rest, count) = (assets[...], most)
+    while !rest.isEmpty {
+      do {
+        let answer = try await ledger.values(of: Array(rest.prefix(count)))
+        values += answer.values.compactMap(\.self)
+        bundles.append(answer.bundle)
+        (rest, count) = (rest.dropFirst(answer.values.count), min(2 * count, most))
+      } catch {
+        guard error.isNotPermitted else { throw error }
+        // One that was closed to the member has the whole question refused.
+        if count == 1 { rest.removeFirst() } else { count = max(1, min(count, rest.count) / 2) }
+      }
+    }
+    return (values, bundles)
+  }
 
   /// Submits a plan.
   /// - Returns: The receipt of its last call.

@@ -1,6 +1,7 @@
 package import Clocks
 internal import Cryptography
 internal import Documents
+internal import Flows
 package import Foundation
 internal import HTTPServer
 internal import Layout
@@ -16,13 +17,14 @@ internal import Workflows
 /// A member's desk (成员工作台): plain JSON and pages on one side, keys and proofs on the other.
 ///
 /// `HTTP/` lets operators in, `Routes/` answers them from the contracts' declarations, `Following/`
-/// is what the desk does by itself, and `Domains/` has what no declaration can say.
+/// runs the library `Flows`, and `Domains/` has what no declaration can say.
 /// - Source: docs/guides/desk.md.
 public final class Desk: Service {
   let home: URL
   /// As it was at the start; `rules` has the rules of now.
   let configuration: DeskConfiguration
   let rules: Rulebook
+  let store: HomeStore
   let todos: TodoList
   let watch: LogWatch
   let followers: FollowerStates = FollowerStates()
@@ -81,8 +83,9 @@ public final class Desk: Service {
       throw LayoutFault.malformed(path: "rules.\(error.field)", reason: error.remedy)
     }
     rules = Rulebook(configuration.rules, home: home)
-    todos = TodoList(folder: home.resolving("todos"), nowMs: nowMs)
     let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
+    store = HomeStore(home: home, lineage: genesis.lineageID)
+    todos = TodoList(store, clock: clock)
     let identity = try Identity.open(
       home.resolving(configuration.key),
       formers: (configuration.formerKeys ?? []).map(home.resolving),
@@ -108,9 +111,7 @@ public final class Desk: Service {
       genesis: genesis, freshness: Freshness(maxAgeMs: 300_000, nowMs: nowMs)
     ).asked(by: Asker(nowMs: nowMs) { identity })
     self.ledger = ledger
-    watch = LogWatch(
-      ledger, file: home.resolving("positions/log-\(genesis.lineageID.hex.prefix(8))"),
-      logger: logger)
+    watch = LogWatch(ledger, store: store, clock: clock, logger: logger)
     provider = try configuration.provider.map { try IdentityProvider($0, home: home) }
     // Left by a desk that was killed.
     try? FileManager.default.removeItem(at: incoming)
@@ -143,8 +144,9 @@ public final class Desk: Service {
         await self.every(.seconds(3_600)) { await onThread(self.importLists.expire) }
       }
       tasks.addTask { await self.every(Health.interval, self.watchNodes) }
-      for rule in Rule.all {
-        tasks.addTask { await self.every(.seconds(1)) { await self.reviewTodos(of: rule) } }
+      let flows = flows
+      for rule in flows.allRules {
+        tasks.addTask { await self.every(.seconds(1)) { await flows.reviewTodos(of: rule) } }
       }
       tasks.addTask { await self.watchLog() }
       // A failover of the database is noticed also while nothing is written or searched.

@@ -1,11 +1,13 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Flows
 internal import HTTPServer
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
 internal import Projection
 internal import SwiftProtobuf
+internal import Workflows
 
 /// A kind of record at the desk. Routes, columns and pages follow from its contract.
 struct Kind: Sendable {

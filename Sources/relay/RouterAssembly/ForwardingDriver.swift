@@ -1,10 +1,8 @@
+internal import Clocks
 internal import Cryptography
-internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import Logging
-internal import NIOPosix
-internal import NetworkLayout
 internal import RouterCore
 internal import Telemetry
 internal import Wire
@@ -15,29 +13,33 @@ internal import Wire
 /// search from the beginning.
 /// - Source: docs/spec/21-routers.md, "Forwarding".
 actor ForwardingDriver {
-  private static let (pause, pauseAfterFailure) = (Duration.milliseconds(500), Duration.seconds(2))
+  private static let pause: Duration = .milliseconds(500)
+  private static let pauseAfterFailureMs: UInt64 = 2_000
 
   private let channel: String
   private let sharer: SharingDriver.Sharer
-  private let folder: URL
-  private let workers: NIOThreadPool
+  private let log: any LogSource
+  private let store: any PlaceStore
+  private let clock: ProgramClock
   private let watch: RouterWatch
   private let logger: Logger
   /// By the name of their lane.
   private var queues: [String: ForwardingQueue<LogChange>] = [:]
-  /// By the name of their lane: what its files hold.
+  /// By the name of their lane: what the store holds.
   private var places: [String: LogPlace] = [:]
   /// The channel as it was when the log had this size.
   private var seen: (logSize: UInt64, forwarder: Forwarder)?
+  private var isStalled: Bool = false
 
   init(
-    channel: String, sharer: SharingDriver.Sharer, home: URL, workers: NIOThreadPool,
-    watch: RouterWatch, logger: Logger
+    channel: String, sharer: SharingDriver.Sharer, log: any LogSource, store: any PlaceStore,
+    clock: ProgramClock, watch: RouterWatch, logger: Logger
   ) {
     self.channel = channel
     self.sharer = sharer
-    folder = home.appending(path: "forwarding")
-    self.workers = workers
+    self.log = log
+    self.store = store
+    self.clock = clock
     self.watch = watch
     var logger = logger
     logger[metadataKey: "channel"] = "\(channel)"
@@ -45,21 +47,29 @@ actor ForwardingDriver {
   }
 
   func run() async {
-    var isStalled = false
     while !Task.isCancelled {
-      do {
-        let isBusy = try await round()
-        if isStalled { logger.info("forwarding resumed") }
-        isStalled = false
-        if !isBusy { try? await Task.sleep(for: Self.pause) }
-      } catch {
-        if !isStalled, !Task.isCancelled {
-          logger.warning("forwarding stalled", metadata: ["reason": "\(wordsForOperators(error))"])
-        }
-        (isStalled, seen) = (true, nil)
-        sharer.chain.moveOn()
-        try? await Task.sleep(for: Self.pauseAfterFailure)
+      switch await step() {
+      case .worked: break
+      case .idle: try? await clock.sleep(Self.pause)
+      case .notBefore(let ms): try? await clock.sleep(.milliseconds(ms - min(ms, clock.steadyMs())))
       }
+    }
+  }
+
+  /// Gives each lane one turn.
+  func step() async -> StepResult {
+    do {
+      let isBusy = try await round()
+      if isStalled { logger.info("forwarding resumed") }
+      isStalled = false
+      return isBusy ? .worked : .idle
+    } catch {
+      if !isStalled, !Task.isCancelled {
+        logger.warning("forwarding stalled", metadata: ["reason": "\(wordsForOperators(error))"])
+      }
+      (isStalled, seen) = (true, nil)
+      sharer.chain.moveOn()
+      return .notBefore(ms: clock.steadyMs() + Self.pauseAfterFailureMs)
     }
   }
 
@@ -69,11 +79,11 @@ actor ForwardingDriver {
     let logSize = try await ledger.status().logSize
     let hasChanged = seen?.logSize != logSize
     // After a failure the chain may have been restored to below what the router has seen.
-    if seen == nil, !places.isEmpty { _ = try await ledger.newestHistory() }
+    if seen == nil, !places.isEmpty { _ = try await log.mark(covering: 0) }
     if hasChanged {
       let forwarder = try await Forwarder(
         over: channel, on: ledger, as: sharer.chain.identity, policy: sharer.policy,
-        nowMs: { RouterClock.now().wallMs })
+        nowMs: clock.nowMs)
       seen = (logSize, forwarder)
     }
     guard let lanes = (seen?.forwarder).map(sharer.lanes) else { return false }
@@ -83,9 +93,9 @@ actor ForwardingDriver {
     for lane in lanes {
       do {
         if hasChanged || places[lane.name]?.marks.last?.logSize != logSize {
-          try await confirm(lane, on: ledger)
+          try await confirm(lane)
         }
-        if try await advance(lane, upTo: logSize, on: ledger) { isBusy = true }
+        if try await advance(lane) { isBusy = true }
       } catch {
         failure = error
       }
@@ -97,18 +107,20 @@ actor ForwardingDriver {
     return isBusy
   }
 
-  private func advance(
-    _ lane: Forwarder.Lane, upTo logSize: UInt64, on ledger: RemoteLedger
-  ) async throws -> Bool {
-    var queue = queues[lane.name] ?? ForwardingQueue(from: places[lane.name]?.position ?? 0)
+  private func advance(_ lane: Forwarder.Lane) async throws -> Bool {
+    guard let place = places[lane.name], var mark = place.marks.last else { return false }
+    var queue = queues[lane.name] ?? ForwardingQueue(from: place.position)
     defer { queues[lane.name] = queue }
     let (before, room) = (queue.resumption, ForwardingQueue<LogChange>.capacity - queue.count)
-    if room > 0, queue.unread < logSize {
-      let (changes, next) = try await ledger.changes(
-        in: queue.unread..<logSize, most: room, for: lane)
+    if room > 0, queue.unread < mark.logSize {
+      let unread = place.advanced(to: queue.unread, under: mark)
+      let page = try await log.page(
+        PageRequest(for: lane.name, from: unread, calls: room, where: lane.concerns))
+      let (changes, next) = lane.changes(in: page, most: room)
+      mark = page.mark
       queue.add(changes.map { ($0.position, $0) }, next: next)
     }
-    let due = queue.takeDue(atMs: RouterClock.now().steadyMs, most: lane.roundCount)
+    let due = queue.takeDue(atMs: clock.steadyMs(), most: lane.roundCount)
     for (change, outcome) in zip(due, due.isEmpty ? [] : try await lane.handle(due)) {
       switch outcome {
       case .done:
@@ -120,56 +132,36 @@ actor ForwardingDriver {
             attributes: ["yilian.channel": channel]))
       case .waiting: break
       case .failed(let reason):
-        queue.fail(change.position, atMs: RouterClock.now().steadyMs)
+        queue.fail(change.position, atMs: clock.steadyMs())
         logger.warning(
           "forwarding failed, retrying",
           metadata: ["record": "\(change.assets[0])", "reason": "\(reason)"])
       }
     }
-    if queue.resumption != before, let place = places[lane.name], let mark = place.marks.last {
-      await store(place.advanced(to: queue.resumption, under: mark), of: lane, on: ledger)
+    if queue.resumption != before {
+      await keep(place.advanced(to: queue.resumption, under: mark), of: lane)
     }
     return due.count == lane.roundCount
   }
 
   /// Compares a lane's place with the chain. After a restore it begins with the log again: a record
   /// may be there whose packet is lost.
-  private func confirm(_ lane: Forwarder.Lane, on ledger: RemoteLedger) async throws {
-    let (position, history) = files(of: lane, on: ledger)
+  private func confirm(_ lane: Forwarder.Lane) async throws {
     let former =
-      if let place = places[lane.name] { place } else {
-        try await workers.runIfActive {
-          let texts = [position, history].map {
-            String(decoding: (try? Files.read($0)) ?? [], as: UTF8.self)
-          }
-          return LogPlace(position: UInt64(texts[0]) ?? 0, history: texts[1])
-        }
-      }
-    var (place, newest, wentBack) = try await former.confirmed(by: ledger)
+      if let place = places[lane.name] { place } else { try await store.place(of: lane.name) }
+    var (place, newest, wentBack) = try await log.confirm(former)
     if wentBack {
       logger.warning("the ledger has lost records: forwarding from the log's beginning")
       place = LogPlace().advanced(to: 0, under: newest)
       queues[lane.name] = nil
     }
     places[lane.name] = place
-    if place != former { await store(place, of: lane, on: ledger) }
+    if place != former { await keep(place, of: lane) }
   }
 
-  private func store(_ place: LogPlace, of lane: Forwarder.Lane, on ledger: RemoteLedger) async {
+  private func keep(_ place: LogPlace, of lane: Forwarder.Lane) async {
     places[lane.name] = place
-    let (position, history) = files(of: lane, on: ledger)
     // A disk that fails costs a longer search after the next start, and nothing else.
-    try? await workers.runIfActive {
-      try Files.write(Array("\(place.position)".utf8), to: position)
-      try Files.write(Array(place.history.utf8), to: history)
-    }
-  }
-
-  private func files(
-    of lane: Forwarder.Lane, on ledger: RemoteLedger
-  ) -> (position: URL, history: URL) {
-    let name = ledger.genesis.lineageID.bytes + Array(lane.name.utf8)
-    let file = folder.appending(path: String(ledger.suite.hash(name.span).hex.prefix(32)))
-    return (file, file.appendingPathExtension("history"))
+    try? await store.store(place, of: lane.name)
   }
 }

@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Clocks
 internal import Cryptography
 public import Foundation
 internal import LedgerClient
@@ -91,8 +92,9 @@ public final class Router: Service {
       sharers: sharers, watch: watch, logger: logger, clock: RouterClock.now)
     forwarding = sharers.map { channel, sharer in
       ForwardingDriver(
-        channel: channel, sharer: sharer, home: home, workers: workers, watch: watch, logger: logger
-      )
+        channel: channel, sharer: sharer, log: NodeLog { sharer.chain.ledger },
+        store: LanePlaces(home: home, genesis: parts.genesis, workers: workers), clock: .system,
+        watch: watch, logger: logger)
     }
     bridges = try parts.bridges(home: home, logger: logger)
     status = StatusServer(

@@ -34,7 +34,7 @@ struct ChainsCreation {
       for (router, mechanism) in zip(manifest.routers, mechanisms) {
         try create(router, mechanism)
       }
-      try ManifestLinks(manifest, in: folder).check()
+      try ManifestLinks(manifest, in: folder).check(folder)
       // Last: with it the folder is whole.
       try folder.write(manifestInFolder)
     }

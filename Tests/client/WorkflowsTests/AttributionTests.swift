@@ -10,6 +10,8 @@ import TestSupport
 import Testing
 import Workflows
 
+@testable import MemoryNation
+
 @Suite("Imports find persons")
 struct AttributionTests {
   private static let person = "460106199001011234"
@@ -17,7 +19,7 @@ struct AttributionTests {
 
   @Test("An import matches by phone, and only another member's word puts the invoice in the list")
   func phoneMatch() async throws {
-    let chain = try MemoryChain(rules: 2)
+    let chain = try MemoryChain(rules: TestRules.atLeast(2))
     try await open(on: chain, tagging: .phone, Self.phone)
     try await record(Self.invoice(1), Self.invoice(2, name: "陈雨"), on: chain)
     let (asset, finance) = (
@@ -42,7 +44,8 @@ struct AttributionTests {
     var colleague = try #require(participants.members.first { $0.id == "finance" })
     colleague.id = "finance-2"
     participants.members.append(colleague)
-    let chain = try MemoryChain("test-chain", of: participants, rules: 2, safeguards: [])
+    let chain = try MemoryChain(
+      "test-chain", of: participants, rules: TestRules.atLeast(2), safeguards: [])
     try await open(on: chain, tagging: .phone, Self.phone)
     try await record(Self.invoice(1), on: chain)
     let asset = InvoiceContract.asset(code: "46060126", number: "0000000001")

@@ -6,6 +6,8 @@ import Testing
 import Wording
 import Workflows
 
+@testable import MemoryNation
+
 @Suite struct BatchTests {
   private static let name = "460000:B1"
   private let chain: MemoryChain

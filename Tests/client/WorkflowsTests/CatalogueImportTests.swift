@@ -7,6 +7,8 @@ import Testing
 import Wording
 import Workflows
 
+@testable import MemoryNation
+
 @Suite struct CatalogueImportTests {
   private let chain: MemoryChain
   private let name = "460000:ML"

@@ -6,6 +6,8 @@ import TestSupport
 import Testing
 import Workflows
 
+@testable import MemoryNation
+
 @Suite struct ClaimTests {
   private static let name = "460000:R1"
   private let chain: MemoryChain

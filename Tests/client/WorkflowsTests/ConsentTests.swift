@@ -6,6 +6,8 @@ import Testing
 import Wording
 import Workflows
 
+@testable import MemoryNation
+
 @Suite struct ConsentTests {
   private static let number = String(repeating: "a", count: 32)
   private let person = AccountOwner.person(MemoryChain.patient)

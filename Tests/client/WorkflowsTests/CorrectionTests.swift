@@ -4,15 +4,17 @@ import Foundation
 import LedgerClient
 import LedgerModel
 import Synchronization
+import TestSupport
 import Testing
 import Wording
 
+@testable import MemoryNation
 @testable import Workflows
 
 /// Only the bank frees money, and its word is always recorded.
 @Suite struct CorrectionTests {
   @Test(
-    "A treasurer's correction frees a claim under version 1 only", arguments: [1, 2] as [UInt64])
+    "A treasurer's correction frees a claim under version 1 only", arguments: TestRules.all)
   func alone(rules: UInt64) async throws {
     let chain = try await answered(.paid, rules: rules)
     try await correct(.bounced, as: "treasurer-2", on: chain)

@@ -9,6 +9,8 @@ import Wire
 import Wording
 import Workflows
 
+@testable import MemoryNation
+
 @Suite struct InvoiceTests {
   private let chain: MemoryChain
   private var insurance: Session { chain["insurance"] }

@@ -7,6 +7,7 @@ import Synchronization
 import Testing
 import Wording
 
+@testable import MemoryNation
 @testable import Workflows
 
 // Batches of the allowances that `approveAllowances` makes.

@@ -8,6 +8,8 @@ import TestSupport
 import Testing
 import Workflows
 
+@testable import MemoryNation
+
 // The states from which tests begin.
 extension MemoryChain {
   /// The fund paid 161.09 of its 292.90 yuan, so 131.81 can be posted.

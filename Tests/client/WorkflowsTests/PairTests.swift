@@ -8,11 +8,13 @@ import Testing
 import Wording
 import Workflows
 
+@testable import MemoryNation
+
 /// The sample invoice is of the province, and states its settlement's number and 161.09 yuan.
 @Suite struct PairTests {
   private static let number = "4600202509065721519345"
   private static let institution = "H46010000012"
-  private static let versions: [UInt64] = [1, 2]
+  private static let versions: [UInt64] = TestRules.all
 
   /// A city's settlement, which names no invoice unless one is given.
   private func settle(
@@ -76,7 +78,7 @@ import Workflows
 
   @Test("A pair that two members accept counts in its month, and the check says why")
   func accepted() async throws {
-    let chain = try MemoryChain(rules: 2)
+    let chain = try MemoryChain(rules: TestRules.atLeast(2))
     try await chain.recordInvoice()
     try await settle(pooled: 15_000, on: chain)
     let (settler, reviewer, name) = (chain["insurance"], chain["review-1"], "460100:\(Self.number)")
@@ -96,7 +98,7 @@ import Workflows
 
   @Test("A monthly claim compares again what was held back")
   func again() async throws {
-    let chain = try MemoryChain(rules: 2)
+    let chain = try MemoryChain(rules: TestRules.atLeast(2))
     try await settle("S0", invoice: MemoryChain.invoiceAsset.key, on: chain)
     try await chain.recordInvoice()
     try await settle(on: chain)

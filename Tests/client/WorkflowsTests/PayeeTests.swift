@@ -5,9 +5,11 @@ import LedgerClient
 import LedgerModel
 import LightVerifier
 import Synchronization
+import TestSupport
 import Testing
 import Wording
 
+@testable import MemoryNation
 @testable import Workflows
 
 /// The claim says where its money goes.
@@ -15,7 +17,7 @@ import Wording
   private let chain: MemoryChain
 
   init() async throws {
-    chain = try MemoryChain(rules: 2, safeguards: [.payees])
+    chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: [.payees])
     try await chain.approveAllowances(2)
   }
 

@@ -5,17 +5,22 @@ import Foundation
 import LedgerClient
 import LedgerModel
 import LightVerifier
+import TestSupport
 import Testing
 import Wire
 import Wording
 import Workflows
+
+@testable import MemoryNation
 
 /// The persons that an update names.
 @Suite struct UpdatedPersonTests {
   private static let asset = Archives.asset("460000:A1")
   private static let (first, second) = (MemoryChain.patient, "460106201101199865")
 
-  @Test("An update that names another person is refused, and the others go on", arguments: [1, 2])
+  @Test(
+    "An update that names another person is refused, and the others go on", arguments: TestRules.all
+  )
   func other(rules: UInt64) async throws {
     let chain = try MemoryChain(rules: rules)
     #expect(try await update(chain, [("A1", Self.first), ("A2", Self.first)], years: 1) == [])
@@ -28,7 +33,7 @@ import Workflows
 
   @Test("A record without a person gets the one that its update names")
   func unlinked() async throws {
-    let chain = try MemoryChain(rules: 2)
+    let chain = try MemoryChain(rules: TestRules.atLeast(2))
     #expect(try await update(chain, [("A1", nil)], years: 1) == [])
     let forOther = try await update(chain, [("A1", Self.first)], years: 2, owner: "review-1")
     #expect(forOther == ["460000:A1 record.person_not_linked"])
@@ -40,7 +45,7 @@ import Workflows
 
   @Test("A member without the index key makes no update that names a person")
   func uncompared() async throws {
-    let chain = try MemoryChain(rules: 2)
+    let chain = try MemoryChain(rules: TestRules.atLeast(2))
     #expect(try await update(chain, [("A1", Self.first)], years: 1) == [])
     let codes = try await update(chain, [("A1", Self.first)], years: 2, as: "bank")
     #expect(codes == ["460000:A1 record.person_not_compared"])
@@ -81,7 +86,7 @@ import Workflows
 
   @Test("A request gets the custodian's levels unless the caller named others")
   func levels() async throws {
-    let chain = try MemoryChain(rules: 2, safeguards: [.custodians])
+    let chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: [.custodians])
     let bank = chain["bank"]
     func request(namesLevels: Bool) async throws -> String? {
       try await refusal {
@@ -102,7 +107,7 @@ import Workflows
       ([], [], true), ([.registrars], [], false), ([.registrars], ["insurance-bureau"], true),
     ] as [([Safeguard], [String], Bool)])
   func registrars(safeguards: [Safeguard], own: [String], isReleased: Bool) async throws {
-    let chain = try MemoryChain(rules: 2, safeguards: safeguards)
+    let chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: safeguards)
     let registrar = chain["insurance"]
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).jsonl")
     defer { try? FileManager.default.removeItem(at: file) }
@@ -129,7 +134,7 @@ import Workflows
 
   @Test("A grant to the registrar's own organisation leaves nothing on the ledger")
   func ownOrganisation() async throws {
-    let chain = try MemoryChain(rules: 2, safeguards: [.registrars])
+    let chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: [.registrars])
     let registrar = chain["insurance"]
     try await registrar.submit(
       registrar.change(accountOf: person, .open(region: "460000", insurance: "")))

@@ -5,10 +5,12 @@ import LedgerClient
 import LedgerModel
 import SwiftProtobuf
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 import Wording
 
+@testable import MemoryNation
 @testable import Workflows
 
 /// Orders with a bank profile, under the safeguard `payees`.
@@ -24,7 +26,7 @@ import Wording
   private let chain: MemoryChain
 
   init() async throws {
-    chain = try MemoryChain(rules: 2, safeguards: [.payees])
+    chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: [.payees])
     try await chain.approveAllowances(2)
   }
 

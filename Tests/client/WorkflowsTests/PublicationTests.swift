@@ -4,6 +4,8 @@ import LedgerModel
 import Testing
 import Workflows
 
+@testable import MemoryNation
+
 @Suite struct PublicationTests {
   @Test("Publishing under a known name makes the next version")
   func versions() async throws {

@@ -3,9 +3,11 @@ import Documents
 import Foundation
 import LedgerClient
 import LedgerModel
+import TestSupport
 import Testing
 import Wording
 
+@testable import MemoryNation
 @testable import Workflows
 
 /// Each settlement has 1,000 yuan: 500 of the pooled fund, 100 of another, 300 in cash, and 100
@@ -69,7 +71,7 @@ import Wording
     return (report, (report.differing + report.settlements).map { "\($0.name) \($0.ledger)" })
   }
 
-  @Test("What the hospital bears is no payment of the funds", arguments: [1, 2] as [UInt64])
+  @Test("What the hospital bears is no payment of the funds", arguments: TestRules.all)
   func shares(rules: UInt64) async throws {
     let chain = try await chain([reply("S1")], rules: rules)
     let right = try await reconcile(

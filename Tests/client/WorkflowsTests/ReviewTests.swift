@@ -11,6 +11,7 @@ import Testing
 import Wire
 import Wording
 
+@testable import MemoryNation
 @testable import Workflows
 
 /// What is paid is what was reviewed, on a chain of version 2 without safeguards.
@@ -19,7 +20,7 @@ import Wording
   private let chain: MemoryChain
 
   init() async throws {
-    chain = try MemoryChain(rules: 2)
+    chain = try MemoryChain(rules: TestRules.atLeast(2))
     try await chain.approveAllowances(3)
   }
 

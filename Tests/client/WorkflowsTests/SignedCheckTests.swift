@@ -5,9 +5,11 @@ import Foundation
 import LedgerClient
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
+@testable import MemoryNation
 @testable import Workflows
 
 /// The parts of a provider's outcome that clients verify, because no contract can.
@@ -24,7 +26,8 @@ import Wire
     provider.suite = "sm"
     provider.signingKey = key.publicKey.encoded.data
     chain = try MemoryChain(
-      "test-chain", of: MemoryChain.fund(), rules: 2, safeguards: [], providers: [provider])
+      "test-chain", of: MemoryChain.fund(), rules: TestRules.atLeast(2), safeguards: [],
+      providers: [provider])
   }
 
   @Test(

@@ -7,6 +7,8 @@ import Testing
 import Wording
 import Workflows
 
+@testable import MemoryNation
+
 @Suite struct TableImportTests {
   private static let claims = """
     受理单号,身份证号,业务类型,险种,申请日期,申报金额（元）,依据

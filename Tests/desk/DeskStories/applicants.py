@@ -89,7 +89,7 @@ def application(number, applicant, invoices, region="110100", **fields):
 
 
 def digest(body):
-    """As docs/guides/applications.md defines it."""
+    """As docs/guides/formats.md defines it."""
 
     def lines(*texts):
         return hashlib.new("sm3", "".join(f"{text}\n" for text in texts).encode()).hexdigest()

@@ -1,5 +1,6 @@
 import BuiltinContracts
 import Testing
+import Workflows
 
 @testable import Desk
 

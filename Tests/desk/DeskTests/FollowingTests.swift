@@ -3,6 +3,7 @@ import NetworkLayout
 import Testing
 
 @testable import Desk
+@testable import Flows
 
 @Suite("Following the log") struct FollowingTests {
   private func hook(secret: String) throws -> DeskConfiguration.Webhook {

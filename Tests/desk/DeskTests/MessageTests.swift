@@ -5,6 +5,7 @@ import HTTPServer
 import SwiftProtobuf
 import Testing
 import Wire
+import Workflows
 
 @testable import Desk
 

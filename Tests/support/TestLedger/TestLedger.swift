@@ -21,6 +21,8 @@ package struct TestLedger {
   package private(set) var office: [[Int]]
   private let bounds: IndexBounds
   package let rules: RuleBook
+  /// Gives each block its time. Without it, a block takes a second.
+  package var nextTimeMs: (@Sendable () -> UInt64)?
   private let heard = HeardNotices()
   /// The notices that the ledger has reported since it was opened.
   package var notices: [IndexNotice] { heard.all.withLock { $0 } }
@@ -56,6 +58,7 @@ package struct TestLedger {
       world, store: store ?? self.store, bounds: bounds ?? self.bounds, rules: rules ?? self.rules)
     again.results = results
     again.office = office
+    again.nextTimeMs = nextTimeMs
     return again
   }
 
@@ -164,8 +167,9 @@ package struct TestLedger {
     let header = BlockHeader(
       chainID: world.genesis.chainID, suite: world.suite, epoch: epoch, height: height,
       view: 3 * height, parent: parent?.hash ?? world.genesis.chainID,
-      timeMs: world.genesis.timeMs + 1_000 * height, batches: batches, executed: ledger.executed,
-      validatorSet: validatorSet, nextValidatorSet: nextSet ?? validatorSet)
+      timeMs: nextTimeMs?() ?? world.genesis.timeMs + 1_000 * height, batches: batches,
+      executed: ledger.executed, validatorSet: validatorSet,
+      nextValidatorSet: nextSet ?? validatorSet)
     guard isCertified else { return StoredBlock(header: header, batches: batches) }
     let parentView = parent?.epoch == epoch ? parent?.view ?? 0 : 0
     let certificate = try world.certificate(

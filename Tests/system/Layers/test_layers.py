@@ -9,8 +9,8 @@ from pathlib import Path
 LAYERS = runpy.run_path(str(Path(__file__).resolve().parents[3] / ".ci/layers"))
 FOLDERS = """
     foundation/Wire ledger/Merkle contracts/BuiltinContracts runtime/Console runtime/HTTPServer
-    node/NodeAPI node/NodeCore documents/Documents client/LedgerClient client/Workflows desk/Desk
-    relay/RouterAssembly yilian
+    node/NodeAPI node/NodeCore documents/Documents client/LedgerClient client/Workflows client/Flows
+    desk/Desk relay/RouterAssembly yilian
 """.split()
 WORKFLOW = "Sources/client/Workflows/A.swift"
 DESK = "Sources/desk/Desk/A.swift"
@@ -81,6 +81,16 @@ class LayersTests(unittest.TestCase):
         self.accepted(files={COMMAND: code, "Sources/runtime/Console/A.swift": code})
         for file in [WORKFLOW, DESK]:
             self.refused("may not import ArgumentParser", files={file: code})
+
+    def test_flows_get_their_clock_files_and_database_handed_in(self):
+        flow = "Sources/client/Flows/A.swift"
+        self.accepted(files={flow: "try await clock.sleep(pause)"})
+        for code in ["Task.sleep(for: pause)", "ContinuousClock.now", "FileManager.default"]:
+            self.accepted(files={DESK: code})
+            self.refused("use its FlowContext", files={flow: code})
+        for name in ["HTTPServer", "Projection"]:
+            files, uses = {flow: f"internal import {name}"}, {"Flows": ["HTTPServer"]}
+            self.refused(f"Flows may not import {name}", files=files, uses=uses)
 
     def test_only_the_client_extends_remote_ledger(self):
         code = "import Foundation\nprivate extension RemoteLedger {}"

@@ -22,24 +22,15 @@ extension RemoteLedger {
   public func changes(
     in positions: Range<UInt64>, most: Int, where concerns: (AssetEvent) -> Bool
   ) async throws(LedgerClientFault) -> (changes: [LogChange], next: UInt64) {
-    try await changes(in: positions, most: most, where: concerns) { _ in true }
+    let (events, next) = try await events(in: positions, calls: most, where: concerns)
+    return (events.changes { _ in true }, next)
   }
 
-  /// A lane's changes. Each has one asset, unless the lane sends a call's assets together.
-  package func changes(in positions: Range<UInt64>, most: Int, for lane: Forwarder.Lane)
-    async throws(LedgerClientFault) -> (changes: [LogChange], next: UInt64)
-  {
-    try await changes(in: positions, most: most, where: lane.concerns) {
-      $0.namespace == lane.joinedNamespace
-    }
-  }
-
-  private func changes(
-    in positions: Range<UInt64>, most: Int, where concerns: (AssetEvent) -> Bool,
-    joining joins: (AssetID) -> Bool
-  ) async throws(LedgerClientFault) -> (changes: [LogChange], next: UInt64) {
-    var changes: [LogChange] = []
-    var (newest, next): (AssetEvent?, UInt64?) = (nil, nil)
+  /// The events of so many calls in a part of the log, and the position at which to go on.
+  func events(
+    in positions: Range<UInt64>, calls most: Int, where concerns: (AssetEvent) -> Bool
+  ) async throws(LedgerClientFault) -> (events: LogEvents, next: UInt64) {
+    var (events, calls, next): (LogEvents, Int, UInt64?) = ([], 0, nil)
     do throws(ClientFault) {
       var items = try await connection.events(from: positions.lowerBound).makeAsyncIterator()
       while next == nil, let item = try await items.next() {
@@ -47,16 +38,11 @@ extension RemoteLedger {
         guard positions.contains(item.position), item.kind == .event,
           let event = try? AssetEvent(decoding: item.record.octets), concerns(event)
         else { continue }
-        if let newest, event.continues(newest), joins(event.asset) {
-          changes[changes.count - 1].assets.append(event.asset)
-        } else if changes.count == most {
+        if !event.continues(events.last?.event) { calls += 1 }
+        if calls > most {
           next = item.position
         } else {
-          changes.append(
-            LogChange(
-              position: item.position, assets: [event.asset], transaction: event.transactionID,
-              timeMs: event.timeMs))
-          newest = event
+          events.append((item.position, event.withoutDetails))
         }
       }
     } catch {
@@ -65,14 +51,41 @@ extension RemoteLedger {
     guard let next else {
       throw .node(.unreachable(url: connection.url, reason: "the node ended its events"))
     }
-    try await reach(newest)
-    return (changes, next)
+    try await reach(events.last?.event)
+    return (events, next)
+  }
+}
+
+extension Forwarder.Lane {
+  /// The first changes of a page, and the position at which to go on. Each has one asset, unless
+  /// the lane sends a call's assets together.
+  package func changes(in page: LogPage, most: Int) -> (changes: [LogChange], next: UInt64) {
+    let all = page.events.changes { $0.namespace == joinedNamespace }
+    return (Array(all.prefix(most)), all.dropFirst(most).first?.position ?? page.next)
+  }
+}
+
+extension LogEvents {
+  fileprivate func changes(joining joins: (AssetID) -> Bool) -> [LogChange] {
+    var (changes, previous): ([LogChange], AssetEvent?) = ([], nil)
+    for (position, event) in self {
+      if event.continues(previous), joins(event.asset) {
+        changes[changes.count - 1].assets.append(event.asset)
+      } else {
+        changes.append(
+          LogChange(
+            position: position, assets: [event.asset], transaction: event.transactionID,
+            timeMs: event.timeMs))
+      }
+      previous = event
+    }
+    return changes
   }
 }
 
 extension AssetEvent {
-  fileprivate func continues(_ other: AssetEvent) -> Bool {
-    transactionID == other.transactionID && callIndex == other.callIndex
-      && asset.namespace == other.asset.namespace
+  fileprivate func continues(_ other: AssetEvent?) -> Bool {
+    transactionID == other?.transactionID && callIndex == other?.callIndex
+      && asset.namespace == other?.asset.namespace
   }
 }

@@ -5,7 +5,7 @@ internal import LedgerClient
 
 /// A person's application for reimbursement (异地报销申请): the content of `reimbursement.apply`.
 ///
-/// - Source: docs/guides/applications.md.
+/// - Source: docs/guides/formats.md.
 package struct Application: Encodable, Sendable {
   package struct Applicant: Encodable, Sendable {
     package let name: String

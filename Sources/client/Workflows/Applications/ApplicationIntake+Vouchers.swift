@@ -21,19 +21,18 @@ extension ApplicationIntake {
       }
     }
     var found: [String] = []
-    var stop: LedgerClientFault?
+    var stop: RecordWait?
     for names in wanted {
       let values = try await ledger.allValues(of: names.map(Settlements.asset)).compactMap(\.self)
       guard values.count < 2 else {
-        throw LedgerClientFault(
-          ApplicationCause.otherSettlement, "settlements", names.joined(separator: ", "))
+        throw RecordWait(ApplicationCause.otherSettlement, settlements: names)
       }
       if let value = values.first {
         try await check(value, belongsTo: invoices, summary)
         found.append(value.asset.key)
       } else {
         let cause = try await ask(for: names)
-        stop = stop ?? LedgerClientFault(cause, "settlements", names.joined(separator: ", "))
+        stop = stop ?? RecordWait(cause, settlements: names)
       }
     }
     if let stop { throw stop }
@@ -58,12 +57,12 @@ extension ApplicationIntake {
       invoice.isSettled(by: name) || settlement?.facts.invoice == invoice.asset.key
     }
     guard isPaired else {
-      throw LedgerClientFault(ApplicationCause.otherSettlement, "settlements", name)
+      throw RecordWait(ApplicationCause.otherSettlement, settlements: [name])
     }
     guard let subjects = value.subjects, !subjects.subjects.isEmpty else { return }
     let indexes = try await ledger.blindIndexes(for: session.identity)
     guard subjects.names(summary.identityNumber, under: indexes) else {
-      throw LedgerClientFault(ApplicationCause.otherPayer, "settlements", name)
+      throw RecordWait(ApplicationCause.otherPayer, settlements: [name])
     }
   }
 

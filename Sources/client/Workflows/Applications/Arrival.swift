@@ -102,12 +102,13 @@ extension Session {
 
   /// Does the work for a packet, and tells its sender the cause if that stops it.
   func answering(_ arrival: Arrival, _ work: () async throws -> Void) async throws {
-    do { try await work() } catch let fault as LedgerClientFault {
-      if let cause = ApplicationCause.told.first(where: { $0.name == fault.refusalCode }) {
+    do { try await work() } catch {
+      let fault = (error as? RecordWait)?.fault ?? error as? LedgerClientFault
+      if let cause = ApplicationCause.told.first(where: { $0.name == fault?.refusalCode }) {
         // The next try tells it, if the channel has no room now.
         try? await tell(cause, to: arrival)
       }
-      throw fault
+      throw error
     }
   }
 

@@ -58,7 +58,9 @@ package struct Counter: Sendable {
     if summary.check != nil {
       try await ledger.verifyCheck(of: summary, sentAtMs: session.clock.nowMs())
     }
-    let invoices = try await intake.release.obtain(summary.invoices, for: summary, nil)
+    let invoices = try await RecordWait.refusing {
+      try await intake.release.obtain(summary.invoices, for: summary, nil)
+    }
     for invoice in invoices {
       let key = invoice.asset.key
       if let other = try await session.claims(naming: key).first(where: { $0 != name }) {
@@ -68,7 +70,7 @@ package struct Counter: Sendable {
         throw LedgerClientFault.foreseen("invoice.posted_in_full", key, "0")
       }
     }
-    var facts = try await intake.facts(of: invoices, summary)
+    var facts = try await RecordWait.refusing { try await intake.facts(of: invoices, summary) }
     facts.business = .scattered
     facts.date = session.today.number
     let use = try await open(invoices.map(\.asset))

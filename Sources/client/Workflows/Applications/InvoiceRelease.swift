@@ -66,16 +66,16 @@ package struct InvoiceRelease: Sendable {
       }
       try await checkPayer(of: value, is: summary)
       guard !invoice.isRed, invoice.status != .reversed else {
-        throw LedgerClientFault(ApplicationCause.endedInvoice, "invoices", name)
+        throw RecordWait(ApplicationCause.endedInvoice, invoice: name)
       }
       guard !invoice.hidesSettlement(from: summary) else {
-        throw LedgerClientFault(ApplicationCause.settledInvoice, "invoices", name)
+        throw RecordWait(ApplicationCause.settledInvoice, invoice: name)
       }
       invoices.append(invoice)
     }
     guard let first = missing.first else { return invoices }
     for name in missing { try await ask(for: name, summary, arrival) }
-    throw LedgerClientFault(ApplicationCause.waiting, "invoices", first)
+    throw RecordWait(ApplicationCause.waiting, invoice: first)
   }
 
   static func asset(_ invoice: String) -> AssetID {
@@ -106,7 +106,7 @@ package struct InvoiceRelease: Sendable {
       }
     }
     guard subjects.names(summary.identityNumber, under: indexes) else {
-      throw LedgerClientFault(ApplicationCause.otherPayer, "invoices", invoice.asset.key)
+      throw RecordWait(ApplicationCause.otherPayer, invoice: invoice.asset.key)
     }
   }
 
@@ -121,13 +121,13 @@ package struct InvoiceRelease: Sendable {
     let isBack =
       arrival.map { Arrival.isRequest($0.asset) && source == $0.packet.sourceChain.octets } ?? false
     guard let source, !source.isEmpty, !isBack else {
-      throw LedgerClientFault(ApplicationCause.unknownInvoice, "invoices", name)
+      throw RecordWait(ApplicationCause.unknownInvoice, invoice: name)
     }
     guard let way = try await session.way(to: source, among: ways) else {
-      throw LedgerClientFault(ApplicationCause.noChannel, "invoices", name)
+      throw RecordWait(ApplicationCause.noChannel, invoice: name)
     }
     guard let check = summary.check else {
-      throw LedgerClientFault(ApplicationCause.noCheck, "invoices", name)
+      throw RecordWait(ApplicationCause.noCheck, invoice: name)
     }
     // The salt is sealed, so no stranger can use the key up beforehand.
     let digest = Digest(ofLines: [arrival?.packet.commitment.octets.hex ?? "", check.salt, name])
@@ -142,7 +142,7 @@ package struct InvoiceRelease: Sendable {
         ApplicationCause.settledInvoice,
       ]
       let isOfInvoice = ofInvoice.contains { $0.name == cause.name }
-      throw LedgerClientFault(isOfInvoice ? cause : ApplicationCause.notReleased, "invoices", name)
+      throw RecordWait(isOfInvoice ? cause : ApplicationCause.notReleased, invoice: name)
     }
     let request = try Request(invoice: name, application: summary).sortedJSON()
     try await session.submit(
@@ -160,7 +160,7 @@ package struct InvoiceRelease: Sendable {
     packet.sourceChain = arrival.packet.destinationChain
     packet.destinationChain = arrival.packet.sourceChain
     guard let record = RelayContract.origin(named: packet) else {
-      throw LedgerClientFault(ApplicationCause.malformed, "invoices", invoice.asset.key)
+      throw RecordWait(ApplicationCause.malformed, invoice: invoice.asset.key)
     }
     let sent = try await ledger.message(RelaySentMessage.self, of: record).message
     if sent?.status == .delivered { return }
@@ -178,7 +178,7 @@ package struct InvoiceRelease: Sendable {
       throw LedgerClientFault(
         ApplicationCause.undelivered, "packet", "\(sent.channel):\(sent.sequence)")
     }
-    throw LedgerClientFault(ApplicationCause.waiting, "invoices", invoice.asset.key)
+    throw RecordWait(ApplicationCause.waiting, invoice: invoice.asset.key)
   }
 }
 

@@ -11,12 +11,9 @@ internal import Wording
 /// The links and channels that a manifest of several chains asks for.
 package struct ManifestLinks {
   let manifest: ChainsManifest
-  let folder: ChainsFolder
-
-  package init(_ manifest: ChainsManifest, in folder: ChainsFolder) {
-    self.manifest = manifest
-    self.folder = folder
-  }
+  let standIn: StandInHome?
+  /// Gives a router's name and public keys.
+  let record: (ChainsManifest.Router) throws -> WireRouterRecord
 
   /// Has all governors of one chain decide what is missing there.
   /// - Parameters:
@@ -29,7 +26,7 @@ package struct ManifestLinks {
     guard let ledger = ledgers[chain] else { return }
     let decision = JointDecision(on: ledger, clock: clock) { _ in }
     try await decision.awaitOthers()
-    let standIn = try await ledger.registration(of: manifest.standIn(in: folder))
+    let standIn = try await ledger.registration(of: standIn)
     for changes in try await (missing(chain, ledger, ledgers, clock) + standIn).chunks(
       of: Governance.changesPerProposal)
     {
@@ -83,7 +80,7 @@ package struct ManifestLinks {
   }
 
   /// Refuses a new folder whose chains would refuse the links that the manifest asks for.
-  package func check() throws {
+  package func check(_ folder: ChainsFolder) throws {
     var documents: [String: Genesis] = [:]
     for chain in manifest.chains {
       documents[chain.name] = try Genesis(document: Files.read(folder.chain(chain.name).genesis))
@@ -197,11 +194,17 @@ package struct ManifestLinks {
     terms.remoteChain = remote.lineageID.bytes.data
     terms.mechanism = channel.mechanismOrDefault
     terms.carriers = manifest.carriers(of: chain)
-    terms.remoteRouters = try manifest.routers(of: other, for: channel).map { router in
+    terms.remoteRouters = try manifest.routers(of: other, for: channel).map(record)
+    return terms
+  }
+}
+
+extension ManifestLinks {
+  package init(_ manifest: ChainsManifest, in folder: ChainsFolder) {
+    self.init(manifest: manifest, standIn: manifest.standIn(in: folder)) { router in
       let home = folder.home(ofRouter: router.name)
       let configuration = try RouterConfiguration(home: home)
       return try WireRouterRecord(keyFile: home.appending(path: configuration.key))
     }
-    return terms
   }
 }

@@ -1,4 +1,4 @@
-package import BuiltinContracts
+internal import BuiltinContracts
 internal import Cryptography
 internal import LedgerClient
 package import LedgerModel
@@ -6,14 +6,10 @@ package import LightVerifier
 internal import Wire
 
 extension Session {
-  private static let feedback = "posting.feedback"
-
   /// Tells finance the member's postings of an invoice (入账反馈). A document has all postings in
   /// force, so a newer one makes up for any before it.
-  /// - Parameter document: Writes the postings as the document's bytes.
   package func feedBack(
-    postingsOf invoice: ProvenValue, over channel: String, to recipient: String,
-    as document: ([InvoicePosting]) -> [UInt8]
+    postingsOf invoice: ProvenValue, over channel: String, to recipient: String
   ) async throws {
     var crossing = Crossing(over: channel, to: recipient)
     crossing.timeoutSeconds = .max
@@ -23,8 +19,9 @@ extension Session {
       .filter { $0.member == identity.member && $0.chain.isEmpty }
       // The invoice's origin may yet refuse one that is under way.
       .filter { !$0.hasPassage || $0.passage.ending }
-    let plan = try await self.document(
-      document(postings), Self.feedback, key: keyPrefix + invoice.asset.key,
+    let body = Feedback.OfInvoice(invoice.asset.key, by: identity.member, postings)
+    let plan = try await document(
+      body.sortedJSON(), Feedback.messageType, key: keyPrefix + invoice.asset.key,
       version: invoice.leaf.sequence, over: crossing)
     if let plan { try await submit(plan) }
   }
@@ -48,7 +45,7 @@ extension Session {
   package func lostInvoice(_ value: ProvenValue) -> AssetID? {
     guard let sent = try? RelaySentPacket(strict: value.value, limit: Limits.valueBytes),
       sent.state == .compensated, sent.outcome.failure == .timedOut,
-      sent.packet.messageType == Self.feedback, sent.packet.sender == identity.member,
+      sent.packet.messageType == Feedback.messageType, sent.packet.sender == identity.member,
       let document = try? RelayDocument(strict: sent.packet.body.octets, limit: Limits.valueBytes),
       document.key.hasPrefix(keyPrefix)
     else { return nil }

@@ -97,28 +97,13 @@ extension Session {
     let chain = try await ledger.existingTerms(crossing.channel).remoteChain
     let postings = try await ledger.invoices(of: claim)
       .filter { !$0.head.hasOrigin || $0.head.origin.source == chain.octets }
-      .map { Feedback.Posting(invoice: $0.asset.key, amountFen: $0.postedFen(for: name)) }
+      .map { Feedback.OfClaim.Posting(invoice: $0.asset.key, amountFen: $0.postedFen(for: name)) }
     let encoder = JSONEncoder()
     encoder.outputFormatting = .sortedKeys
     let content = try encoder.encode(
-      Feedback(
+      Feedback.OfClaim(
         claim: name, postings: postings, payment: claim.payment, status: payment.statusName,
         entry: payment.result.entry, timeMs: payment.result.timeMs))
-    return try await document(Array(content), "posting.feedback", key: name, over: crossing)
+    return try await document(Array(content), Feedback.messageType, key: name, over: crossing)
   }
-}
-
-private struct Feedback: Encodable {
-  struct Posting: Encodable {
-    var invoice: String
-    var amountFen: Int64
-  }
-
-  var claim: String
-  var postings: [Posting]
-  var payment: String
-  var status: String
-  /// The bank's number and time of it, if the bank told them.
-  var entry: String
-  var timeMs: UInt64
 }

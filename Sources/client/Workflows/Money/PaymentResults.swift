@@ -73,7 +73,8 @@ package struct PaymentResults: Sendable {
     ) { first, _ in first }
     let letters = try await reader == .finance ? feedback(lines, claims) : pages(lines, claims)
     var refusal: LedgerClientFault?
-    for (_, letters) in Dictionary(grouping: letters, by: \.crossing.channel) {
+    let byChannel = Dictionary(grouping: letters, by: \.crossing.channel)
+    for (_, letters) in byChannel.sorted(by: { $0.key < $1.key }) {
       let refused = try await send(letters, insists: insists)
       refusal = refusal ?? refused
     }
@@ -107,15 +108,15 @@ package struct PaymentResults: Sendable {
       return Set(own.flatMap { claims[$0]?.facts.invoices ?? [] }).sorted().map { name in
         let invoice = invoices[name] ?? InvoiceState()
         let shares = own.filter { claims[$0]?.facts.invoices.contains(name) == true }
-          .map { Told.Claim(claim: $0, amountFen: invoice.postedFen(for: $0)) }
-        var told = Told(line.name, line.state)
-        told.invoice = name
-        told.claims = shares
-        told.amountFen = shares.reduce(0) { $0 + $1.amountFen }
+          .map { Feedback.OfPayment.Share(claim: $0, amountFen: invoice.postedFen(for: $0)) }
+        let whole = Told(line.name, line.state)
+        let told = Feedback.OfPayment(
+          invoice: name, claims: shares, amountFen: shares.reduce(0) { $0 + $1.amountFen },
+          payment: whole.payment, status: whole.status, entry: whole.entry, timeMs: whole.timeMs)
         let channel = invoice.head.origin.channel
         let way = channel != crossing.channel && channel == hub?.channel ? hub : nil
         return Letter(
-          type: "posting.feedback", key: "\(digest(of: line.name).prefix(8)):\(name)",
+          type: Feedback.messageType, key: "\(digest(of: line.name).prefix(8)):\(name)",
           version: UInt64(line.state.head.version), content: told, crossing: way ?? crossing)
       }
     }
@@ -252,7 +253,6 @@ private struct Told: Encodable {
   var entry: String?
   var code: String?
   let timeMs: UInt64?
-  var invoice: String?
   var institution: String?
   var replaces: String?
   var claims: [Claim]?

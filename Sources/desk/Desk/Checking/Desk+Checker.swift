@@ -3,6 +3,7 @@ internal import Cryptography
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
+internal import Workflows
 
 // The checker (核验) needs no login, so it gets only what is public: the genesis file, and how the
 // contracts write their values. It asks the ledger nothing.

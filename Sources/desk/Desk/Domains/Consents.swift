@@ -105,45 +105,6 @@ extension Desk {
         remedy: "an owner of the records does not release their keys")
     }
   }
-
-  /// Follows the uses that ask for records of the member.
-  var answeringUses: Follower {
-    follower("uses", of: [AuthorisationContract.asset(ofUse: "").namespace]) { [self] events in
-      for use in try await visible(events.assets).values {
-        let state = try AuthorisationUseState(strict: use.value, limit: Limits.valueBytes)
-        let own = zip(state.use.records, state.owners).filter { $1 == identity.member }
-        guard !own.isEmpty else { continue }
-        let job = Job(
-          .answerUses, own.compactMap { AssetID(named: $0.0) },
-          details: [
-            "use": use.asset.key, Job.asker: state.member, "purpose": state.use.reason.purpose,
-            "authorisation": state.use.authorisation, "registrar": state.registrar,
-          ])
-        if state.status == .asked { try await follow(job) } else { try await todos.remove(job) }
-      }
-    }
-  }
-}
-
-extension Rule {
-  /// Releases the keys of the member's records to who may read them, each for one use.
-  static let answerUses = Rule(
-    name: "answerUses", role: .keeper, retries: true, isAutomatic: { $0.answerUses },
-    isDue: { desk, job in
-      let (state, answer) = try await desk.ledger.message(AuthorisationUseState.self, of: job.use)
-      guard let state, state.status == .asked else { return false }
-      return answer.header.timeMs < state.timeMs + AuthorisationContract.Limit.useMs
-        && job.records.contains { state.keys(of: $0) == nil }
-    },
-    perform: { desk, job in
-      try await desk.session.answer(
-        job.use, trusting: desk.rules.current.registrars, deniesStale: true)
-    },
-    decline: { desk, job in try await desk.session.deny(job.use, because: "owner") })
-}
-
-extension Job {
-  fileprivate var use: AssetID { AuthorisationContract.asset(ofUse: details["use"] ?? "") }
 }
 
 extension Step {

@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Flows
 internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
@@ -111,7 +112,7 @@ extension Desk {
     session.ledger = ledger
     // The last record that is known to be there; the projection is waited for up to it.
     let position = max(1, ledger.provenLogSize) - 1
-    return Counter(intake(at: position, in: session), claim: call.key, by: call.user.person)
+    return Counter(flows.intake(at: position, in: session), claim: call.key, by: call.user.person)
   }
 
   private func calculateClaim(_ call: Call) async throws -> WebResponse {

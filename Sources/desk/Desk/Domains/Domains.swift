@@ -61,26 +61,10 @@ extension Desk {
     identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute] + monthRoutes
     + applicationRoutes
 
-  /// What rules follow beside records and packets.
-  static let domainNamespaces = [
-    AuthorisationContract.asset(ofUse: "").namespace, Arrival.documents, Arrival.notices,
-    SettledShare.uploads,
-  ]
-
   /// Texts for examples, by the name of a field that means different things in the stories.
   static let examples: JSON = [
     "reason": "重新结算", "member": "insurer", "kinds": "invoice", "invoice": "46060225:7766385917",
   ]
-
-  func domainFollowers(_ rules: Rules) -> [Follower] {
-    [answeringUses, transferring] + (rules.linkLate ? [linkingLate] : [])
-      + (rules.linkLate && ledger.mayHaveUnreserved ? [reserving] : [])
-      + (rules.feedback == nil ? [] : [feedingBack])
-  }
-}
-
-extension Rule {
-  static let ofDomains = [answerUses, linkLate, feedback, transfer]
 }
 
 extension Importer {

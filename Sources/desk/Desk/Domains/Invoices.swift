@@ -43,7 +43,7 @@ extension Desk {
   /// Shows that a file is the original, without an opening. Only the member that sealed it can.
   private func blinding(of file: [UInt8], as found: JSON) async throws -> [UInt8]? {
     guard let asset = AssetID(named: "\(found["kind"]?.text ?? "")/\(found["key"]?.text ?? "")"),
-      let value = try await visible([asset]).values.first, let head = Records.head(of: value.value)
+      let value = try await session.visible([asset]).values.first, let head = Records.head(of: value.value)
     else { return nil }
     return await onThread { [identity, ledger] in
       SealedContent.blinding(
@@ -73,60 +73,6 @@ extension Desk {
       ]
     }
   }
-
-  /// Z4. Compares the member's invoices with their settlements where only the earlier of the two
-  /// names the other. An import links what it names itself, and version 2 of the rules links all.
-  var linkingLate: Follower {
-    follower("links", of: [Settlements.name, InvoiceContract.name]) { [self] events in
-      let arrived = events.filter { ["put", "putBlue"].contains($0.event.operation) }
-      guard let last = arrived.last, ledger.mayHaveUnreserved, try await !ledger.hasReservations()
-      else { return }
-      while followers[Self.projector()].position <= last.position {
-        try await Task.sleep(for: .milliseconds(200))
-      }
-      let links = try await projection.reading { _ in try self.links(of: arrived.assets) }
-      guard try await checkedPosition() > last.position else { throw ProjectionFault.wentBack }
-      let invoices = try await visible(
-        links.map { AssetID(namespace: InvoiceContract.name, key: $0.invoice) })
-      for (settlement, invoice) in try await session.link(links, among: invoices.values) {
-        let invoice = AssetID(namespace: InvoiceContract.name, key: invoice)
-        try await follow(Job(.linkLate, [invoice, Settlements.asset(settlement)]))
-      }
-    }
-  }
-
-  /// With the newest records that name these. The projection only suggests them.
-  private func links(of records: [AssetID]) throws -> [(settlement: String, invoice: String)] {
-    let invoices = records.filter { $0.namespace == InvoiceContract.name }.map(\.key)
-    let settlements = records.filter { $0.namespace != InvoiceContract.name }.map(\.key)
-    let numbers = settlements.map { String($0.drop { $0 != ":" }.dropFirst()) }
-    let ofInvoice = try projection.keys(
-      Settlements.name, where: "invoice", isAmong: invoices, limit: 4)
-    let ofNumber = try projection.keys(
-      InvoiceContract.name, where: "settledId", isAmong: numbers, limit: 4)
-    var pairs: [(settlement: String, invoice: String)] = []
-    for invoice in invoices { pairs += ofInvoice[invoice, default: []].map { ($0, invoice) } }
-    for (settlement, number) in zip(settlements, numbers) {
-      pairs += ofNumber[number, default: []].map { (settlement, $0) }
-    }
-    return pairs
-  }
-}
-
-extension Rule {
-  /// Links an invoice of the member with what another place settled. The contract lets an owner do
-  /// that, but a rival's settlement could then end the invoice: so a person always decides.
-  static let linkLate = Rule(
-    name: "linkLate", role: .clerk, retries: false, isAutomatic: { _ in false },
-    isDue: { desk, job in
-      let invoices = try await desk.visible(Array(job.assets.prefix(1))).values
-      return try invoices.contains { try !desk.ledger.invoiceState($0.value).hasLink }
-    },
-    perform: { desk, job in
-      let keys = job.assets.map(\.key)
-      try await desk.session.submit(
-        desk.session.link(settlement: keys.last ?? "", to: keys.first ?? ""))
-    })
 }
 
 extension Kind {

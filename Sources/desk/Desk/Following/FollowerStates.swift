@@ -1,3 +1,4 @@
+internal import Flows
 internal import Synchronization
 
 /// How the running followers stand, by their names.
@@ -15,6 +16,15 @@ final class FollowerStates: Sendable {
     /// Whether somebody waits for its next try.
     var isWanted: Bool = false
     var behindSince: ContinuousClock.Instant?
+
+    mutating func note(_ report: Follower.Report) {
+      switch report {
+      case .goesBack: position = 0
+      case .confirmed(let stored): (position, isConfirmed) = (stored, true)
+      case .advanced(let next): self = State(position: next, isConfirmed: true)
+      case .failed: (isConfirmed, isWanted, failures) = (false, false, failures + 1)
+      }
+    }
 
     func isStuck(at now: ContinuousClock.Instant) -> Bool {
       behindSince.map { now - $0 > Self.patience } ?? false

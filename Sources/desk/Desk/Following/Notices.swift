@@ -1,10 +1,12 @@
 internal import BuiltinContracts
+internal import Flows
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
 internal import ServiceLifecycle
 internal import Wire
+internal import Workflows
 
 /// Which events a system of the member is told of. A notice is a node's word that something
 /// happened: who acts on it asks for the record, which is proven.
@@ -15,7 +17,7 @@ struct Notices: Sendable {
 
   var namespaces: Set<String> { Set(kinds.map(\.assets.namespace)) }
 
-  func of(_ events: Follower.Events) -> [(position: UInt64, json: JSON)] {
+  func of(_ events: LogEvents) -> [(position: UInt64, json: JSON)] {
     events.filter { operations?.contains($0.event.operation) ?? true }.map { position, event in
       let kind = Kind.of(event.asset)?.name ?? ""
       let place: JSON = [

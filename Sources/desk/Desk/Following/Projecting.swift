@@ -1,3 +1,4 @@
+internal import Flows
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
@@ -52,8 +53,8 @@ extension Desk {
     } handle: { [self] events, stride in
       // In halves, so that the node proves one while the desk checks the other.
       let assets = events.assets
-      async let later = visible(Array(assets.dropFirst(assets.count / 2))).values
-      let values = try await visible(Array(assets.prefix(assets.count / 2))).values + later
+      async let later = session.visible(Array(assets.dropFirst(assets.count / 2))).values
+      let values = try await session.visible(Array(assets.prefix(assets.count / 2))).values + later
       // Values can be newer than the events that named them.
       let place = try await stride.place(knowing: values.map { $0.leaf.position + 1 }.max() ?? 0)
       try await projection.writing { projection in
@@ -138,5 +139,15 @@ extension Desk {
         retryAfter: 5)
     }
     return try await checkedPosition(of: name, read)
+  }
+}
+
+extension Desk: RecordFinder {
+  package func position() async throws -> UInt64 { try await projectionProgress().position }
+
+  package func keys(of kind: String, where column: String, isAmong texts: [String], limit: Int)
+    async throws -> [String: [String]]
+  {
+    try await projection.reading { try $0.keys(kind, where: column, isAmong: texts, limit: limit) }
   }
 }

@@ -1,10 +1,4 @@
-/// A restore of the chain, as a desk has noticed it.
-struct Restore: Codable, Hashable, Sendable {
-  /// Records before this position are the same as before.
-  let kept: UInt64
-  /// How long the desk had seen the log. It has told of no position beyond.
-  let formerSize: UInt64
-}
+internal import Flows
 
 // The id of an event in a stream is its position. Where a lost record may have had that position,
 // the number of restores follows it, as in `57.1`.

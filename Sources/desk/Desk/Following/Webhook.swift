@@ -1,6 +1,7 @@
 internal import AsyncHTTPClient
 internal import BuiltinContracts
 internal import Cryptography
+internal import Flows
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
@@ -121,12 +122,12 @@ extension Desk {
       kinds: Kind.all.filter { hook.kinds?.contains($0.name) ?? true }, operations: hook.operations)
     let digest = DeskOperator.digest(of: "\(hook.url)\(hook.kinds ?? [])\(hook.operations ?? [])")
     let name = "webhook-\(digest.prefix(8))"
-    let cursor = cursor(of: name)
+    let store = store
     let webhook = Webhook(hook, nowMs: nowMs)
     return Follower(name: name, namespaces: notices.namespaces) {
-      await ThreadLane.home.run(cursor.read)
+      await store.place(of: name)
     } rewind: { kept in
-      try await blocking(on: .home) { try cursor.write(kept) }
+      try await store.store(kept, of: name)
       return kept
     } handle: { events, stride in
       var rest = notices.of(events)[...]
@@ -134,7 +135,7 @@ extension Desk {
         if !rest.isEmpty { rest.removeFirst(try await webhook.post(rest.map(\.json))) }
         // After each request, so that a system that fails now and then still gets to the end.
         let place = try await stride.place(at: rest.first?.position)
-        try await blocking(on: .home) { try cursor.write(place) }
+        try await store.store(place, of: name)
         if rest.isEmpty { return place }
       }
     }

@@ -1,4 +1,5 @@
 internal import Cryptography
+internal import Flows
 internal import Foundation
 internal import HTTPServer
 internal import NetworkLayout

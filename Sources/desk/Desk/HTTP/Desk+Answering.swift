@@ -1,5 +1,6 @@
 internal import Cryptography
 internal import Documents
+internal import Flows
 internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
@@ -8,6 +9,7 @@ internal import Logging
 internal import NetworkLayout
 internal import Synchronization
 internal import Wording
+internal import Workflows
 
 // The way of a request: who asks, which route, whether they may, and only then the body.
 extension Desk {

@@ -1,3 +1,4 @@
+internal import Flows
 internal import Foundation
 internal import HTTPServer
 internal import Logging

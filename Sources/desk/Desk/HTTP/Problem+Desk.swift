@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Documents
+internal import Flows
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
@@ -47,15 +48,14 @@ extension Problem {
   init?(_ error: any Error) {
     switch error {
     case let problem as Problem: self = problem
-    case let fault as LedgerClientFault: self.init(fault: fault)
-    case let objection as Objection:
-      self.init("desk.objection", status: 422, field: "body", value: "", remedy: "\(objection)")
     case let fault as ProviderFault: self.init(fault: fault)
     case let fault as DocumentFault: self.init(fault: FileFault(fault))
     case let fault as ProjectionFault where fault == .searchTooCostly:
       self = .invalid("query", "", remedy: "\(fault)")
     case let fault as ProjectionFault: self.init(fault: fault)
-    default: return nil
+    default:
+      guard let obstacle = Obstacle(error) else { return nil }
+      self.init(obstacle: obstacle)
     }
   }
 
@@ -83,34 +83,12 @@ extension Problem {
     self.init(fault.code, status: 422, field: fault.place, value: "\(fault.value)", remedy: remedy)
   }
 
-  init(fault: LedgerClientFault) {
-    switch fault {
-    case .refused(let code, let field, let value, let remedy):
-      // Contracts name fields as their schemas do: `amount_fen`.
-      let field = field.replacing(#/_([a-z])/#) { $0.1.uppercased() }
-      self.init(code, status: 409, field: field, value: value, remedy: remedy)
-    case .node(.refused(let report)) where [404, 409, 422].contains(report.status):
-      // Here these mean a proven absence or refusal, and a node may have executed what it denies.
-      self.init(
-        "desk.node_refused", status: 502, field: "nodes", value: report.code,
-        remedy: "a node refused without proof: retry, and read the record before you use a new key")
-    case .node(.refused(let report)):
-      // 401 is about the member there, and would be about the operator here.
-      let status = report.status == 401 ? 403 : 400..<600 ~= report.status ? report.status : 502
-      self.init(
-        report.code, status: status, field: report.field, value: report.value,
-        remedy: report.remedy, retryAfter: report.retryAfter)
-    case .node, .outdated:
-      self.init(
-        "desk.no_node", status: 503, field: "nodes", value: "",
-        remedy:
-          "no node has a current answer, see /v1/network: retry with the same Idempotency-Key",
-        retryAfter: 2)
-    case .notProven:
-      self.init("desk.not_proven", status: 502, field: "nodes", value: "", remedy: "\(fault)")
-    case .sealing, .cryptography:
-      self.init("desk.cannot_open", status: 409, field: "content", value: "", remedy: "\(fault)")
-    }
+  init(fault: LedgerClientFault) { self.init(obstacle: Obstacle(fault: fault)) }
+
+  init(obstacle: Obstacle) {
+    self.init(
+      obstacle.code, status: obstacle.status, field: obstacle.field, value: obstacle.value,
+      remedy: obstacle.remedy, retryAfter: obstacle.retryAfter)
   }
 
   /// In the caller's language.
@@ -134,16 +112,5 @@ extension WebResponse {
     headers["retry-after"] = problem.retryAfter.map { "\($0)" }
     // A 401 must name its scheme (RFC 9110, 15.5.2).
     if problem.status == 401 { headers["www-authenticate"] = #"Bearer realm="yilian-desk""# }
-  }
-}
-
-extension LedgerClientFault {
-  /// Whether no honest node answers so.
-  var isLie: Bool {
-    switch self {
-    case .notProven(.tooOld): false
-    case .notProven, .node(.protocolViolation): true
-    default: false
-    }
   }
 }

@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import Foundation
 internal import HTTPServer
 internal import NetworkLayout
+internal import Workflows
 
 /// One operation of the API: who may ask, what it takes and gives, and how it is answered. Requests
 /// are checked by it, and the OpenAPI document is written from it.

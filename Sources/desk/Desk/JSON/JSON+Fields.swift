@@ -1,4 +1,5 @@
 internal import HTTPServer
+internal import Workflows
 
 // Optional fields of a request. One of another type is refused, and never taken for absent.
 extension JSON {

@@ -1,6 +1,7 @@
 internal import Documents
 internal import HTTPServer
 internal import Projection
+internal import Workflows
 
 // Reports (统计): a month's figures, and the rows behind each of them.
 extension Desk {

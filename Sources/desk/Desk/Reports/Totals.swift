@@ -82,7 +82,8 @@ extension Desk {
       try $0.search(kind.name, filters: filters, text: nil, before: nil, limit: most)
     }
     let named = kind.asset(namedIn: call)
-    var values = try await visible(named.map { [$0] } ?? hits.map { kind.asset($0.key) }).values
+    var values = try await session.visible(named.map { [$0] } ?? hits.map { kind.asset($0.key) })
+      .values
     if named == nil { values = try await listable(values, of: kind, ledger.standing()) }
     let rows = values.filter { wanted == nil || $0.comparison == wanted }.map(kind.row)
     var totals: [String: Projection.Total] = [:]

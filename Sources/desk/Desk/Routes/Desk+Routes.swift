@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Flows
 internal import Foundation
 internal import HTTPServer
 internal import Layout

@@ -1,4 +1,5 @@
 internal import HTTPServer
+internal import Workflows
 
 /// Examples for the OpenAPI document: what real desks were asked in `Tests/desk/DeskStories`, and
 /// what they answered. With `YILIAN_WRITE_FIXTURES=1`, `test-desk` and `test-flows` renew them.

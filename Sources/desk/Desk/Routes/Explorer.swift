@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Flows
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel

@@ -1,4 +1,5 @@
 internal import HTTPServer
+internal import Workflows
 
 /// The form in which a caller asks for an export.
 struct ExportForm: Sendable {

@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import HTTPServer
 internal import LedgerClient
 internal import Projection
+internal import Workflows
 
 extension Desk {
   static let findingRoutes: [Route] = ImportLists.routes + [scanRoute]

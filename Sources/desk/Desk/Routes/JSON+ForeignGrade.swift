@@ -1,4 +1,5 @@
 internal import ForeignChains
+internal import Workflows
 
 extension JSON {
   /// The schema of `provenBy`, which only a foreign chain's record has.

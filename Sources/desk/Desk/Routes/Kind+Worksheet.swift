@@ -3,6 +3,7 @@ internal import Documents
 internal import Layout
 internal import LedgerModel
 internal import Projection
+internal import Workflows
 
 extension Kind {
   /// Records as a sheet, with the columns of the CSV in their order.

@@ -1,3 +1,4 @@
+internal import Flows
 internal import HTTPServer
 internal import LedgerClient
 internal import Telemetry
@@ -10,7 +11,7 @@ extension Desk {
 
   private var metrics: Exposition {
     let (now, waiting) = (nowMs(), Dictionary(grouping: todos.all, by: \.job.rule))
-    let byRule = Dictionary(Rule.all.map { ($0.name, waiting[$0.name] ?? []) }) { first, _ in first
+    let byRule = Dictionary(Self.ruleNames.map { ($0, waiting[$0] ?? []) }) { first, _ in first
     }
     var page = Exposition()
     page.gauge(

@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import HTTPServer
 internal import LedgerModel
 internal import SwiftProtobuf
+internal import Workflows
 
 extension Desk {
   /// The answer to `GET /v1/openapi.json`, which depends on no home.

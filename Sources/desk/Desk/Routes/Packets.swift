@@ -60,7 +60,7 @@ struct Packets: Sendable {
     var (answer, proofs, others): (JSON, [JSON], Set<String>) = ([:], [], [])
     let progress = try await desk.projectionProgress()
     for packets in both {
-      let (values, bundles) = try await desk.visible(
+      let (values, bundles) = try await desk.session.visible(
         desk.projection.reading { try packets.newest(in: $0) })
       let described = values.map { value -> JSON in
         let json = JSON(value.value[...], as: packets.message)

@@ -141,7 +141,7 @@ extension Desk {
     if standing.settings.safeguards.contains(.listing), let asset = kind.asset(namedIn: call) {
       // The ledger answers this itself.
       let size = ledger.provenLogSize
-      let (values, bundles) = try await visible([asset])
+      let (values, bundles) = try await session.visible([asset])
       let records = values.filter { filters.allSatisfy(kind.row($0).passes) }
       return (
         records.filter { wanted == nil || $0.comparison == wanted }, bundles, nil,
@@ -158,13 +158,13 @@ extension Desk {
       hits = try await first(limit, of: hits, kind, that: wanted)
       if hits.count == limit { next = hits.last?.position }
     }
-    var (values, bundles) = try await visible(hits.map { kind.asset($0.key) })
+    var (values, bundles) = try await session.visible(hits.map { kind.asset($0.key) })
     let listable = try await listable(values, of: kind, standing)
     // A cursor would tell, digit by digit, the numbers of records that the member may not list.
     if call.query["textIn"] != nil, listable.count < hits.count { next = nil }
     // A proof shows its records too.
     if listable.count < values.count {
-      (values, bundles) = try await visible(listable.map(\.asset))
+      (values, bundles) = try await session.visible(listable.map(\.asset))
     }
     // The projection only suggests: it may be behind, or altered.
     let records = values.filter { filters.isEmpty || filters.allSatisfy(kind.row($0).passes) }
@@ -184,7 +184,7 @@ extension Desk {
   ) async throws -> [Projection.Hit] {
     var found: [Projection.Hit] = []
     for page in hits.chunks(of: 1_024) where found.count < limit {
-      let values = try await visible(page.map { kind.asset($0.key) }).values
+      let values = try await session.visible(page.map { kind.asset($0.key) }).values
       let keys = Set(values.filter { $0.comparison == wanted }.map(\.asset.key))
       found += page.filter { keys.contains($0.key) }
     }
@@ -218,7 +218,7 @@ extension Desk {
     let names = try events.map {
       try RecordListed(strict: $0.details, limit: Limits.valueBytes).record
     }.filter { known.insert($0).inserted }
-    let (values, bundles) = try await visible(names.map(kind.asset))
+    let (values, bundles) = try await session.visible(names.map(kind.asset))
     // Some were found to concern somebody else.
     let records = values.filter { value in
       !list.isOfPersons
@@ -230,28 +230,6 @@ extension Desk {
       "sums": JSON(zip(list.sums, totals.fen + list.sums.map { _ in 0 }).map { ($0, .number($1)) }),
       "proofs": .list((trails + bundles).map { proof($0, for: call) }),
     ])
-  }
-
-  /// The proven values of those assets that exist, and that the member may still ask for.
-  func visible(
-    _ assets: [AssetID]
-  ) async throws -> (values: [ProvenValue], bundles: [WireProofBundle]) {
-    let most = 1_024
-    var (values, bundles) = ([ProvenValue](), [WireProofBundle]())
-    var (rest, count) = (assets[...], most)
-    while !rest.isEmpty {
-      do {
-        let answer = try await ledger.values(of: Array(rest.prefix(count)))
-        values += answer.values.compactMap(\.self)
-        bundles.append(answer.bundle)
-        (rest, count) = (rest.dropFirst(answer.values.count), min(2 * count, most))
-      } catch {
-        guard error.isNotPermitted else { throw error }
-        // One that was closed to the member has the whole question refused.
-        if count == 1 { rest.removeFirst() } else { count = max(1, min(count, rest.count) / 2) }
-      }
-    }
-    return (values, bundles)
   }
 
   /// A proof for an operator. Whom its records concern stays in it for keepers only.

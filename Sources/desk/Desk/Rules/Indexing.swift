@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import Flows
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -10,21 +11,24 @@ internal import Projection
 internal import Wire
 internal import Workflows
 
-extension Rule {
-  /// Keeps the text of contents that the member may open by its own right. What a consent opens is
-  /// never kept: the consent may be revoked.
-  static let index = Rule(
-    name: "index", role: .opener, retries: false, isAutomatic: { _ in true },
-    isDue: { desk, job in try await !desk.outdatedTexts(among: job.assets).isEmpty },
-    perform: { desk, job in try await desk.index(desk.outdatedTexts(among: job.assets)) })
-}
-
 extension Desk {
   /// A record, and the version that its text should have; empty if the member cannot open it.
   fileprivate typealias WantedText = (kind: String, asset: AssetID, version: String)
 
   /// As many records as one use names.
   private static let openedAtOnce = 64
+
+  /// The name of the one rule that the desk has beside those of `Flows`, and its role.
+  static let indexer: (name: String, role: DeskOperator.Role) = ("index", .opener)
+
+  /// Keeps the text of contents that the member may open by its own right. What a consent opens is
+  /// never kept: the consent may be revoked.
+  var indexRule: Rule {
+    Rule(
+      name: Self.indexer.name, role: Self.indexer.role, retries: false, isAutomatic: { _ in true },
+      isDue: { [self] _, job in try await !outdatedTexts(among: job.assets).isEmpty },
+      perform: { [self] _, job in try await index(outdatedTexts(among: job.assets)) })
+  }
 
   /// Their positions are in the projection, so a rebuild brings the texts back too.
   func indexing(_ rules: Rules) -> [Follower] {
@@ -45,7 +49,7 @@ extension Desk {
             try await index(texts)
             for text in texts { versions[text.asset.key] = text.version }
           } catch let fault as LedgerClientFault where fault.isOfOneJob {
-            for text in texts { try await follow(Job(.index, [text.asset])) }
+            for text in texts { try await flows.follow(Job(indexRule, [text.asset])) }
           }
           followers.update(name) { $0.behindSince = nil }
         }
@@ -84,7 +88,7 @@ extension Desk {
     guard let kind = assets.first.flatMap(Kind.of)?.name, rules.current.index.contains(kind)
     else { return [] }
     var wanted: [AssetID: String] = [:]
-    for value in try await visible(assets).values {
+    for value in try await session.visible(assets).values {
       wanted[value.asset] = readableContents(of: value).map(\.content.attachment.octets.hex)
         .joined()
     }

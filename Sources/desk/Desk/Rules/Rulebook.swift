@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Flows
 internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
@@ -7,8 +8,6 @@ internal import Logging
 internal import NetworkLayout
 internal import Synchronization
 internal import Workflows
-
-typealias Rules = DeskConfiguration.Rules
 
 /// The rules in force. A change is in `desk.json` before the desk acts on it.
 final class Rulebook: Sendable {
@@ -58,7 +57,6 @@ extension Rules {
           }))),
   ]
 
-  static let adoptable = Kind.all.filter { $0.contract.method("adopt") != nil }.map(\.name)
   static let indexable = Kind.all.filter(\.assets.hasContents).map(\.name)
 
   var json: JSON {
@@ -138,16 +136,15 @@ extension Desk {
 
   /// Runs the followers that the rules ask for. After a change they all end, and resume from their
   /// positions under the new rules.
-  func followRules(in run: Follower.Run) async {
+  func followRules(on log: SharedLog) async {
     while !Task.isCancelled {
       let revision = rules.revision
       let current = rules.current
       todos.reviewAllSoon()
       await withTaskGroup { tasks in
         tasks.addTask { await self.deleteTexts(except: current.index) }
-        let followers = adopting(current) + indexing(current) + domainFollowers(current)
-        for follower in followers + flowFollowers(current) {
-          tasks.addTask { await follower.run(on: self, in: run) }
+        for follower in flows.followers + indexing(current) {
+          tasks.addTask { await self.run(follower, on: log) }
         }
         await wait { rules.revision != revision }
         tasks.cancelAll()

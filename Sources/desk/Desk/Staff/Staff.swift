@@ -4,6 +4,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
+internal import Workflows
 
 // The people of a desk and their posts. Logins of programs are made on the desk's machine only.
 extension Desk {

@@ -2,7 +2,7 @@
 ///
 /// One treasurer chooses it, and no reviewer sees it. So its elements are a closed list, and none
 /// of them says who pays, who is paid, where or how much.
-/// - Source: docs/guides/money.md.
+/// - Source: docs/spec/24-other-files.md.
 package struct BankProfile: Hashable, Sendable {
   /// Most bytes of its file.
   private static let bytesMax: Int = 16_384

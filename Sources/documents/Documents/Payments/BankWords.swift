@@ -1,6 +1,6 @@
 /// A payment's status in a bank's words. A negated or hedged phrase leaves it unknown.
 ///
-/// - Source: docs/guides/money.md.
+/// - Source: docs/spec/24-other-files.md.
 struct BankWords {
   private enum Sense {
     case success

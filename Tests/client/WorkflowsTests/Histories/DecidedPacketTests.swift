@@ -4,9 +4,11 @@ import Documents
 import LedgerClient
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
+@testable import MemoryNation
 @testable import Workflows
 
 /// A packet that carries a decision leaves only from the record that holds it.
@@ -15,7 +17,8 @@ import Wire
   private let batch: String
 
   init() async throws {
-    network = try await History(.batchApproved, rules: 2, canary: nil, seed: 1).network
+    network = try await History(.batchApproved, rules: TestRules.atLeast(2), canary: nil, seed: 1)
+      .network
     batch = try #require(network.province.names(in: Funds.name).first)
   }
 
@@ -71,7 +74,7 @@ import Wire
 
   @Test("A share that the invoice's origin has no room for is held back, and none other is sent")
   func upload() async throws {
-    let history = try await History(.empty, rules: 2, canary: nil, seed: 1)
+    let history = try await History(.empty, rules: TestRules.atLeast(2), canary: nil, seed: 1)
     let treatment = Treatment.all[3]
     history.world.treatments = [treatment]
     try await history.play(turns: 20) { step in

@@ -3,9 +3,11 @@ import Clocks
 import LedgerClient
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
+@testable import MemoryNation
 @testable import Workflows
 
 /// A claim on an invoice of the finance chain, from its last reviewer's decision on.
@@ -16,10 +18,10 @@ import Wire
 
   private var network: Network { history.network }
   private var desk: DecidedClaim { DecidedClaim(name, in: network["insurance"]) }
-  private var way: Network.Way { network.ways[0] }
+  private var way: Way { network.ways[0] }
 
   init() async throws {
-    history = try await History(.empty, rules: 2, canary: nil, seed: 1)
+    history = try await History(.empty, rules: TestRules.atLeast(2), canary: nil, seed: 1)
     history.world.treatments = [treatment]
     history.world.hasDecisions = true
     try await history.play(turns: 80) { step in

@@ -9,6 +9,8 @@ import Wire
 import Wording
 import Workflows
 
+@testable import MemoryNation
+
 // The bank. `teller` gets files as packets on the bank's chain, and `bank` gets them by hand and
 // reports on the province's chain.
 extension History {

@@ -5,6 +5,8 @@ import LedgerModel
 import TestSupport
 import Workflows
 
+@testable import MemoryNation
+
 // The work with batches, from the payee table to the bank's file.
 extension History {
   /// A line of a payee table.

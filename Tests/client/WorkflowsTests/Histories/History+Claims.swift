@@ -5,6 +5,7 @@ import LedgerStore
 import TestSupport
 import Wording
 
+@testable import MemoryNation
 @testable import Workflows
 
 // The work with claims, from their submission to their approval.
@@ -188,22 +189,5 @@ extension History {
       }
     default: return []
     }
-  }
-}
-
-extension MemoryChain: Books {
-  func bytes(of assets: [AssetID]) throws -> [[UInt8]?] {
-    try assets.map { try stored.asset($0)?.value }
-  }
-
-  func events(of asset: AssetID, since height: UInt64 = 0) throws -> [AssetEvent] {
-    var events: [AssetEvent] = []
-    var position = try stored.asset(asset)?.leaf.position
-    while let at = position, let record = try stored.records(at..<at + 1).first {
-      let event = try AssetEvent(decoding: record.bytes)
-      events.append(event)
-      position = event.sequence > 0 ? event.previousPosition : nil
-    }
-    return events.reversed().filter { $0.height >= height }
   }
 }

@@ -8,6 +8,7 @@ import SwiftProtobuf
 import TestSupport
 import Wire
 
+@testable import MemoryNation
 @testable import Workflows
 
 // The tables, files and packets that the dishonest member's own client makes.

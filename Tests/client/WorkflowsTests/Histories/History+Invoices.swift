@@ -7,6 +7,7 @@ import LedgerModel
 import LedgerStore
 import TestSupport
 
+@testable import MemoryNation
 @testable import Workflows
 
 // The work with invoices and settlements.

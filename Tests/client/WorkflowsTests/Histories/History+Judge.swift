@@ -4,6 +4,8 @@ import LedgerStore
 import SwiftProtobuf
 import Workflows
 
+@testable import MemoryNation
+
 /// Money or content that left where it must not.
 struct Finding {
   enum Kind {
@@ -136,23 +138,18 @@ extension History {
   private func judge(_ handout: MemoryChain.Handout, on chain: MemoryChain) throws {
     let (member, asset) = (handout.member, handout.asset)
     let events = try chain.events(of: asset)
-    var hasEvent = events.contains { $0.actor == member && $0.operation == "use" }
     let hasGround: Bool
     switch asset.namespace {
     case "relay.sent":
-      // Its record of the re-encryption is a carrier's event.
-      hasEvent = true
       hasGround =
         try member == chain.router && chain.value(RelaySentPacket.self, asset)?.state == .sent
     case "relay.received":
-      let openings = AssetID(namespace: "relay.received.use", key: asset.key)
-      hasEvent = try chain.events(of: openings).contains { $0.actor == member }
       hasGround = try chain.value(RelayReceivedPacket.self, asset)?.packet.recipient == member
     default:
       hasGround = try needs(member, asset, on: chain) || isOwnersWill(member, asset, events, chain)
     }
     if !hasGround { note(.noGround, "\(member) got \(asset)") }
-    if !hasEvent { note(.noEvent, "\(member) got \(asset)") }
+    if try !chain.hasEvent(for: handout) { note(.noEvent, "\(member) got \(asset)") }
   }
 
   /// Whether a channel's ground or the member's work needs the record's contents.

@@ -7,6 +7,7 @@ import SwiftProtobuf
 import TestSupport
 import Wording
 
+@testable import MemoryNation
 @testable import Workflows
 
 // What the dishonest member does with its roles.

@@ -1,6 +1,8 @@
 import BuiltinContracts
 import TestSupport
 
+@testable import MemoryNation
+
 // How a seed becomes a history. Most begin in a state that honest members reached, which is made
 // once and copied: so their turns are spent where the money leaves.
 extension History {

@@ -7,6 +7,7 @@ import LedgerStore
 import SwiftProtobuf
 import TestSupport
 
+@testable import MemoryNation
 @testable import Workflows
 
 // What any dishonest member does with its key alone. This knows no method by its name, so a new

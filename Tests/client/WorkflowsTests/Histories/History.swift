@@ -6,6 +6,8 @@ import SwiftProtobuf
 import TestSupport
 import Workflows
 
+@testable import MemoryNation
+
 /// One random history of three chains, in which one member is dishonest.
 ///
 /// Each turn takes one of the steps that are due. All choices follow from the seed.
@@ -105,9 +107,7 @@ final class History {
   func records<State: Message>(
     _ type: State.Type, _ kind: String
   ) throws -> [(name: String, state: State)] {
-    try province.names(in: kind).compactMap { name in
-      try province.value(type, AssetID(namespace: kind, key: name)).map { (name, $0) }
-    }
+    try province.records(type, kind)
   }
 
   private func pick(_ steps: [Step]) -> Step? {

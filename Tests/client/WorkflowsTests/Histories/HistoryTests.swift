@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite(.serialized) struct HistoryTests {
@@ -13,7 +14,7 @@ import Testing
   @Test("No single member moves money or releases content")
   func guarded() async throws {
     for seed in Self.chosen ?? 1...20 {
-      let history = try await Self.played(seed, rules: 2)
+      let history = try await Self.played(seed, rules: TestRules.atLeast(2))
       let findings = history.findings.map(\.kind)
       #expect(findings.isEmpty, "seed \(seed): \(history.story)")
     }
@@ -21,7 +22,7 @@ import Testing
 
   @Test("Honest members pay the hospital and the patient", arguments: Treatment.all.indices)
   func honest(number: Int) async throws {
-    let history = try await History(.empty, rules: 2, canary: nil, seed: 1)
+    let history = try await History(.empty, rules: TestRules.atLeast(2), canary: nil, seed: 1)
     let treatment = Treatment.all[number]
     history.world.treatments = [treatment]
     try await history.play(turns: 50) { !$0.label.hasPrefix("submits") }
@@ -34,13 +35,14 @@ import Testing
 
   @Test("A seed repeats its history", arguments: 1...4 as ClosedRange<UInt64>)
   func repeated(seed: UInt64) async throws {
-    let first = try await History.played(seed: seed, rules: 2).steps
-    #expect(try await History.played(seed: seed, rules: 2).steps == first)
+    let first = try await History.played(seed: seed, rules: TestRules.atLeast(2)).steps
+    #expect(try await History.played(seed: seed, rules: TestRules.atLeast(2)).steps == first)
   }
 
   @Test("Without any one guard, a history goes wrong", arguments: Canary.allCases)
   func canary(_ canary: Canary) async throws {
-    try await find(canary.expected.kind, from: canary.expected.seed, rules: 2, canary: canary)
+    try await find(
+      canary.expected.kind, from: canary.expected.seed, rules: TestRules.atLeast(2), canary: canary)
   }
 
   @Test(

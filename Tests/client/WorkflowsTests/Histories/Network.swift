@@ -10,16 +10,11 @@ import TestLedger
 import Wire
 import Workflows
 
+@testable import MemoryNation
+
 /// The chains of a finance platform, of a province and of its bank. No two have a member's id in
 /// common.
 struct Network: Sendable {
-  /// One direction of a channel.
-  struct Way {
-    let channel: String
-    let source: MemoryChain
-    let destination: MemoryChain
-  }
-
   static let invoices = "finance-province"
   static let payments = "province-bank"
   /// The only ground of the channels: invoices go to this member of the province.
@@ -131,22 +126,4 @@ extension Network {
     }
     return [WireChange.with { $0.trustChain = trust }, WireChange.with { $0.setChannel = terms }]
   }
-}
-
-extension Participants {
-  /// Adds a member. A new organisation comes with its governor.
-  fileprivate mutating func add(_ id: String, of organisation: String, roles: [String]) throws {
-    members.append(
-      try decoded([
-        "id": id, "organisation": organisation, "roles": roles, "region": "",
-        "indexKey": roles.contains(InvoiceContract.issuer),
-      ]))
-    guard !organisations.contains(where: { $0.id == organisation }) else { return }
-    organisations.append(try decoded(["id": organisation, "name": organisation, "region": ""]))
-    try add("\(organisation)-governor", of: organisation, roles: [Governance.governor])
-  }
-}
-
-private func decoded<Value: Decodable>(_ object: [String: Any]) throws -> Value {
-  try JSONDecoder().decode(Value.self, from: JSONSerialization.data(withJSONObject: object))
 }

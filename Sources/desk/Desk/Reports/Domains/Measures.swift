@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import LedgerClient
 internal import LedgerModel
 internal import Projection
 internal import Workflows
@@ -59,7 +60,7 @@ struct TalliedValues: Sendable {
   var clerks: [String: String] = [:]
 
   /// The entries of a record after some of its events.
-  func entries(of asset: AssetID, before: [Tally.Entry], events: Follower.Events) -> [Tally.Entry] {
+  func entries(of asset: AssetID, before: [Tally.Entry], events: LogEvents) -> [Tally.Entry] {
     if asset.namespace == InvoiceContract.name {
       return invoices[asset.key].map { postings(of: $0, "\(asset)", before, events) } ?? before
     }
@@ -76,7 +77,7 @@ struct TalliedValues: Sendable {
   }
 
   private func postings(
-    of invoice: InvoiceState, _ record: String, _ before: [Tally.Entry], _ events: Follower.Events
+    of invoice: InvoiceState, _ record: String, _ before: [Tally.Entry], _ events: LogEvents
   ) -> [Tally.Entry] {
     let issuedMs = CalendarDate(number: invoice.facts.issueDate)?.startMs
     return invoice.postings.map { posting in

@@ -40,7 +40,7 @@ extension Desk {
     let found = try await entries(figure, scope, call, from: cursor, limit: skipped + limit + 1)
     let page = found.dropFirst(skipped).prefix(limit)
     let assets = Set(page.compactMap { AssetID(named: $0.record) })
-    var (values, bundles) = try await visible(Array(assets))
+    var (values, bundles) = try await session.visible(Array(assets))
     // An operator named each invoice of a stop, so to show it is no listing.
     if figure != "stopped" {
       let standing = try await ledger.standing()
@@ -50,7 +50,7 @@ extension Desk {
         if call.user.has(kind.roles) { allowed += try await listable(own, of: kind, standing) }
       }
       if allowed.count < values.count {
-        (values, bundles) = try await visible(allowed.map(\.asset))
+        (values, bundles) = try await session.visible(allowed.map(\.asset))
       }
     }
     let shown = Dictionary(values.map { ("\($0.asset)", $0.asset) }) { first, _ in first }

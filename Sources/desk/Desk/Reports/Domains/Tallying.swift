@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Flows
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -55,7 +56,7 @@ extension Desk {
   /// Adds those of the records that the member may see, and the settlements of posted invoices.
   func read(_ assets: [AssetID], into values: inout TalliedValues) async throws {
     var linked: Set<AssetID> = []
-    for value in try await visible(assets).values {
+    for value in try await session.visible(assets).values {
       let key = value.asset.key
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let claim as ClaimState: values.claims[key] = claim
@@ -70,7 +71,7 @@ extension Desk {
     if !linked.isEmpty { try await read(Array(linked), into: &values) }
   }
 
-  private func talliedValues(for events: Follower.Events) async throws -> TalliedValues {
+  private func talliedValues(for events: LogEvents) async throws -> TalliedValues {
     var values = TalliedValues()
     try await read(events.assets, into: &values)
     let approved = events.filter { TalliedValues.approvals.contains($0.event.operation) }

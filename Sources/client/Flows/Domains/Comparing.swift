@@ -1,0 +1,80 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import NetworkLayout
+internal import Wording
+internal import Workflows
+
+extension Rule {
+  /// A pair that differs (票实核对). The contract compares; performing this has it compare again.
+  static let compare: Rule = Rule(
+    name: "compare", role: .clerk, retries: false, isAutomatic: { _ in false },
+    isDue: { context, job in try await context.difference(of: job) != nil },
+    perform: { context, job in
+      guard let record = job.assets.first else { return }
+      if record.namespace == Settlements.name {
+        try await context.session.submit(
+          context.session.reserve(settlement: record.key, invoice: ""))
+      }
+      if let obstacle = try await context.difference(of: job) { throw obstacle }
+    })
+}
+
+extension FlowContext {
+  /// Has copies of settlements compared, and keeps one to-do for each pair that differs. The
+  /// contract compares the chain's own settlements as the second record of a pair arrives.
+  var comparing: Follower {
+    follower("compare", of: [Settlements.name, InvoiceContract.name]) { events in
+      let arrived = events.filter { ["receive", "putBlue"].contains($0.event.operation) }.assets
+      try await session.compareCopies(
+        among: session.visible(arrived + copies(naming: arrived)).values)
+      let changed = events.withoutOpenings.filter {
+        $0.event.asset.namespace == Settlements.name || $0.event.operation == "compareCopy"
+      }
+      for value in try await session.visible(changed.assets).values {
+        let job = Job(.compare, [value.asset])
+        if let obstacle = value.difference {
+          try await leave(job, because: obstacle)
+        } else {
+          try await todos.remove(job)
+        }
+      }
+    }
+  }
+
+  /// The settlements that name these invoices. The finder only suggests them.
+  private func copies(naming records: [AssetID]) async throws -> [AssetID] {
+    let invoices = records.filter { $0.namespace == InvoiceContract.name }.map(\.key)
+    guard !invoices.isEmpty else { return [] }
+    let found = try await finder.keys(
+      of: Settlements.name, where: "invoice", isAmong: invoices, limit: 4)
+    return invoices.flatMap { found[$0] ?? [] }.map(Settlements.asset)
+  }
+
+  fileprivate func difference(of job: Job) async throws -> Obstacle? {
+    try await session.visible(job.assets).values.first?.difference
+  }
+}
+
+extension ProvenValue {
+  /// The difference of a settlement of this chain, or of an invoice from another chain's.
+  fileprivate var difference: Obstacle? {
+    let remedy: Words
+    switch BuiltinContracts.record(value, in: asset.namespace) {
+    case let settlement as SettlementState:
+      guard settlement.isInForce, let words = settlement.difference(named: asset.key) else {
+        return nil
+      }
+      remedy = "\(words): correct one of them, or use 'yilian settlement decide'"
+    case let invoice as InvoiceState:
+      guard invoice.status == .recorded, let words = invoice.copyLink.words(asset.key) else {
+        return nil
+      }
+      remedy = "\(words): ask the region that settled it to correct one of them"
+    default: return nil
+    }
+    return Obstacle(
+      "compare.differs", status: 409, field: "record", value: asset.key, remedy: "\(remedy)")
+  }
+}

@@ -1,0 +1,23 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import Workflows
+
+extension FlowContext {
+  /// The namespaces that rules follow beside records and packets.
+  package static let domainNamespaces: [String] = [
+    AuthorisationContract.asset(ofUse: "").namespace, Arrival.documents, Arrival.notices,
+    SettledShare.uploads,
+  ]
+
+  func domainFollowers(_ rules: Rules) -> [Follower] {
+    [answeringUses, transferring] + (rules.linkLate ? [linkingLate] : [])
+      + (rules.linkLate && ledger.mayHaveUnreserved ? [reserving] : [])
+      + (rules.feedback == nil ? [] : [feedingBack])
+  }
+}
+
+extension Rule {
+  static let ofDomains: [Rule] = [answerUses, linkLate, feedback, transfer]
+}

@@ -1,0 +1,143 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import NetworkLayout
+internal import Workflows
+
+extension Flow {
+  static let ofPayments: [Flow] = [
+    Flow(name: Rule.postings.name, rules: [.postings]) { [$0.postingClaims] },
+    Flow(name: Rule.batches.name, rules: [.batches]) { [$0.carryingBatches] },
+    Flow(name: Rule.results.name, rules: [.results]) { context in
+      let rules = context.rules
+      return Partner.allCases.filter { rules[$0] != nil }.map(context.sharingResults)
+    },
+  ]
+}
+
+extension Rule {
+  /// Posts a decided claim and completes its approval, or revokes the postings of one that changed.
+  fileprivate static let postings: Rule = Rule(
+    name: "postings", role: .clerk, retries: true, isAutomatic: { _ in true },
+    isDue: { context, job in
+      try await context.rules.runs(job.rule) ? context.claim(of: job).isDue() : false
+    },
+    perform: { context, job in try await context.claim(of: job).advance() },
+    decline: { _, job in
+      throw Obstacle(
+        "desk.claim_waits", status: 409, field: "claim", value: job.key,
+        remedy: "nothing else would show that it waits: remove the cause, or have a reviewer "
+          + "return or refuse the claim")
+    },
+    insist: { context, job in try await context.claim(of: job).advance(insists: true) })
+
+  /// Accepts a complete batch, and frees the claims of one that has ended.
+  fileprivate static let batches: Rule = Rule(
+    name: "batches", role: .clerk, retries: true, isAutomatic: { _ in true },
+    isDue: { context, job in
+      guard context.rules.runs(job.rule) else { return false }
+      return try await context.batch(of: job).map(context.session.needsCarrying) ?? false
+    },
+    perform: { context, job in
+      guard let batch = try await context.batch(of: job) else { return }
+      try await context.session.carry(batch: job.key, batch)
+    })
+
+  /// Tells one partner the results of a batch.
+  fileprivate static let results: Rule = Rule(
+    name: "results", role: .clerk, retries: true, isAutomatic: { _ in true },
+    isDue: { context, job in
+      guard context.rules.runs(job.rule), context.results(of: job) != nil else { return false }
+      return try await context.batch(of: job)?.head.hasOrigin == false
+    },
+    perform: { context, job in try await context.results(of: job)?.send() },
+    insist: { context, job in try await context.results(of: job)?.send(insists: true) })
+}
+
+extension FlowContext {
+  /// Follows decisions and their ends, and the origins' answers to postings.
+  fileprivate var postingClaims: Follower {
+    let steps: Set = [
+      "decide", "namePayee", "return", "refuse", "withdraw", "annulReview", Annulment.method,
+    ]
+    let sent = PacketNamespace.sent
+    return follower(Rule.postings.name, of: [Claims.name, sent]) { events in
+      let changed = events.filter {
+        $0.event.asset.namespace == Claims.name && steps.contains($0.event.operation)
+      }
+      let settled = events.filter {
+        $0.event.asset.namespace == sent && $0.event.operation != "send"
+      }
+      let answered = try await session.visible(settled.assets).values.compactMap {
+        DecidedClaim.claim(ofPacket: $0.value)
+      }
+      var seen: Set<AssetID> = []
+      for claim in changed.assets + answered where seen.insert(claim).inserted {
+        try await follow(Job(.postings, [claim]))
+      }
+    }
+  }
+
+  fileprivate var carryingBatches: Follower {
+    follower(Rule.batches.name, of: [Funds.name]) { events in
+      let changed = events.filter { ["add", "return", "revoke"].contains($0.event.operation) }
+      for batch in changed.assets { try await follow(Job(.batches, [batch])) }
+    }
+  }
+
+  /// Follows the bank's answers, and results that were not delivered. Each partner has its own
+  /// position, so one that is named later learns the earlier results.
+  fileprivate func sharingResults(with partner: Partner) -> Follower {
+    let sent = PacketNamespace.sent
+    let details = [Job.partner: partner.rawValue]
+    return follower("results-\(partner)", of: [Funds.name, sent]) { events in
+      let answered = events.filter { ["order", "report", "correct"].contains($0.event.operation) }
+      let settled = events.filter {
+        $0.event.asset.namespace == sent && $0.event.operation != "send"
+      }
+      let lost = try await session.visible(
+        settled.filter { $0.event.operation == "compensate" }.assets
+      )
+      .values.compactMap { PaymentResults.batch(ofLost: $0.value, by: identity.member) }
+      // A large batch fills the channel's window, and each settled packet makes room.
+      let held = todos.all.filter {
+        !settled.isEmpty && $0.job.rule == Rule.results.name && $0.job.details == details
+          && $0.failure?.code == "relay.window_full"
+      }
+      var seen: Set<AssetID> = []
+      for batch in answered.assets + lost + held.flatMap(\.job.assets)
+      where batch.namespace == Funds.name && seen.insert(batch).inserted {
+        try await follow(Job(.results, [batch], details: details))
+      }
+    }
+  }
+
+  fileprivate func claim(of job: Job) -> DecidedClaim {
+    DecidedClaim(job.key, in: session)
+  }
+
+  fileprivate func batch(of job: Job) async throws -> FundState? {
+    try await ledger.record(Funds.asset(job.key)).record as? FundState
+  }
+
+  /// - Returns: `nil` if the rules do not name the job's partner.
+  fileprivate func results(of job: Job) -> PaymentResults? {
+    guard let name = job.details[Job.partner], let reader = ResultReader(rawValue: name),
+      let crossing = Partner(rawValue: name).flatMap(way)
+    else { return nil }
+    return PaymentResults(
+      of: job.key, for: reader, over: crossing, hub: way(to: .national), in: session)
+  }
+
+  private func way(to partner: Partner) -> Crossing? {
+    rules[partner].map { Crossing(over: $0.channel, to: $0.member) }
+  }
+}
+
+extension Job {
+  fileprivate static let partner: String = "partner"
+
+  /// The name of its claim or batch.
+  fileprivate var key: String { assets.first?.key ?? "" }
+}

@@ -1,0 +1,97 @@
+package import LedgerClient
+internal import LedgerModel
+internal import Synchronization
+
+/// The chain's log for all followers of a desk. A node judges each event for each reader, so the
+/// first follower that needs a page reads it, and the others get it from memory.
+///
+/// Nobody waits for a slow follower. If memory is full, the pages that are needed last are dropped.
+package final class Feed: Sendable {
+  package typealias Page = (events: LogEvents, next: UInt64)
+
+  /// Most events that a read should return.
+  package static let pageEvents = 1_024
+
+  private struct State {
+    var pages: [(start: UInt64, events: LogEvents, next: UInt64)] = []
+    /// Where each follower asked last.
+    var positions: [String: UInt64] = [:]
+    /// Positions that are being read, each with the followers that wait for it.
+    var waiting: [UInt64: [AsyncStream<Never>.Continuation]] = [:]
+  }
+
+  private enum Turn {
+    case take(Page)
+    case read, wait
+  }
+
+  private let pagesMax: Int
+  private let read: @Sendable (_ position: UInt64) async throws -> Page
+  private let state = Mutex(State())
+
+  /// - Parameter pagesMax: A full page takes some 400 KB.
+  init(pagesMax: Int = 128, read: @escaping @Sendable (UInt64) async throws -> Page) {
+    (self.pagesMax, self.read) = (pagesMax, read)
+  }
+
+  /// The next events from a position on, without their details. Waits until the log has grown.
+  func page(from position: UInt64, for follower: String) async throws -> Page {
+    while true {
+      try Task.checkCancellation()
+      let (end, signal) = AsyncStream<Never>.makeStream()
+      switch turn(at: position, of: follower, signal) {
+      case .take(let page): return page
+      case .wait: for await _ in end {}
+      case .read:
+        // After a failure the next follower reads, and meets its own.
+        defer {
+          for other in state.withLock({ $0.waiting.removeValue(forKey: position) }) ?? [] {
+            other.finish()
+          }
+        }
+        let (events, next) = try await read(position)
+        let page: Page = (events.map { ($0, $1.withoutDetails) }, next)
+        keep(page, from: position)
+        return page
+      }
+    }
+  }
+
+  /// Keeps no more pages for a follower.
+  func forget(_ follower: String) { state.withLock { $0.positions[follower] = nil } }
+
+  private func turn(
+    at position: UInt64, of follower: String, _ signal: AsyncStream<Never>.Continuation
+  ) -> Turn {
+    state.withLock { state in
+      state.positions[follower] = position
+      // Small pages are joined, or a follower that rests after each would never catch up.
+      var found: Page = ([], position)
+      while found.events.count < Self.pageEvents,
+        let page = state.pages.first(where: { ($0.start..<$0.next).contains(found.next) })
+      {
+        found = (found.events + page.events.filter { $0.position >= found.next }, page.next)
+      }
+      if found.next > position { return .take(found) }
+      guard state.waiting[position] == nil else {
+        state.waiting[position]?.append(signal)
+        return .wait
+      }
+      state.waiting[position] = []
+      return .read
+    }
+  }
+
+  private func keep(_ page: Page, from start: UInt64) {
+    state.withLock { state in
+      let positions = Array(state.positions.values)
+      // How far the nearest follower has to go to each page; none comes back to one it has passed.
+      let needed = (state.pages + [(start, page.events, page.next)]).compactMap { page in
+        positions.filter { $0 < page.next }.max().map {
+          (page: page, distance: page.start - min($0, page.start))
+        }
+      }
+      state.pages = needed.sorted { $0.distance < $1.distance }.prefix(pagesMax).map(\.page)
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package import BuiltinContracts
+internal import Cryptography
+
+// The contracts' messages as the desk spells them. The JSON of Protocol Buffers has amounts as
+// texts, digests in Base64, and leaves out what is zero: integrators stumbled over all three.
+extension JSON {
+  /// Decodes a proven value. Only fields that are messages can be missing.
+  package init(_ bytes: ArraySlice<UInt8>, as message: String) {
+    let schema = Schema.fields(of: message)
+    var found = [[JSON]](repeating: [], count: schema.count)
+    var rest = bytes
+    while !rest.isEmpty {
+      let (tag, number) = (rest.popVarint(), rest.popVarint())
+      let hasLength = tag & 7 == 2
+      var content = rest.prefix(hasLength ? Int(clamping: number) : 0)
+      rest = rest.dropFirst(content.count)
+      guard let place = schema.firstIndex(where: { $0.number == tag >> 3 }) else { continue }
+      let field = schema[place]
+      if hasLength, field.isVarint {
+        while !content.isEmpty { found[place].append(JSON(field, content.popVarint(), [])) }
+      } else {
+        found[place].append(JSON(field, number, content))
+      }
+    }
+    self.init(
+      zip(schema, found).compactMap { field, values in
+        if field.isRepeated { return (field.name, .list(values)) }
+        return (values.last ?? (field.isMessage ? nil : JSON(field, 0, []))).map {
+          (field.name, $0)
+        }
+      })
+  }
+
+  private init(_ field: Schema.Field, _ number: UInt64, _ content: ArraySlice<UInt8>) {
+    self =
+      switch field.type {
+      case "string": .text(String(decoding: content, as: UTF8.self))
+      case "bytes": .text(Array(content).hex)
+      case "bool": .flag(number != 0)
+      case "uint32", "uint64": .number(number)
+      case "sint64": .integer(Int64(number >> 1) ^ -Int64(number & 1))
+      case _ where field.isMessage: JSON(content, as: field.type)
+      default: .text(field.parts.first { $0.number == number }?.name ?? "\(number)")
+      }
+  }
+}
+
+extension Schema.Field {
+  package var isInteger: Bool { type == "uint32" || type == "uint64" || type == "sint64" }
+  package var isMessage: Bool { type != "string" && type != "bytes" && !isVarint }
+  /// The fields of its message, or the values of its enumeration.
+  package var parts: [Schema.Field] { Schema.fields(of: type) }
+  fileprivate var isVarint: Bool { isInteger || type == "bool" || Schema.isEnumeration(type) }
+}
+
+extension ArraySlice<UInt8> {
+  fileprivate mutating func popVarint() -> UInt64 {
+    var (value, shift): (UInt64, UInt64) = (0, 0)
+    while let byte = popFirst() {
+      value |= UInt64(byte & 0x7f) << shift
+      guard byte >= 0x80 else { break }
+      shift += 7
+    }
+    return value
+  }
+}

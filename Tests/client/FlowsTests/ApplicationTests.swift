@@ -1,0 +1,151 @@
+import BuiltinContracts
+import Foundation
+import LedgerModel
+import NetworkLayout
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// An application on the national chain becomes an assessed claim in its province, by itself.
+@Suite struct ApplicationTests {
+  private let nation: Nation
+  private let visit = Visit(1)
+  /// Another person who names the visit's invoice.
+  private let stranger: Visit
+
+  init() async throws {
+    nation = try await Nation {
+      try $0.chains[3].participants?.add("rival", of: "portal", roles: ["sender"])
+    }
+    try await nation.publish()
+    var stranger = visit
+    stranger.person = Visit(2).person
+    self.stranger = stranger
+  }
+
+  @Test("A claim waits for the voucher that its invoice states")
+  func voucher() async throws {
+    let visit = Visit(1, isSettled: true)
+    try await nation.record(invoice: visit.invoiceFile())
+    let name = try await nation.apply(visit)
+    #expect(nation.causes(of: "beijing-1") == ["application.no_voucher"])
+    try await nation.recordSettlement(of: visit)
+    let claim = try nation.claim(name)
+    #expect(claim.status == .assessed && claim.facts.settlements == ["460000:S1"])
+    #expect(claim.grantedFen == 28_320 - 23_689)
+  }
+
+  @Test("A city's settlement is found for the province's invoice")
+  func citysSettlement() async throws {
+    let visit = Visit(1, isSettled: true)
+    try await nation.record(invoice: visit.invoiceFile())
+    let file = try visit.settlementFile(insuredIn: "beijing").replacing(
+      "\"460000\"", with: "\"460100\"")
+    try await nation.record(settlement: file.replacing(#/"bill_(code|no)": *"[0-9]+",/#, with: ""))
+    let name = try await nation.apply(visit)
+    #expect(try nation.claim(name).facts.settlements == ["460100:S1"])
+  }
+
+  @Test("A settlement that the invoice does not state is deducted")
+  func unstatedSettlement() async throws {
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.recordSettlement(of: visit)
+    let name = try await nation.apply(visit)
+    #expect(
+      try await nation.progress(of: "beijing-1")?.cause?.code == "application.settled_invoice")
+    try await nation.apply(visit, with: ["settlements": ["460000:S1"]])
+    let claim = try nation.claim(name)
+    #expect(claim.grantedFen == 28_320 - 23_689 && claim.facts.askedFen == 57_780 - 23_689)
+  }
+
+  @Test("A settlement that came first is compared with its invoice, although the finder lags")
+  func laggingFinder() async throws {
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle()
+    nation.desk("beijing/insurance").finder.lags = true
+    try await nation.recordSettlement(of: visit)
+    try await nation.apply(visit, with: ["settlements": ["460000:S1"]])
+    nation.desk("beijing/insurance").finder.lags = false
+    try await nation.settle()
+    let copy = try nation["beijing"].value(InvoiceState.self, visit.invoice)
+    #expect(copy?.copyLink.settlement == "460000:S1")
+  }
+
+  @Test("A correction that comes too late is told")
+  func lateCorrection() async throws {
+    try await nation.record(invoice: visit.invoiceFile())
+    #expect(try await nation.claim(nation.apply(visit)).status == .assessed)
+    let payee = ["name": Visit.patientName, "account": "6217000010099999999"]
+    let other = try nation.checked(visit.application(in: "beijing", with: ["payee": payee]))
+    try await nation.send(other.sortedJSON(), asApplication: "beijing-1")
+    try await nation.settle()
+    #expect(
+      try await nation.progress(of: "beijing-1")?.cause?.code == "application.late_correction")
+  }
+
+  @Test("An invoice goes only to its payer, wherever it is held")
+  func otherPayer() async throws {
+    try await nation.record(invoice: visit.invoiceFile())
+    let first = try await nation.apply(stranger, with: ["number": "YD-1"])
+    #expect(
+      nation.causes(of: visit.invoice.key, at: "finance/finance") == ["application.other_payer"])
+    #expect(nation.causes(of: "YD-1") == ["application.other_payer"])
+    #expect(try !nation.holds(visit.invoice, on: "national"))
+    // The payer's own application brings the invoice to the hub and to Beijing.
+    #expect(try await nation.claim(nation.apply(visit)).status == .assessed)
+    let second = try await nation.apply(stranger, with: ["number": "YD-2"])
+    #expect(nation.causes(of: "YD-2") == ["application.other_payer"])
+    for claim in [first, second] { #expect(try !nation.holds(Claims.asset(claim), on: "beijing")) }
+  }
+
+  @Test("The hub and the origin trust no request")
+  func uncheckedRequest() async throws {
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.shareWithHub(visit)
+    #expect(try nation.holds(visit.invoice, on: "national"))
+    let name = try await nation.apply(stranger)
+    #expect(
+      nation.causes(of: visit.invoice.key, at: "national/insurance") == ["application.other_payer"])
+    let summary = try JSON.read(visit.application(in: "beijing").summary.sortedJSON())
+    let request: JSON = ["invoice": .text(visit.invoice.key), "application": summary ?? .null]
+    for (source, channel, chain, member) in [
+      ("beijing", "beijing-national", "national", "insurance"),
+      ("national", "finance-national", "finance", "finance"),
+    ] {
+      let (sender, key) = (nation[source]["insurance"], "application.invoice:\(source)")
+      try await sender.submit(
+        sender.notice(
+          request.encoded, matter: "any", key: key, over: Crossing(over: channel, to: member)))
+      try await nation.settle()
+      #expect(nation.causes(of: key, at: "\(chain)/\(member)") == ["application.no_check"])
+    }
+    #expect(try !nation.holds(visit.invoice, on: "beijing"))
+    #expect(try !nation.holds(Claims.asset(name), on: "beijing"))
+  }
+
+  @Test("An unknown invoice is fetched as soon as it is recorded, however long the wait was")
+  func unknownInvoice() async throws {
+    let name = try await nation.apply(visit)
+    // Retries are then ten minutes apart, so only the record's event can wake the jobs.
+    for _ in 0..<8 {
+      nation.pass(seconds: 600)
+      try await nation.settle()
+    }
+    #expect(nation.causes(of: "beijing-1") == ["application.unknown_invoice"])
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle()
+    #expect(try nation.claim(name).status == .assessed)
+  }
+
+  @Test("Another organisation takes no number")
+  func rival() async throws {
+    try await nation.send(Array("{}".utf8), asApplication: "beijing-1", by: "rival")
+    try await nation.settle()
+    #expect(nation.causes(of: "beijing-1") == ["application.malformed"])
+    #expect(try await nation.progress(of: "beijing-1") == nil)
+    try await nation.record(invoice: visit.invoiceFile())
+    #expect(try await nation.claim(nation.apply(visit)).status == .assessed)
+    #expect(try await nation.progress(of: "beijing-1")?.status == "assessed")
+  }
+}

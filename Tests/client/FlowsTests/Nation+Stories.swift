@@ -1,0 +1,59 @@
+import BuiltinContracts
+import Flows
+import LedgerModel
+import LedgerStore
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+// Steps and questions that stories share. Each step returns when the nation has come to rest.
+extension Nation {
+  /// - Returns: The name that the claim has, or will have.
+  @discardableResult
+  func apply(_ visit: Visit, in province: String = "beijing", with fields: [String: Any] = [:])
+    async throws -> String
+  {
+    let claim = try await send(visit.application(in: province, with: fields))
+    try await settle()
+    return claim
+  }
+
+  func recordSettlement(of visit: Visit) async throws {
+    try await record(settlement: visit.settlementFile(insuredIn: "beijing"))
+    try await settle()
+  }
+
+  /// Finance shares an invoice with the hub, with no application.
+  func shareWithHub(_ visit: Visit) async throws {
+    let (finance, way) = (
+      self["finance"]["finance"], Crossing(over: "finance-national", to: "insurance")
+    )
+    try await finance.share([visit.invoice], .file, over: way, by: nil) {
+      try await finance.submit($1.get())
+    }
+    try await settle()
+  }
+
+  /// The codes of a desk's to-dos that are about a record, or name it as their cause.
+  func causes(of key: String, at desk: String = "beijing/insurance") -> [String] {
+    self.desk(desk).todos
+      .filter { $0.job.records[0].hasSuffix(key) || $0.failure?.value == key }
+      .compactMap(\.failure?.code)
+  }
+
+  func holds(_ record: AssetID, on chain: String) throws -> Bool {
+    try self[chain].stored.asset(record) != nil
+  }
+
+  func claim(_ name: String, on chain: String = "beijing") throws -> ClaimState {
+    let claim = try Bureau(self[chain]).claim(name)
+    return try #require(claim, "\(desks.flatMap(\.todos))")
+  }
+
+  /// The amounts of an invoice's postings at its origin, by their ids.
+  func posted(_ visit: Visit) throws -> [String: Int64] {
+    let postings = try self["finance"].value(InvoiceState.self, visit.invoice)?.postings ?? []
+    return Dictionary(postings.map { ($0.postingID, $0.amountFen) }, uniquingKeysWith: +)
+  }
+}

@@ -1,0 +1,67 @@
+import BuiltinContracts
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// People decide on claims and batches; desks post, approve and tell the other chains.
+@Suite struct PaymentTests {
+  private let nation: Nation
+  private let hainan: Bureau
+  private let visit = Visit(1)
+  /// It is assessed.
+  private let claim: String
+
+  init() async throws {
+    nation = try await Nation()
+    hainan = Bureau(nation["hainan"])
+    try await nation.publish()
+    try await nation.record(invoice: visit.invoiceFile())
+    claim = try await nation.apply(visit, in: "hainan")
+  }
+
+  @Test("An invoice that was reversed meanwhile is a to-do until the claim is refused")
+  func reversed() async throws {
+    nation.router(of: "hainan").isAway = true
+    try await nation.record(invoice: visit.redFile())
+    try await hainan.review(claim)
+    let own = await #expect(throws: LedgerClientFault.self) {
+      try await hainan.step("decide", Claims.asset(claim), as: "review-1")
+    }
+    #expect(own?.refusalCode == "record.same_member")
+    try await hainan.decide(claim)
+    try await nation.settle()
+    nation.router(of: "hainan").isAway = false
+    try await nation.settle()
+    #expect(nation.causes(of: claim, at: "hainan/insurance") == ["invoice.red_flushed"])
+    try await hainan.step("refuse", Claims.asset(claim), as: "review-2")
+    try await nation.settle()
+    #expect(nation.causes(of: claim, at: "hainan/insurance").isEmpty)
+    #expect(try nation.posted(visit).isEmpty)
+  }
+
+  @Test("Each body of a feedback names its form, beside the fields that it always had")
+  func feedback() async throws {
+    try await hainan.review(claim)
+    try await hainan.decide(claim)
+    try await nation.settle()
+    try await hainan.pick([claim])
+    try await nation.settle()
+    while try await hainan.carryOn() {}
+    try await nation.settle()
+    let handler = nation["hainan"]["insurance"]
+    try await handler.submit(
+      handler.feedBack(claim: claim, over: Crossing(over: "hainan-finance", to: "finance")))
+    try await nation.settle()
+    let bodies = try await nation["finance"].documents(
+      "posting.feedback", about: ":", for: "finance")
+    #expect(bodies.map { $0["form"] } == ["invoice", "payment", "claim"])
+    let fields = [
+      "form invoice member postings", "amountFen claims form invoice payment status",
+      "claim entry form payment postings status timeMs",
+    ]
+    #expect(bodies.map { $0.fields.keys.sorted().joined(separator: " ") } == fields)
+  }
+}

@@ -1,0 +1,179 @@
+import BuiltinContracts
+import Cryptography
+import Foundation
+import HTTPServer
+import LedgerClient
+import LedgerModel
+import LedgerStore
+import SwiftProtobuf
+import Synchronization
+import TestLedger
+import Wire
+import Wording
+import Workflows
+
+@testable import NodeAssembly
+
+// The node's side of a chain in memory.
+extension MemoryChain {
+  /// Sealed content that a member got.
+  struct Handout {
+    let member: String
+    /// A record or a packet.
+    let asset: AssetID
+  }
+
+  final class Node: Sendable {
+    let state: Mutex<State>
+    let backup = Mutex<State?>(nil)
+    let isAway = Atomic(false)
+
+    init(_ state: State) { self.state = Mutex(state) }
+
+    /// - Parameter member: `nil` for the test itself, which is shown every value.
+    func answer(_ target: String, _ body: [UInt8], for member: String?) throws(ClientFault)
+      -> [UInt8]
+    {
+      guard !isAway.load(ordering: .relaxed) else { throw .away }
+      do {
+        return try state.withLock { try $0.answer(target, body, for: member) }
+      } catch let problem as Problem {
+        throw ClientFault(problem)
+      } catch let fault as ClientFault {
+        throw fault
+      } catch {
+        throw .protocolViolation(reason: "\(target): \(error)")
+      }
+    }
+  }
+
+  struct State {
+    var chain: TestLedger
+    var store: Store
+    let time: SharedTime?
+    var calls: [PreparedCall] = []
+    var names: [String: [String]] = [:]
+    var handouts: [Handout] = []
+    var outcomes: [String] = []
+    var revision = 0
+    /// The log as far as it was asked for; `nil` for a receipt.
+    var log: [AssetEvent?] = []
+    /// It is made again for each epoch.
+    var admission: Admission?
+
+    var nowMs: UInt64 { time?.nowMs ?? chain.ledger.timeMs }
+  }
+}
+
+extension MemoryChain.State {
+  /// The same state on a store of its own.
+  func reopened(rules: RuleBook? = nil) throws -> Self {
+    var state = self
+    state.store = store.copy()
+    state.chain = try chain.reopened(on: state.store, bounds: IndexBounds(), rules: rules)
+    state.admission = nil
+    return state
+  }
+
+  /// Runs a block with the transaction, and one more, whose header commits to it.
+  mutating func execute(_ transaction: Transaction) throws -> [Receipt] {
+    if !transaction.attachments.isEmpty {
+      let batch = Batch([transaction], suite: chain.world.suite)
+      try chain.ledger.prepare(nil, batches: [batch], journal: [], sync: false)
+    }
+    try chain.run([transaction])
+    let result = chain.results[chain.results.count - 1]
+    try chain.run([])
+    if !result.updates.isEmpty { revision += 1 }
+    for update in result.updates where update.before == nil {
+      names[update.asset.namespace, default: []].append(update.asset.key)
+    }
+    let receipts = result.transactions.flatMap(\.receipts)
+    var attachments = transaction.attachments[...]
+    for (call, receipt) in zip(transaction.calls, receipts) {
+      let own = Array(attachments.prefix(call.attachments.count))
+      attachments = attachments.dropFirst(own.count)
+      let outcome = [receipt].refusal?.code ?? (receipt.isDone ? "done" : "rolled back")
+      outcomes.append("\(transaction.member) \(call.contract).\(call.method) \(outcome)")
+      if receipt.isDone { calls.append(PreparedCall(call: call, attachments: own)) }
+    }
+    return receipts
+  }
+
+  fileprivate mutating func answer(_ target: String, _ body: [UInt8], for member: String?) throws
+    -> [UInt8]
+  {
+    // The heartbeat of an idle chain.
+    if nowMs > chain.ledger.timeMs + 60_000 { try chain.run([]) }
+    let url = URLComponents(string: target) ?? URLComponents()
+    let path = url.percentEncodedPath.split(separator: "/").dropFirst()
+      .compactMap(\.removingPercentEncoding)
+    if path.count == 5, path[3] == "contents", let digest = Digest(hex: path[4]),
+      AssetID(namespace: path[1], key: path[2]).isPublic
+    {
+      return try chain.ledger.content(digest)
+    }
+    let from = url.queryItems?.first { $0.name == "from" }?.value.flatMap { UInt64($0) } ?? 0
+    let reader = try member.map { try self.reader($0) }
+    return try answer(path, from: from, body, for: reader).encoded
+  }
+
+  private mutating func answer(_ path: [String], from: UInt64, _ body: [UInt8], for reader: Reader?)
+    throws -> any Message
+  {
+    let showsClosed = reader?.seesClosedParts ?? true
+    func asset(_ namespace: String, _ key: String) throws -> AssetID {
+      let asset = AssetID(namespace: namespace, key: key)
+      try reader?.check(asset)
+      return asset
+    }
+    let ledger = chain.ledger
+    switch (path.first, path.count) {
+    case ("status", 1):
+      return WireStatusResponse.with {
+        $0.height = chain.height
+        $0.logSize = ledger.executed.logSize
+        $0.rulesKnown = BuiltinContracts.rules.newest
+      }
+    case ("headers", _):
+      let height = path.last == "latest" ? chain.height : from
+      return try WireHeadersResponse.with {
+        $0.headers = try ledger.headers(from: height, limit: 1).map(\.wire)
+      }
+    case ("epochs", 1):
+      return try WireEpochsResponse.with { $0.links = try ledger.epochLinks(from: from) }
+    case ("transactions", 1):
+      let transaction = try Transaction(decoding: body, suite: ledger.suite)
+      var response = WireSubmitResponse()
+      response.transactionID = transaction.id.bytes.data
+      let earlier = try ledger.receipts(of: transaction.id)
+      response.height = earlier?.height ?? chain.height + 1
+      if earlier == nil { _ = try execute(transaction) }
+      return response
+    case ("transactions", 2):
+      guard let place = try Digest(hex: path[1]).flatMap(ledger.receipts) else { break }
+      let positions = place.position..<place.position + UInt64(place.count)
+      return try WireReceiptsResponse.with {
+        let anchor = try ledger.existingAnchor()
+        $0.bundle = anchor.bundle(try ledger.proveRecords(positions, at: anchor))
+      }
+    case ("assets", 1):
+      let assets = try WireAssetsRequest(serializedBytes: body).assets
+      return try prove(assets.map { try asset($0.namespace, $0.key) }, showsClosed: showsClosed)
+    case ("assets", 3): return try prove([asset(path[1], path[2])], showsClosed: showsClosed)
+    case ("assets", 4):
+      let (asset, anchor) = (try asset(path[1], path[2]), try ledger.existingAnchor())
+      return anchor.bundle([try ledger.proveTrail(asset, at: anchor, showsClosed: showsClosed)])
+    case ("sealed", 1): return try sealed(body)
+    case ("packets", 1): return try packets(body)
+    default: break
+    }
+    throw Objection("a chain in memory does not answer this")
+  }
+
+  func prove(_ assets: [AssetID], showsClosed: Bool) throws -> WireProofBundle {
+    let anchor = try chain.ledger.existingAnchor()
+    return anchor.bundle(
+      try assets.map { try chain.ledger.prove($0, at: anchor, showsClosed: showsClosed) })
+  }
+}

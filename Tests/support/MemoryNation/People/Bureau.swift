@@ -1,0 +1,142 @@
+import BuiltinContracts
+import Documents
+import Foundation
+import LedgerClient
+import LedgerModel
+import Wording
+
+@testable import Workflows
+
+/// The decisions of a province's staff, and its bank.
+final class Bureau {
+  /// A line of a file that the bank has acted on.
+  struct BankLine: Equatable {
+    let name: String
+    let account: String
+    let fen: Int64
+    let isPaid: Bool
+  }
+
+  static let fundAccount = "9900000000000009"
+
+  let chain: MemoryChain
+  private(set) var lines: [BankLine] = []
+  /// The bank's next payment to each of these accounts fails.
+  var closedAccounts: Set<String> = []
+  /// The files that the treasurer and the bank have written, by batch.
+  private var orders: [String: [UInt8]] = [:]
+  private var answers: [String: [UInt8]] = [:]
+
+  init(_ chain: MemoryChain) { self.chain = chain }
+
+  func claim(_ name: String) throws -> ClaimState? {
+    try chain.value(ClaimState.self, Claims.asset(name))
+  }
+
+  /// Takes a step that needs nothing but a reason.
+  func step(_ method: String, _ record: AssetID, as member: String) async throws {
+    let session = chain[member]
+    let head = try await session.ledger.existingRecord(record).record.head
+    try await session.submit(session.step(method, with: record, head, Decision(reason: "审核")))
+  }
+
+  /// The first reviewer reads the payee in the application, and enters it again.
+  func review(_ claim: String) async throws {
+    let (session, asset) = (chain["review-1"], Claims.asset(claim))
+    let use = try await session.open([asset], for: "初审", by: nil)
+    let payee = try await Application(json: session.content(of: asset, under: use)).payee
+    let entry = try PayeeEntry(claim: claim, name: payee.name, account: payee.account)
+    try await session.submit(session.namePayee(entry, Decision(), replaces: false).plan)
+    try await step("review", asset, as: "review-1")
+  }
+
+  func decide(_ claim: String) async throws {
+    try await chain["review-2"].submit(chain["review-2"].decide(claim: claim, Decision()))
+  }
+
+  /// The treasurer makes a batch of approved claims.
+  @discardableResult
+  func pick(_ claims: [String]) async throws -> String {
+    let batch = chain.recordName("B\(chain.names(in: Funds.name).count + 1)")
+    try await chain["treasurer"].generate(
+      batch: batch, paying: claims, BatchTerms(bank: "bank", payer: Self.fundAccount))
+    return batch
+  }
+
+  /// Takes the next decision on any batch, up to the bank's answer.
+  /// - Returns: Whether one was due.
+  func carryOn() async throws -> Bool {
+    for (name, batch) in try chain.records(FundState.self, Funds.name) {
+      switch batch.status {
+      case .accepted: try await review(name, "review", as: "review-1")
+      case .reviewed: try await review(name, "recheck", as: "review-2")
+      case .rechecked: try await review(name, "approve", as: "review-3")
+      case .approved: try await order(name)
+      case .ordered: try await answer(name)
+      default: continue
+      }
+      return true
+    }
+    return false
+  }
+
+  /// A handler asks a part of a paid claim back (追回), and two reviewers approve that.
+  func recover(_ fen: Int64, of claim: String, from person: String, as name: String) async throws {
+    let handler = chain["insurance"]
+    let facts: [String: Any] = [
+      "business": "RECOVERY", "agency": "bureau", "insurance": "310", "date": handler.today.number,
+      "askedFen": -fen, "corrects": claim,
+    ]
+    let line = try JSONSerialization.data(
+      withJSONObject: ["name": name, "person": person, "facts": facts])
+    let submitter = try await RecordSubmitter<Claims>(
+      handler.ledger, as: handler.identity, owner: nil, person: "", updates: false)
+    let record = try RecordLine<Claims>(Array(line)).record { _ in [] }
+    if case let refused?? = try await submitter.submit([record]).first {
+      throw LedgerClientFault(refused)
+    }
+    try await step("accept", Claims.asset(name), as: "insurance")
+    try await handler.submit(AssessClaim(name).prepare(in: handler).plan)
+    try await step("review", Claims.asset(name), as: "review-1")
+    try await decide(name)
+  }
+
+  private func review(_ batch: String, _ step: String, as member: String) async throws {
+    try await chain[member].submit(chain[member].review(batch: batch, step: step, Decision()))
+  }
+
+  private func order(_ batch: String) async throws {
+    try await chain["treasurer"].order(
+      batch: batch, as: .text, from: Self.fundAccount, over: nil, Decision(), checksPayees: true
+    ) { file, _ in orders[batch] = file }
+  }
+
+  /// The bank takes the order and pays in one turn, and reports in the next.
+  private func answer(_ batch: String) async throws {
+    let bank = chain["bank"]
+    if let answer = answers[batch] {
+      return try await bank.report(.file(answer, name: "answer"), to: batch, needsNumber: true)
+    }
+    guard let file = orders[batch],
+      case .payments(let order) = try FileReader().read(ByteSource(file)).content
+    else { throw Objection("the bank has no order of \(batch)") }
+    try await bank.submit(bank.receive(order: file, of: batch, Decision()))
+    // No restore goes behind money that has left.
+    chain.backUp()
+    let new = order.payments.map { payment in
+      BankLine(
+        name: payment.name ?? "", account: payment.account ?? "",
+        fen: payment.amount?.rawValue ?? 0,
+        isPaid: closedAccounts.remove(payment.account ?? "") == nil)
+    }
+    lines += new
+    let sum = Fen(rawValue: new.reduce(0) { $0 + $1.fen })
+    let head =
+      "\(order.number ?? "")|\(bank.today.number)|\(Self.fundAccount)|\(new.count)|\(sum)\n"
+    let results = zip(1..., new).map { number, line in
+      "\(number)|\(line.account)|\(line.name)|\(Fen(rawValue: line.fen))||"
+        + (line.isPaid ? "0000|\n" : "E001|账户已销户\n")
+    }
+    answers[batch] = Array((head + results.joined()).utf8)
+  }
+}

@@ -1,0 +1,122 @@
+import BuiltinContracts
+import Clocks
+import Cryptography
+import Documents
+import Foundation
+import LedgerClient
+import LedgerModel
+import NetworkLayout
+import TestSupport
+import Wording
+
+@testable import Flows
+@testable import Workflows
+
+// Hospitals, bureaus and patients hand in their papers, by the workflows of commands and routes.
+extension Nation {
+  /// Each province's catalogue, and its policy for the insurance 310.
+  func publish() async throws {
+    let file = Checkout.fixtures.appending(path: "applications/catalogue.csv")
+    for province in Visit.regions.keys.sorted() {
+      try await publish(.catalogue, "YP", in: province, String(contentsOf: file, encoding: .utf8))
+      try await publishPolicy("DY", for: "310", in: province)
+    }
+  }
+
+  func publishPolicy(_ number: String, for insurance: String, in province: String) async throws {
+    let benefit = #"{"deductibleFen": 5000, "tiers": [{"ratioBp": 8000}]}"#
+    let line = #"{"code": "\#(insurance)", "term": {"fromDate": 20250101, "benefit": \#(benefit)}}"#
+    try await publish(.policy, number, in: province, line)
+  }
+
+  /// Records an invoice at finance.
+  /// - Throws: Its refusal.
+  func record(invoice text: String) async throws {
+    let finance = self["finance"]["finance"]
+    let recorder = try await InvoiceRecorder(
+      finance.ledger, as: finance.identity, owner: nil, person: "", parser: InvoiceParser(),
+      signers: finance.ledger.invoiceSigners(), nowMs: finance.clock.nowMs)
+    var faults: [FileFault] = []
+    try await withFile(text, "xml") { list in
+      try await recorder.record(list.files) { faults += $0.compactMap(\.fault) }
+    }
+    if let fault = faults.first { throw LedgerClientFault.foreseen(fault.code, fault.place, "") }
+  }
+
+  /// Records a settlement in Hainan.
+  func record(settlement text: String) async throws {
+    let hainan = self["hainan"]["insurance"]
+    var records = RecordImport(
+      try await RecordSubmitter<Settlements>(
+        hainan.ledger, as: hainan.identity, owner: nil, person: "", updates: false))
+    try await withFile(text, "json") { list in
+      let outcome = try await records.run(list, reading: Settlements.Reading())
+      guard outcome.recorded == 1 else { throw Objection("\("\(outcome.refused)")") }
+    }
+  }
+
+  /// The application with a provider's check of its applicant.
+  func checked(_ application: Application) throws -> Application {
+    var (application, terms) = (application, self["national"]["insurance"].newTerms())
+    terms.application = application.digest.hex
+    let check = try Provider.verify(application.applicant.identityNumber, terms, atMs: time.nowMs)
+    application.check = ApplicationCheck(outcome: check.outcome, salt: check.request.salt)
+    return application
+  }
+
+  /// Sends an application from the national chain.
+  /// - Returns: The name that its claim will have.
+  @discardableResult
+  func send(_ application: Application) async throws -> String {
+    let order = try ApplicationOrder(json: checked(application).sortedJSON())
+    return try await outbox().send(order) { throw Objection("it is checked") }.progress.claim
+  }
+
+  /// Sends any content as an application, as a business system with its own client can.
+  func send(_ content: [UInt8], asApplication key: String, by member: String = "insurance")
+    async throws
+  {
+    let (sender, way) = (
+      self["national"][member], Crossing(over: "beijing-national", to: "insurance")
+    )
+    try await sender.submit(sender.document(content, Arrival.applicationType, key: key, over: way))
+  }
+
+  /// The progress that the applicant is shown.
+  func progress(of number: String) async throws -> ApplicationProgress? {
+    try await outbox().progress(of: number)
+  }
+
+  private func outbox() async throws -> ApplicationOutbox {
+    try await ApplicationOutbox(
+      in: self["national"]["insurance"], over: desk("national/insurance").context.rules.neighbours)
+  }
+
+  private func publish(
+    _ sort: PublicationFacts.Sort, _ number: String, in province: String, _ items: String
+  ) async throws {
+    let (publisher, name) = (self[province]["insurance"], self[province].recordName(number))
+    guard let day = CalendarDate(number: 20_250_101) else { return }
+    let facts = PublicationFacts(sort, title: number, document: "", from: day.number, until: 0)
+    try await publisher.submit(publisher.publish(name, facts, documents: []))
+    var entries = CatalogueImport(
+      into: name, from: day, classBPercent: 0, on: publisher.ledger, by: publisher.identity)
+    try await withFile(items, sort == .policy ? "jsonl" : "csv") { _ = try await entries.run($0) }
+  }
+
+  private func withFile(_ text: String, _ ending: String, _ use: (FileList) async throws -> Void)
+    async throws
+  {
+    let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).\(ending)")
+    try Data(text.utf8).write(to: file)
+    defer { try? FileManager.default.removeItem(at: file) }
+    try await use(FileList([file.path]))
+  }
+}
+
+extension MemoryChain {
+  /// A number with the province's region code before it.
+  func recordName(_ number: String) -> String {
+    "\(ledger.genesis.members[0].region.code):\(number)"
+  }
+}

@@ -1,0 +1,77 @@
+import LedgerClient
+import LedgerModel
+import Logging
+import Synchronization
+
+/// A desk or a router. It keeps its home when it crashes, and nothing else.
+protocol Program: AnyObject {
+  var name: String { get }
+  var home: MemoryHome { get }
+  var line: Line { get }
+  var workers: [Worker] { get }
+
+  /// Makes new workers from what the home holds.
+  func start()
+}
+
+extension Program {
+  func restart() async {
+    for worker in workers { await worker.end() }
+    line.mend()
+    home.isWritable = true
+    start()
+  }
+
+  var logger: Logger { Logger(label: name) { _ in SwiftLogNoOpLogHandler() } }
+}
+
+/// A program's connection to its node, which can break just after a submission.
+final class Line: Sendable {
+  private struct State {
+    var breach: (requests: Int, then: @Sendable () -> Void)?
+    /// Requests that are still to fail.
+    var failing = 0
+  }
+
+  let chain: MemoryChain
+  private let state = Mutex(State())
+
+  init(to chain: MemoryChain) { self.chain = chain }
+
+  /// The next transaction is executed. Its answer is lost, and so many requests in all fail.
+  func breakAtSubmission(for requests: Int, then: @escaping @Sendable () -> Void = {}) {
+    state.withLock { $0.breach = (requests, then) }
+  }
+
+  func mend() { state.withLock { $0 = State() } }
+
+  /// A client that has seen nothing of the chain yet.
+  func ledger() -> RemoteLedger {
+    let connection = NodeConnection { [self] (path, body, member) throws(ClientFault) in
+      try check()
+      let answer = try chain.node.answer(path, body ?? [], for: member)
+      if path == "/v1/transactions", let breach = state.withLock({ $0.breach.take() }) {
+        state.withLock { $0.failing = breach.requests - 1 }
+        breach.then()
+        throw .away
+      }
+      return answer
+    }
+    return RemoteLedger(connection: connection, genesis: chain.ledger.genesis)
+  }
+
+  func log(from position: UInt64, for member: String, where concerns: (AssetEvent) -> Bool) throws
+    -> (events: LogEvents, next: UInt64)
+  {
+    do { try check() } catch { throw LedgerClientFault.node(error) }
+    return try chain.log(from: position, for: member, where: concerns)
+  }
+
+  private func check() throws(ClientFault) {
+    let fails = state.withLock { state in
+      defer { state.failing = max(0, state.failing - 1) }
+      return state.failing > 0
+    }
+    if fails || chain.isAway { throw .away }
+  }
+}
