@@ -26,9 +26,9 @@ extension FlowContext {
   /// contract compares the chain's own settlements as the second record of a pair arrives.
   var comparing: Follower {
     follower("compare", of: [Settlements.name, InvoiceContract.name]) { events in
-      let arrived = events.filter { ["receive", "putBlue"].contains($0.event.operation) }.assets
+      let arrived = events.filter { ["receive", "putBlue"].contains($0.event.operation) }
       try await session.compareCopies(
-        among: session.visible(arrived + copies(naming: arrived)).values)
+        among: session.visible(arrived.assets + copies(naming: arrived)).values)
       let changed = events.withoutOpenings.filter {
         $0.event.asset.namespace == Settlements.name || $0.event.operation == "compareCopy"
       }
@@ -43,12 +43,14 @@ extension FlowContext {
     }
   }
 
-  /// The settlements that name these invoices. The finder only suggests them.
-  private func copies(naming records: [AssetID]) async throws -> [AssetID] {
-    let invoices = records.filter { $0.namespace == InvoiceContract.name }.map(\.key)
-    guard !invoices.isEmpty else { return [] }
-    let found = try await finder.keys(
-      of: Settlements.name, where: "invoice", isAmong: invoices, limit: 4)
+  /// The settlements that name the invoices of these events. The finder only suggests them.
+  private func copies(naming events: LogEvents) async throws -> [AssetID] {
+    let own = events.filter { $0.event.asset.namespace == InvoiceContract.name }
+    guard let last = own.last else { return [] }
+    let invoices = own.assets.map(\.key)
+    let found = try await find(including: last.position) {
+      try await $0.keys(of: Settlements.name, where: "invoice", isAmong: invoices, limit: 4)
+    }
     return invoices.flatMap { found[$0] ?? [] }.map(Settlements.asset)
   }
 
