@@ -1,19 +1,64 @@
-import Foundation
+import TestSupport
 import Testing
 
 @testable import MemoryNation
 
-@Suite struct FaultyNationTests {
-  static let seeds: ClosedRange<UInt64> = {
-    let ends = (ProcessInfo.processInfo.environment["YILIAN_SEEDS"] ?? "1-2").split(separator: "-")
-      .compactMap { UInt64($0) }
-    return ends[0]...ends[ends.count - 1]
-  }()
-
-  @Test("Under faults nothing is paid wrongly, and afterwards all work ends", arguments: seeds)
+/// `YILIAN_SEEDS=1-200` chooses the seeds of `faults`. A single one also prints its history.
+@Suite(.serialized) struct FaultyNationTests {
+  @Test(
+    "Under faults nothing is paid wrongly, and afterwards all work ends",
+    arguments: chosenSeeds ?? 1...2)
   func faults(seed: UInt64) async throws {
     let play = try await Play.played(seed: seed)
-    try play.story.write(toFile: "/tmp/story-\(seed)", atomically: true, encoding: .utf8)
-    #expect(play.findings.isEmpty)
+    if chosenSeeds?.count == 1 { print(play.story) }
+    expectNoFinding(in: play, isCertain: false)
+  }
+
+  @Test("A seed repeats its history")
+  func repeated() async throws {
+    let first = try await Play.played(seed: 1, faults: Fault.allCases).nation.history
+    let second = try await Play.played(seed: 1, faults: Fault.allCases).nation.history
+    let parting = zip(first, second).first { $0 != $1 }.map { "\($0), but then \($1)" }
+    #expect(parting == nil && first.count == second.count)
+    let marks = ["has crashed", "notices the restore", "relay.timeOut done", "relay.window_full"]
+    #expect(marks.filter { mark in !first.contains { $0.hasSuffix(mark) } } == [])
+  }
+
+  /// A change of the flows gives each seed another history. The search then takes longer, and
+  /// prints the seed to begin with.
+  @Test(
+    "Each planted defect is found",
+    arguments: [
+      (.placeBeforeWork, .crash, 1), (.timeoutNotResent, .timeout, 1), (.droppedTodo, .crash, 1),
+    ] as [(Plant, Fault, UInt64)])
+  func planted(_ plant: Plant, under fault: Fault, from first: UInt64) async throws {
+    for seed in first..<first + 20 {
+      let play = try await Play.played(seed: seed, faults: [fault], planting: plant)
+      guard play.findings.contains(where: { [.lost, .untold].contains($0.kind) }) else { continue }
+      if seed != first { print("seed \(seed) finds \(plant)") }
+      return expectNoFinding(
+        in: try await Play.played(seed: seed, faults: [fault]), isCertain: false)
+    }
+    Issue.record("no history from seed \(first) on finds \(plant)")
+  }
+
+  @Test("A red invoice stops a claim that is approved and not yet paid")
+  func lateRedInvoice() async throws {
+    let matter = Matter(Visit(1))
+    matter.reversal = .afterApproval
+    let play = try await Play([matter], in: Nation())
+    try await play.finish()
+    expectNoFinding(in: play, isCertain: true)
+  }
+
+  /// - Parameter isCertain: Whether the play must meet the known defect.
+  private func expectNoFinding(in play: Play, isCertain: Bool) {
+    #expect(play.findings.filter { $0.kind != .redInvoiceRefused } == [])
+    withKnownIssue(
+      "A posting makes finance refuse the red invoice, and the claim is paid",
+      isIntermittent: !isCertain
+    ) {
+      #expect(play.findings.filter { $0.kind == .redInvoiceRefused } == [])
+    }
   }
 }

@@ -1,6 +1,8 @@
 import BuiltinContracts
+import Flows
 import LedgerClient
 import LedgerModel
+import NetworkLayout
 import Testing
 
 @testable import MemoryNation
@@ -40,6 +42,29 @@ import Testing
     try await nation.settle()
     #expect(nation.causes(of: claim, at: "hainan/insurance").isEmpty)
     #expect(try nation.posted(visit).isEmpty)
+  }
+
+  @Test("A to-do outlasts a time in which its flow is off, and can be declined only then")
+  func turnedOff() async throws {
+    let (desk, beijing) = (nation.desk("hainan/insurance"), Bureau(nation["beijing"]))
+    for (bureau, name) in [(beijing, try await nation.apply(visit)), (hainan, claim)] {
+      try await bureau.review(name)
+      try await bureau.decide(name)
+      try await nation.settle()
+    }
+    func causes(under flows: [String]?) async throws -> [String] {
+      await desk.resume { $0.flows = flows }
+      try await nation.settle()
+      return nation.causes(of: claim, at: desk.name)
+    }
+    #expect(try await causes(under: []) == ["desk.turned_off"])
+    #expect(try await causes(under: desk.member.flows) == ["claim.in_claim"])
+    let job = try #require(desk.todos.first?.job)
+    await #expect(throws: Obstacle.self) { try await desk.context.decide(.decline, on: job) }
+    _ = try await causes(under: [])
+    await #expect(throws: Obstacle.self) { try await desk.context.decide(.perform, on: job) }
+    try await desk.context.decide(.decline, on: job)
+    #expect(desk.todos.isEmpty)
   }
 
   @Test("Each body of a feedback names its form, beside the fields that it always had")

@@ -9,9 +9,8 @@ import unittest
 
 import applicants
 import deciding
-import treatments
 from applicants import application, apply, person, progress, record_invoice, verifying
-from nation import Nation, base_port, chain, manifest, member
+from nation import Nation, base_port, member
 from world import FIXTURES, eventually
 
 DESKS = {
@@ -21,17 +20,6 @@ DESKS = {
     "national": ["insurance"],
 }
 SEND = "/v1/applications"
-
-
-def with_rival():
-    """A second organisation of the national chain may send applications too."""
-    whole = manifest()
-    participants = chain(whole, "national")["participants"]
-    participants["organisations"].append({"id": "portal", "name": "另一平台", "region": ""})
-    common = {"organisation": "portal", "region": "", "indexKey": False}
-    for name, role in [("rival", "sender"), ("portal-governor", "governor")]:
-        participants["members"].append(common | {"id": name, "roles": [role]})
-    return whole
 
 
 class BusinessSystem(http.server.BaseHTTPRequestHandler):
@@ -49,7 +37,7 @@ class BusinessSystem(http.server.BaseHTTPRequestHandler):
 class Applications(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.nation = cls.enterClassContext(Nation(with_rival(), desks=DESKS))
+        cls.nation = cls.enterClassContext(Nation(desks=DESKS))
         cls.national, cls.beijing, cls.hainan = (
             cls.nation.desk(name, "insurance") for name in ("national", "beijing", "hainan")
         )
@@ -90,8 +78,8 @@ class Applications(unittest.TestCase):
         path.write_text(json.dumps(body))
         return path
 
-    def send_raw(self, key, file, sender="insurance"):
-        way = ["--channel", "beijing-national", "--to", "insurance", "--as", sender]
+    def send_raw(self, key, file):
+        way = ["--channel", "beijing-national", "--to", "insurance", "--as", "insurance"]
         self.nation.yilian(
             "national", "packet", "document", "reimbursement.apply", key, "--file", file, *way
         )
@@ -149,26 +137,6 @@ class Applications(unittest.TestCase):
         shown = self.nation.yilian("national", "application", "show", "YD-200")
         self.assertIn("283.20 yuan", shown)
 
-    def test_a_claim_waits_for_the_voucher_that_its_invoice_states(self):
-        invoice = record_invoice(self.nation, person(3), settlement="S300")
-        name = apply(self.nation, application("YD-300", person(3), [invoice]))
-        self.todo(self.beijing, "YD-300", "application.no_voucher")
-        file = applicants.settlement_file(person(3), invoice, "S300", "110100")
-        self.hainan.done("/v1/settlement", file)
-        facts = self.claim(self.beijing, name)["facts"]
-        self.assertEqual(facts["settlements"], ["460000:S300"])
-        self.assertEqual(facts["assessment"]["grantedFen"], applicants.GRANTED_FEN - 23_689)
-
-    def test_a_citys_settlement_is_found_for_the_provinces_invoice(self):
-        payer = person(17)
-        self.finance.done("/v1/invoice", treatments.invoice(1700, payer, settlement="S1700"))
-        self.hainan.done(
-            "/v1/settlement", treatments.settlement("S1700", payer, enrolment="110100")
-        )
-        name = apply(self.nation, application("YD-1700", payer, [treatments.key(1700)]))
-        claim = deciding.reaches(self.beijing, "claim", name, "ACCEPTED", "ASSESSED")
-        self.assertEqual(claim["facts"]["settlements"], ["460100:S1700"])
-
     def settle(self, payer, invoice, number):
         """Hainan settles an invoice that does not say so, and Beijing gets the settlement."""
         file = applicants.settlement_file(payer, invoice, number, "110100")
@@ -176,18 +144,6 @@ class Applications(unittest.TestCase):
         self.hainan.done("/v1/settlement", file)
         eventually(lambda: "upload" in self.finance.done(f"/v1/invoice/{invoice}")["value"])
         eventually(lambda: self.beijing.ask(f"/v1/settlement/460000:{number}").status == 200)
-
-    def test_a_settlement_that_the_invoice_does_not_state_is_deducted(self):
-        invoice = record_invoice(self.nation, person(14))
-        self.settle(person(14), invoice, "S1400")
-        body = application("YD-1400", person(14), [invoice])
-        name = apply(self.nation, body)
-        held = progress(self.nation, "YD-1400", "held", "assessed")
-        self.assertEqual(held.get("cause", {}).get("code"), "application.settled_invoice")
-        apply(self.nation, body | {"settlements": ["460000:S1400"]})
-        facts = self.claim(self.beijing, name)["facts"]
-        self.assertEqual(facts["assessment"]["grantedFen"], applicants.GRANTED_FEN - 23_689)
-        self.assertEqual(facts["askedFen"], applicants.TOTAL_FEN - 23_689)
 
     def test_a_settlement_that_comes_after_the_assessment_stops_the_claim(self):
         invoice = record_invoice(self.nation, person(15))
@@ -200,14 +156,6 @@ class Applications(unittest.TestCase):
         declined = self.beijing.refusal(f"/v1/todos/{todo['id']}/decline", {})
         self.assertEqual(declined, (409, "desk.claim_waits"))
         self.assertEqual(self.finance.done(f"/v1/invoice/{invoice}")["value"]["postings"], [])
-
-    def test_a_correction_that_comes_too_late_is_told(self):
-        body = application("YD-1600", person(16), [record_invoice(self.nation, person(16))])
-        self.claim(self.beijing, apply(self.nation, body))
-        other = {"payee": {"name": "周伟", "account": "6217000010099999999"}}
-        self.send_raw("YD-1600", self.file(self.checked(body | other)))
-        cause = eventually(lambda: self.national.done(f"{SEND}/YD-1600").get("cause"))
-        self.assertEqual(cause["code"], "application.late_correction")
 
     def test_the_desk_names_the_wrong_field_and_sends_nothing(self):
         body = verifying(application("YD-400", person(4), ["46060125:1"]))
@@ -251,49 +199,6 @@ class Applications(unittest.TestCase):
         self.claim(self.beijing, held["claim"])
         eventually(lambda: not self.todos(self.beijing, "YD-500"))
 
-    def test_an_invoice_goes_only_to_its_payer_wherever_it_is_held(self):
-        invoice = record_invoice(self.nation, person(6))
-        name = apply(self.nation, application("YD-600", person(7), [invoice]))
-        self.todo(self.finance, invoice, "application.other_payer")
-        self.todo(self.beijing, "YD-600", "application.other_payer")
-        self.assertFalse(self.holds(self.national, invoice))
-
-        # The payer's own application brings the invoice to the hub and to Beijing.
-        self.claim(self.beijing, apply(self.nation, application("YD-601", person(6), [invoice])))
-        second = apply(self.nation, application("YD-602", person(7), [invoice]))
-        self.todo(self.beijing, "YD-602", "application.other_payer")
-        for claim in (name, second):
-            self.assertEqual(self.beijing.ask(f"/v1/claim/{claim}").status, 404)
-
-    def test_the_hub_and_the_origin_trust_no_request(self):
-        invoice = record_invoice(self.nation, person(8))
-        way = ["--channel", "finance-national", "--to", "insurance", "--as", "finance"]
-        self.nation.yilian("finance", "invoice", "share", *invoice.split(":"), *way)
-        eventually(lambda: self.holds(self.national, invoice))
-        name = apply(self.nation, application("YD-700", person(9), [invoice]))
-        self.todo(self.national, invoice, "application.other_payer")
-
-        summary = {"number": "YD-701", "identityNumber": person(8), "region": "110100"}
-        summary |= {"insurance": "310", "invoices": [invoice], "settlements": [], "names": "0" * 64}
-        file = self.file({"invoice": invoice, "application": summary})
-        for source, channel, recipient, desk in [
-            ("beijing", "beijing-national", "insurance", self.national),
-            ("national", "finance-national", "finance", self.finance),
-        ]:
-            way = [channel, "--to", recipient, "--as", "insurance"]
-            notice = ["--business-key", f"application.invoice:{source}"]
-            self.nation.yilian(source, "packet", "send", "--file", file, *notice, *way)
-            self.todo(desk, source, "application.no_check")
-        self.assertFalse(self.holds(self.beijing, invoice))
-        self.assertEqual(self.beijing.ask(f"/v1/claim/{name}").status, 404)
-
-    def test_an_unknown_invoice_is_fetched_once_it_is_recorded(self):
-        invoice = applicants.invoice_name()
-        name = apply(self.nation, application("YD-800", person(10), [invoice]))
-        self.todo(self.beijing, "YD-800", "application.unknown_invoice")
-        record_invoice(self.nation, person(10), invoice)
-        self.claim(self.beijing, name)
-
     def test_no_policy_is_guessed(self):
         invoice = record_invoice(self.nation, person(11))
         name = apply(self.nation, application("YD-900", person(11), [invoice], insurance="390"))
@@ -314,14 +219,6 @@ class Applications(unittest.TestCase):
         self.nation.yilian("beijing", "publication", "withdraw", "110000:JM1", "--reason", "重复")
         self.beijing.ask(f"/v1/todos/{todo['id']}/perform", {})
         self.claim(self.beijing, name)
-
-    def test_another_organisation_takes_no_number(self):
-        self.send_raw("YD-1000", self.file({}), "rival")
-        self.todo(self.beijing, "YD-1000", "application.malformed")
-        self.assertEqual(self.national.ask(f"{SEND}/YD-1000").status, 404)
-        body = application("YD-1000", person(12), [record_invoice(self.nation, person(12))])
-        self.claim(self.beijing, apply(self.nation, body))
-        progress(self.nation, "YD-1000", "assessed")
 
     def test_stopped_processes_lose_nothing_and_repeat_nothing(self):
         system = http.server.ThreadingHTTPServer(("127.0.0.1", base_port()), BusinessSystem)

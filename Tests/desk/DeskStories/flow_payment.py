@@ -26,13 +26,6 @@ def invoice_file(number):
     return re.sub("<SettlementID>.*</OtherPayAmount>", "", text)
 
 
-def red_file(blue):
-    related = "<RelatedInvoiceCode>{}</RelatedInvoiceCode><RelatedInvoiceNumber>{}"
-    related = related.format(*blue.split(":")) + "</RelatedInvoiceNumber></MainExt>"
-    text = invoice_file(next(NUMBERS)).replace("</MainExt>", related)
-    return re.sub("<(TotalAmount|ItemAmount|AuxItemAmount|AuxItemQuantity)>", r"<\1>-", text)
-
-
 class Payments(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -202,19 +195,3 @@ class Payments(unittest.TestCase):
         refusal = reviewer.refusal(f"/v1/claim/{claim}/decide", {})
         self.assertEqual(refusal, (409, "claim.nothing_granted"))
         reviewer.done(f"/v1/claim/{claim}/refuse", {"reason": "未达起付线"})
-
-    def test_an_invoice_that_was_flushed_meanwhile_is_a_to_do_until_the_claim_is_refused(self):
-        nation = self.nation
-        flushed = self.invoice("hainan")
-        claim = self.assess("hainan", "F1", [flushed], 10_000)
-        nation.kill("routers/hainan-router")
-        self.finance.done("/v1/invoice", red_file(flushed).encode())
-        nation.yilian("hainan", "claim", "review", claim, "--as", "review-1")
-        own = nation.desk("hainan", "review-1").refusal(f"/v1/claim/{claim}/decide", {})
-        self.assertEqual(own[1], "record.same_member")
-        nation.yilian("hainan", "claim", "decide", claim, "--as", "review-2")
-        nation.start()
-        eventually(lambda: self.cause("hainan", claim) == "invoice.red_flushed")
-        nation.desk("hainan", "review-2").done(f"/v1/claim/{claim}/refuse", {})
-        eventually(lambda: not self.cause("hainan", claim))
-        self.assertEqual(self.posted(flushed), [])

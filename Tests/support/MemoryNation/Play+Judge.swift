@@ -9,7 +9,7 @@ import LedgerStore
 
 // Money is judged by the bank's lines and the patient's papers, never by what a ledger says of it.
 extension Play {
-  struct Finding: Equatable {
+  struct Finding: Equatable, CustomStringConvertible {
     enum Kind {
       case aboveInvoice, paidTwice, otherPayee, otherAmount
       /// Money left for a claim that was refused, or an invoice that is missing or reversed.
@@ -29,6 +29,8 @@ extension Play {
 
     let kind: Kind
     let words: String
+
+    var description: String { "\(kind): \(words)" }
   }
 
   func paidLines(of matter: Matter) -> [Bureau.BankLine] { lines(of: matter).filter(\.isPaid) }

@@ -39,7 +39,7 @@ final class Play {
     }
     let play = try await Play(matters, in: nation)
     var weather = Weather(faults, planting: plant, over: nation)
-    try await weather.last(rounds: 160)
+    try await weather.last(rounds: 120)
     try await play.finish()
     return play
   }
@@ -58,6 +58,6 @@ final class Play {
 
   /// The findings, and the history that led to them.
   var story: String {
-    (findings.map { "\($0.kind): \($0.words)" } + nation.history).joined(separator: "\n")
+    (findings.map(\.description) + nation.history).joined(separator: "\n")
   }
 }

@@ -134,7 +134,7 @@ def computing(programs, kind, newest_rules):
     yield background(
         "unit", *swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, FLOWS])
     )
-    yield background("memory-nation", "YILIAN_NATION_SEEDS=20", *swift_tests(programs, FLOWS))
+    yield background("memory-nation", "YILIAN_SEEDS=1-20", *swift_tests(programs, FLOWS))
     for version in range(1, newest_rules):
         of_rules = swift_tests(programs, OF_RULES, skip=[DEADLINES])
         yield background(f"rules-{version}", f"YILIAN_TEST_RULES={version}", *of_rules)

@@ -21,7 +21,9 @@ extension Rule {
   fileprivate static let postings: Rule = Rule(
     name: "postings", role: .clerk, retries: true, isAutomatic: { _ in true },
     isDue: { context, job in
-      try await context.rules.runs(job.rule) ? context.claim(of: job).isDue() : false
+      guard try await context.claim(of: job).isDue() else { return false }
+      try context.rules.checkRuns(job.rule)
+      return true
     },
     perform: { context, job in try await context.claim(of: job).advance() },
     decline: { _, job in
@@ -36,8 +38,10 @@ extension Rule {
   fileprivate static let batches: Rule = Rule(
     name: "batches", role: .clerk, retries: true, isAutomatic: { _ in true },
     isDue: { context, job in
-      guard context.rules.runs(job.rule) else { return false }
-      return try await context.batch(of: job).map(context.session.needsCarrying) ?? false
+      guard let batch = try await context.batch(of: job), context.session.needsCarrying(batch)
+      else { return false }
+      try context.rules.checkRuns(job.rule)
+      return true
     },
     perform: { context, job in
       guard let batch = try await context.batch(of: job) else { return }
@@ -48,11 +52,13 @@ extension Rule {
   fileprivate static let results: Rule = Rule(
     name: "results", role: .clerk, retries: true, isAutomatic: { _ in true },
     isDue: { context, job in
-      guard context.rules.runs(job.rule), context.results(of: job) != nil else { return false }
-      return try await context.batch(of: job)?.head.hasOrigin == false
+      guard try await context.batch(of: job)?.head.hasOrigin == false else { return false }
+      try context.rules.checkRuns(job.rule)
+      _ = try context.results(of: job)
+      return true
     },
-    perform: { context, job in try await context.results(of: job)?.send() },
-    insist: { context, job in try await context.results(of: job)?.send(insists: true) })
+    perform: { context, job in try await context.results(of: job).send() },
+    insist: { context, job in try await context.results(of: job).send(insists: true) })
 }
 
 extension FlowContext {
@@ -121,11 +127,11 @@ extension FlowContext {
     try await ledger.record(Funds.asset(job.key)).record as? FundState
   }
 
-  /// - Returns: `nil` if the rules do not name the job's partner.
-  fileprivate func results(of job: Job) -> PaymentResults? {
+  /// - Throws: If the rules do not name the job's partner.
+  fileprivate func results(of job: Job) throws(Obstacle) -> PaymentResults {
     guard let name = job.details[Job.partner], let reader = ResultReader(rawValue: name),
       let crossing = Partner(rawValue: name).flatMap(way)
-    else { return nil }
+    else { throw .turnedOff("partners", job.details[Job.partner] ?? "") }
     return PaymentResults(
       of: job.key, for: reader, over: crossing, hub: way(to: .national), in: session)
   }

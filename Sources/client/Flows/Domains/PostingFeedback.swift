@@ -11,7 +11,12 @@ extension Rule {
   /// postings in force, so a newer one makes up for any before it.
   static let feedback: Rule = Rule(
     name: "feedback", role: .clerk, retries: true, isAutomatic: { _ in true },
-    isDue: { context, _ in context.feedbackRecipient != nil },
+    isDue: { context, job in
+      // The job ends with its last recipient, and not with a pause of its flow.
+      let rules = context.rules
+      if rules.feedback == nil, rules[.finance] != nil { try rules.checkRuns(job.rule) }
+      return context.feedbackRecipient != nil
+    },
     perform: { context, job in
       guard let recipient = context.feedbackRecipient else { return }
       for invoice in try await context.session.visible(job.assets).values {

@@ -58,7 +58,8 @@ extension FlowContext {
   }
 
   fileprivate func steps(of job: Job) async throws -> [SyncStep] {
-    guard let crossing = toFinance, let value = try await session.visible(job.assets).values.first,
+    guard let crossing = toFinance else { throw Obstacle.turnedOff("partners", "finance") }
+    guard let value = try await session.visible(job.assets).values.first,
       try ledger.invoiceState(value.value).head.origin.channel == rules[.finance]?.channel
     else { return [] }
     guard let number = job.details[Rule.settlement] else {

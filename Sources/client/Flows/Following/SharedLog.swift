@@ -24,10 +24,10 @@ package struct SharedLog: LogSource {
   /// Keeps no more pages for a follower.
   package func forget(_ follower: String) { feed.forget(follower) }
 
-  package func page(_ request: PageRequest) async throws -> LogPage {
+  package func page(_ request: PageRequest) async throws -> EventPage {
     let (events, next) = try await feed.page(from: request.place.position, for: request.follower)
     let own = events.filter { request.concerns($0.event) }
-    return LogPage(own, next: next, mark: try await mark(covering: next))
+    return EventPage(own, next: next, mark: try await mark(covering: next))
   }
 
   package func mark(covering size: UInt64) async throws -> LogMark {

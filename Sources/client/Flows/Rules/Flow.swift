@@ -34,3 +34,21 @@ extension Rules {
     partners?[partner.rawValue]
   }
 }
+
+// A follower has passed the event of each to-do, and never makes that job again. So the job must
+// outlast a time in which its flow is off, or has no partner.
+extension Rules {
+  func checkRuns(_ flow: String) throws(Obstacle) {
+    guard runs(flow) else { throw .turnedOff("flows", flow) }
+  }
+}
+
+extension Obstacle {
+  static func turnedOff(_ field: String, _ value: String) -> Obstacle {
+    Obstacle(
+      "desk.turned_off", status: 409, field: field, value: value,
+      remedy: "the desk's rules do not name it: add it to them again, or decline this entry")
+  }
+
+  var isTurnedOff: Bool { code == "desk.turned_off" }
+}

@@ -74,14 +74,16 @@ extension FlowContext {
   /// - Returns: Whether the job still needed it.
   @discardableResult
   package func decide(_ decision: TodoDecision, on job: Job) async throws -> Bool {
-    guard let rule = rule(of: job), try await isDue(job, by: rule) else {
-      try await todos.remove(job)
-      return false
-    }
-    switch decision {
-    case .perform: try await (rule.insist ?? rule.perform)(self, job)
-    case .decline: try await rule.decline?(self, job)
-    }
+    do {
+      guard let rule = rule(of: job), try await isDue(job, by: rule) else {
+        try await todos.remove(job)
+        return false
+      }
+      switch decision {
+      case .perform: try await (rule.insist ?? rule.perform)(self, job)
+      case .decline: try await rule.decline?(self, job)
+      }
+    } catch let obstacle as Obstacle where obstacle.isTurnedOff && decision == .decline {}
     try await todos.remove(job)
     return true
   }

@@ -25,7 +25,7 @@ package struct PageRequest: Sendable {
 }
 
 /// A part of the log. Its mark is proven; that no event is missing is the node's word.
-package struct LogPage: Sendable {
+package struct EventPage: Sendable {
   /// The events that concern the follower, without their details.
   package let events: LogEvents
   /// The position of the next page.
@@ -44,7 +44,7 @@ package struct LogPage: Sendable {
 /// source can read each page, and prove each header, once for all of them.
 package protocol LogSource: Sendable {
   /// At the end of the log a source either waits, or gives a page that ends where it begins.
-  func page(_ request: PageRequest) async throws -> LogPage
+  func page(_ request: PageRequest) async throws -> EventPage
   /// The newest mark, which covers a log of this length.
   func mark(covering size: UInt64) async throws -> LogMark
   /// Compares a stored place with the chain, as `LogPlace.confirmed(by:)` does.

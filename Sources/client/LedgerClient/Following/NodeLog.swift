@@ -11,13 +11,13 @@ package struct NodeLog: LogSource {
   }
 
   /// The page ends at the place's mark, or before it.
-  package func page(_ request: PageRequest) async throws -> LogPage {
+  package func page(_ request: PageRequest) async throws -> EventPage {
     let start = request.place.position
     let end = if let last = request.place.marks.last { last } else { try await mark(covering: 0) }
-    guard start < end.logSize else { return LogPage([], next: start, mark: end) }
+    guard start < end.logSize else { return EventPage([], next: start, mark: end) }
     let (events, next) = try await ledger().events(
       in: start..<end.logSize, calls: request.calls, where: request.concerns)
-    return LogPage(events, next: next, mark: end)
+    return EventPage(events, next: next, mark: end)
   }
 
   package func mark(covering size: UInt64) async throws -> LogMark {

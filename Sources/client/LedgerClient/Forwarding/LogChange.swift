@@ -59,7 +59,7 @@ extension RemoteLedger {
 extension Forwarder.Lane {
   /// The first changes of a page, and the position at which to go on. Each has one asset, unless
   /// the lane sends a call's assets together.
-  package func changes(in page: LogPage, most: Int) -> (changes: [LogChange], next: UInt64) {
+  package func changes(in page: EventPage, most: Int) -> (changes: [LogChange], next: UInt64) {
     let all = page.events.changes { $0.namespace == joinedNamespace }
     return (Array(all.prefix(most)), all.dropFirst(most).first?.position ?? page.next)
   }

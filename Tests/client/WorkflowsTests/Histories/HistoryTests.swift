@@ -2,18 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
+/// `YILIAN_SEEDS=1-2000` chooses the seeds. A single one also prints its history.
 @Suite(.serialized) struct HistoryTests {
-  /// `YILIAN_SEEDS=1-2000` chooses the seeds. A single one also prints its history.
-  private static let chosen: ClosedRange<UInt64>? = {
-    let ends = (ProcessInfo.processInfo.environment["YILIAN_SEEDS"] ?? "").split(separator: "-")
-      .compactMap { UInt64($0) }
-    guard let first = ends.min(), let last = ends.max() else { return nil }
-    return first...last
-  }()
-
   @Test("No single member moves money or releases content")
   func guarded() async throws {
-    for seed in Self.chosen ?? 1...20 {
+    for seed in chosenSeeds ?? 1...20 {
       let history = try await Self.played(seed, rules: TestRules.atLeast(2))
       let findings = history.findings.map(\.kind)
       #expect(findings.isEmpty, "seed \(seed): \(history.story)")
@@ -60,7 +53,7 @@ import Testing
   private func find(
     _ kind: Finding.Kind, from first: UInt64, rules: UInt64, canary: Canary?
   ) async throws {
-    let seeds = Self.chosen ?? first...first + 299
+    let seeds = chosenSeeds ?? first...first + 299
     for seed in seeds {
       let history = try await Self.played(seed, rules: rules, canary: canary)
       guard history.findings.contains(where: { $0.kind == kind }) else { continue }
@@ -76,7 +69,7 @@ import Testing
     -> History
   {
     let history = try await History.played(seed: seed, rules: rules, canary: canary)
-    if chosen?.count == 1 { print(history.story) }
+    if chosenSeeds?.count == 1 { print(history.story) }
     return history
   }
 }

@@ -108,7 +108,12 @@ extension Play {
     case .assessed where matter.isRefused:
       try await bureau.step("refuse", Claims.asset(name), as: "review-1")
     case .assessed: try await bureau.review(name)
-    case .reviewed where !claim.isDecided: try await bureau.decide(name)
+    case .reviewed where !claim.isDecided:
+      do {
+        try await bureau.decide(name)
+      } catch LedgerClientFault.refused("invoice.red_flushed", _, _, _) {
+        try await bureau.step("refuse", Claims.asset(name), as: "review-2")
+      }
     case .approved: try await bureau.pick([name])
     case .paid where try matter.isRecovered && bureau.claim(recovery) == nil:
       try await bureau.recover(Self.recoveredFen, of: name, from: matter.visit.person, as: recovery)

@@ -47,10 +47,10 @@ private struct LaneLog: LogSource {
   let member: String
   let node: NodeLog
 
-  func page(_ request: PageRequest) async throws -> LogPage {
+  func page(_ request: PageRequest) async throws -> EventPage {
     let end = if let last = request.place.marks.last { last } else { try await mark(covering: 0) }
     let all = try line.log(from: request.place.position, for: member, where: request.concerns)
-    return LogPage(all.events.filter { $0.position < end.logSize }, next: end.logSize, mark: end)
+    return EventPage(all.events.filter { $0.position < end.logSize }, next: end.logSize, mark: end)
   }
 
   func mark(covering size: UInt64) async throws -> LogMark { try await node.mark(covering: size) }
