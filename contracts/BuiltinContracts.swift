@@ -9,12 +9,12 @@ public enum BuiltinContracts {
     AuthorisationContract.contract, InvoiceContract.contract, SettlementContract.contract,
     PublicationContract.contract, StatementContract.contract, ArchiveContract.contract,
     ClaimContract.contract, FundContract.contract,
-  ]
+  ].map { $0.branching(upTo: RuleChange.newest) }
 
   /// The role whose members speak for names of each kind of register.
   public static let recorders = all.flatMap(\.registers)
 
-  /// Every version, as the methods declare their forms.
+  /// Every version, as the methods and `RuleChange` declare them.
   public static let rules = RuleBook(all)
 
   /// The refusal code of this name, with its remedy, for whoever shows receipts to people.

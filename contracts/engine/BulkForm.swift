@@ -15,9 +15,14 @@ package final class BulkForm: Sendable {
 
   private let name: Naming
   private let perform: Performing
+  /// The same method's bulk form under a version of the rules.
+  let inVersion: @Sendable (UInt64) -> BulkForm
 
-  init(name: @escaping Naming, perform: @escaping Performing) {
-    (self.name, self.perform) = (name, perform)
+  init(
+    inVersion: @escaping @Sendable (UInt64) -> BulkForm, name: @escaping Naming,
+    perform: @escaping Performing
+  ) {
+    (self.inVersion, self.name, self.perform) = (inVersion, name, perform)
   }
 
   /// - Returns: The numbers of the names; `nil` if the call is for the plain method.

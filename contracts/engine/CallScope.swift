@@ -20,6 +20,8 @@ public struct CallScope: Sendable {
   public let standing: Standing
   /// The version of the rules that the call runs under.
   var rules: UInt64 = 1
+  /// Set only by `RuleBook.without`.
+  var disabledChange: RuleChange?
   private let contracts: [String: Contract]
   private let touches: [AssetID]
   /// The same, where they are too many to search one by one.

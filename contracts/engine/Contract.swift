@@ -17,6 +17,8 @@ public struct Contract: Sendable {
   public let assets: [AssetKind]
   /// The kinds of registers that it asks who speaks for a name, with the role of those who do.
   public let registers: [(kind: String, role: String)]
+  /// The newest version on which its methods may branch. No declaration shows a branch.
+  private(set) var newestChange: UInt64 = 1
 
   /// A contract that says nothing to other chains.
   public init(
@@ -48,9 +50,19 @@ public struct Contract: Sendable {
 
   /// The contract as a version of the rules has it.
   func form(in version: UInt64) -> Contract {
+    with(methods: methods.compactMap { $0.form(in: version) })
+  }
+
+  func with(methods: [Method]) -> Contract {
     Contract(
-      name, methods: methods.compactMap { $0.form(in: version) }, codes: codes, assets: assets,
-      registers: registers, messages: messages)
+      name, methods: methods, codes: codes, assets: assets, registers: registers,
+      messages: messages)
+  }
+
+  func branching(upTo version: UInt64) -> Contract {
+    var contract = self
+    contract.newestChange = version
+    return contract
   }
 
   /// The method of this name.
@@ -69,6 +81,8 @@ public struct Method: Sendable {
   /// Whether members of other chains may call it as the members that they are here: it needs no
   /// content, and nothing but what its arguments name.
   public let isOpenAbroad: Bool
+  /// The change in which this body took the place of another, for `RuleBook.without`.
+  var replacedIn: RuleChange?
   /// The message that its arguments are.
   public let arguments: any Message.Type
   /// What it does to a record's status; `nil` if that is not what it is for.
@@ -159,7 +173,7 @@ public struct DecodedCall: Sendable {
   let derives: (@Sendable (_ state: (AssetID) -> AssetValue?) -> [AssetID])?
   /// How many checks of signatures the call may cost at most.
   public let signatureChecks: Int
-  let perform: @Sendable (inout CallScope) throws(Refusal) -> Void
+  var perform: @Sendable (inout CallScope) throws(Refusal) -> Void
   /// The version of the rules that it runs under.
   var rules: UInt64 = 1
 

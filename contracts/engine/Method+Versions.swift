@@ -12,19 +12,28 @@ extension Method {
   /// A method that the rules have from this version on.
   /// - Parameter former: Its form until then, if it had one.
   func since(_ version: UInt64, replacing former: Method? = nil) -> Method {
+    precondition((former?.rules ?? 1) <= version, "declare the forms of \(name) oldest first")
     var method = self
     method.rules = version
     method.earlier = former.map { $0.earlier + ($0.rules < version ? [$0] : []) } ?? []
     return method
   }
 
+  /// A method that a change has replaced as a whole.
+  func since(_ change: RuleChange, replacing former: Method) -> Method {
+    var method = since(change.since, replacing: former)
+    method.replacedIn = change
+    return method
+  }
+
   /// The method with more checks and effects around it, from a version on.
   /// - Parameters:
+  ///   - bulk: A bulk form that follows the amendment. A method that has one needs it.
   ///   - touches: Further assets that the arguments name.
   ///   - derives: Further assets that follow from values.
   ///   - perform: Carries out the call, and with `former` the part that it had before.
   func amended<Arguments: WireMessage & Sendable>(
-    in version: UInt64, _ type: Arguments.Type,
+    in version: UInt64, _ type: Arguments.Type, bulk: BulkForm? = nil,
     touches: @escaping @Sendable (Arguments) -> [AssetID] = { _ in [] },
     derives: (@Sendable (Arguments, AssetLookup) -> [AssetID])? = nil,
     perform:
@@ -32,8 +41,9 @@ extension Method {
       Void
   ) -> Method {
     precondition(arguments == type, "\(name) takes another type")
+    precondition(bulk != nil || self.bulk == nil, "the amendment of \(name) needs a bulk form")
     var method = since(version, replacing: self)
-    method.bulk = nil
+    method.bulk = bulk
     method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
       let former = try decode(bytes)
       guard let call = try? Arguments(strict: bytes, limit: Limits.argumentBytes) else {
@@ -55,23 +65,60 @@ extension Method {
   func widened<Arguments: WireMessage & Sendable>(
     in version: UInt64, by usesFields: @escaping @Sendable (Arguments) -> Bool
   ) -> Method {
-    var former = self
-    former.bulk = nil
-    former.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
+    var former = refusing(usesFields)
+    former.earlier = earlier.map { $0.refusing(usesFields) }
+    return since(version, replacing: former)
+  }
+
+  /// The same for arguments that grow with several versions.
+  /// - Parameter rulesNeeded: The first version that knows all fields of the arguments.
+  func widened<Arguments: WireMessage & Sendable>(
+    upTo newest: UInt64 = RuleChange.newest, rulesNeeded: @escaping @Sendable (Arguments) -> UInt64
+  ) -> Method {
+    stride(from: 2, through: newest, by: 1).reduce(self) { method, version in
+      method.widened(in: version) { (call: Arguments) in rulesNeeded(call) >= version }
+    }
+  }
+
+  private func refusing<Arguments: WireMessage & Sendable>(
+    _ usesFields: @escaping @Sendable (Arguments) -> Bool
+  ) -> Method {
+    precondition(arguments == Arguments.self, "\(name) takes another type")
+    var method = self
+    // Its view of the arguments would accept the new fields.
+    method.bulk = nil
+    method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
       if let call = try? Arguments(strict: bytes, limit: Limits.argumentBytes), usesFields(call) {
         throw Refusal(
           .malformedArguments, field: Arguments.protoMessageName, value: "\(bytes.count) bytes")
       }
       return try decode(bytes)
     }
-    return since(version, replacing: former)
+    return method
+  }
+
+  /// The method with a change switched off. A bulk form knows only versions, so it has none.
+  func without(_ change: RuleChange, formerly former: Method?) -> Method {
+    guard rules >= change.since else { return self }
+    var method = replacedIn == change ? former ?? self : self
+    method.bulk = nil
+    method.decode = { [decode = method.decode] (bytes) throws(Refusal) -> DecodedCall in
+      var call = try decode(bytes)
+      call.perform = { [perform = call.perform] (scope) throws(Refusal) in
+        scope.disabledChange = change
+        try perform(&scope)
+      }
+      return call
+    }
+    return method
   }
 
   /// The form that it has in a version; `nil` if that has no such method.
   func form(in version: UInt64) -> Method? {
-    var form = (earlier + [self]).last { $0.rules <= version }
-    form?.rules = version
-    form?.earlier = []
+    guard var form = (earlier + [self]).last(where: { $0.rules <= version }) else { return nil }
+    form.rules = version
+    form.earlier = []
+    form.bulk = form.bulk?.inVersion(version)
     return form
   }
 }

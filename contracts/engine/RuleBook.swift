@@ -8,9 +8,9 @@ public struct RuleBook: Sendable {
   /// Contracts by name; version 1 first.
   private var versions: [[String: Contract]]
 
-  /// Every version that the methods of these contracts declare.
+  /// Every version that the methods of these contracts declare or branch on.
   public init(_ contracts: [Contract]) {
-    let newest = contracts.flatMap(\.methods).map(\.rules).max() ?? 1
+    let newest = contracts.flatMap { [$0.newestChange] + $0.methods.map(\.rules) }.max() ?? 1
     versions = (1...newest).map { version in
       Dictionary(uniqueKeysWithValues: contracts.map { ($0.name, $0.form(in: version)) })
     }
@@ -30,14 +30,15 @@ public struct RuleBook: Sendable {
     return next
   }
 
-  /// For tests: the same, but the newest version has these methods as version 1 has them.
-  package func reverting(_ methods: [(contract: String, name: String)]) -> RuleBook {
+  /// For tests: the same rules with one change switched off, in every version that has it.
+  package func without(_ change: RuleChange) -> RuleBook {
     var book = self
-    for (contract, name) in methods {
-      let kept = book.versions[versions.count - 1][contract]?.methods.filter { $0.name != name }
-      let first = versions[0][contract]?.methods.filter { $0.name == name }
-      book.versions[versions.count - 1][contract] = Contract(
-        contract, methods: (kept ?? []) + (first ?? []))
+    book.versions = versions.map { contracts in
+      contracts.mapValues { contract in
+        let before = self.contracts(ofVersion: change.since - 1)[contract.name]
+        return contract.with(
+          methods: contract.methods.map { $0.without(change, formerly: before?.method($0.name)) })
+      }
     }
     return book
   }

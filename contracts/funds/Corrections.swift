@@ -23,7 +23,7 @@ extension FundContract {
         if isNew { batch.warnings.corrections += 1 }
       }
     }
-  ).since(2, replacing: correct)
+  ).since(.bankCorrections, replacing: correct)
 
   /// The assets needed to stop the payments that a payment's claims are in now.
   private static func replacementAssets(of name: String, _ state: AssetLookup) -> [AssetID] {

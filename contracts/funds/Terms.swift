@@ -97,8 +97,10 @@ extension Method {
       for entry in call.payments where scope.eventCount(of: FundContract.payment(entry.name)) == 0 {
         for name in entry.claims {
           let claim = try scope.record(name, of: ClaimContract.claims).1
-          try claim.checkPayable(
-            named: name, underPayees: scope.has(.payees), isPaid: entry.amountFen > 0)
+          if scope.has(.payeeChecks) {
+            try claim.checkPayable(
+              named: name, underPayees: scope.has(.payees), isPaid: entry.amountFen > 0)
+          }
           businesses.append(claim.facts.business)
         }
       }

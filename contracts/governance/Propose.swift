@@ -36,7 +36,7 @@ extension GovernanceContract {
       try scope.append(to: asset, "propose", value: proposal, details: call)
       try scope.open(call.proposal, proposal)
     }
-  ).widened(in: 2) { (call: WirePropose) in call.changes.contains(where: \.hasLaterFields) }
+  ).widened { (call: WirePropose) in call.changes.map(\.rulesNeeded).max() ?? 1 }
 
   /// V6. The proposing organisation takes back a proposal that is not decided.
   static let withdraw = Method(
@@ -112,10 +112,11 @@ extension CallScope {
 }
 
 extension WireChange {
-  /// Whether it has a field that version 1 of the rules does not know.
-  var hasLaterFields: Bool {
-    setSettings.namesSafeguards || setRegister.namesHub || !setChannel.trustRoot.isEmpty
-      || !trustChain.successor.isEmpty
+  /// The first version of the rules that knows all its fields.
+  var rulesNeeded: UInt64 {
+    let needsSecond =
+      setRegister.namesHub || !setChannel.trustRoot.isEmpty || !trustChain.successor.isEmpty
+    return max(setSettings.rulesNeeded, needsSecond ? 2 : 1)
   }
 }
 

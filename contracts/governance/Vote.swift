@@ -43,8 +43,8 @@ extension GovernanceContract {
       if proposal.status != .open { try scope.close(call.proposal, "vote") }
       if proposal.status == .approved { try scope.decide(call) }
     }
-  ).widened(in: 2) { (call: WireCastVote) in
-    call.changes.contains(where: \.hasLaterFields)
+  ).widened { (call: WireCastVote) in
+    call.changes.map(\.rulesNeeded).max() ?? 1
   }
 }
 

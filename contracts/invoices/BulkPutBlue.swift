@@ -9,9 +9,10 @@ struct BulkPutBlue: Sendable {
   /// Whether it is the twin of `reservingPutBlue`.
   private let isReserving: Bool
 
-  static func form(reserving: Bool) -> BulkForm {
-    let method = Self(isReserving: reserving)
+  static func form(in rules: UInt64) -> BulkForm {
+    let method = Self(isReserving: rules >= RuleChange.reservations.since)
     return BulkForm(
+      inVersion: { form(in: $0) },
       name: { method.nameAssets(of: InvoicePutBlueView($0), in: &$1) },
       perform: { method.perform(InvoicePutBlueView($0), $1, &$2) })
   }

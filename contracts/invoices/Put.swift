@@ -10,7 +10,7 @@ extension InvoiceContract {
     "putBlue", roles: [issuer], arguments: InvoicePutBlue.self,
     touches: assets(ofBlue:),
     perform: { (call, scope) throws(Refusal) in try scope.putBlue(call) }
-  ).with(bulk: BulkPutBlue.form(reserving: false))
+  ).with(bulk: BulkPutBlue.form(in: 1))
 
   /// I31, Z7. The invoice takes its name in all spellings, and meets its settlement. This is a form
   /// of its own, as an amendment would decode each call twice.
@@ -26,9 +26,10 @@ extension InvoiceContract {
       try scope.putBlue(call)
       try scope.checkKeeper(naming: call.subjects)
       try scope.takeName(call.facts.name)
+      guard scope.has(.reservations) else { return }
       try scope.reserve(for: call.facts, formerly: annulled?.link.settlement ?? "")
     }
-  ).with(bulk: BulkPutBlue.form(reserving: true)).since(2, replacing: putBlue)
+  ).with(bulk: BulkPutBlue.form(in: 2)).since(2, replacing: putBlue)
 
   @Sendable private static func assets(ofBlue call: InvoicePutBlue) -> [AssetID] {
     [invoices.asset(call.facts.name), Member.asset(call.owner)]

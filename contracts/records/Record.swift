@@ -16,6 +16,8 @@ public protocol Recorded: WireMessage, Sendable {
   var status: Status { get set }
   /// Whether it has a field that version 1 of the rules does not know. No packet tells these.
   var hasLaterFields: Bool { get }
+  /// The first version of the rules that knows all its fields. An older chain refuses its copy.
+  var rulesNeeded: UInt64 { get }
 }
 
 /// Where a record is in its life.
@@ -27,6 +29,9 @@ public protocol RecordStatus: SwiftProtobuf.Enum, CaseIterable {
 extension Recorded {
   /// Most kinds have none.
   public var hasLaterFields: Bool { false }
+
+  /// Right for a kind that has gained no field after version 2.
+  public var rulesNeeded: UInt64 { hasLaterFields ? 2 : 1 }
 
   /// The status in the words of the schema, such as `confirmed`.
   public var statusName: String { "\(status)" }

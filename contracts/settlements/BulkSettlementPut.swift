@@ -12,9 +12,10 @@ struct BulkSettlementPut: Sendable {
   /// Whether it is the twin of the method that `SettlementContract.reserving` gives.
   private let isReserving: Bool
 
-  static func form(reserving: Bool) -> BulkForm {
-    let method = Self(isReserving: reserving)
+  static func form(in rules: UInt64) -> BulkForm {
+    let method = Self(isReserving: rules >= RuleChange.reservations.since)
     return BulkForm(
+      inVersion: { form(in: $0) },
       name: { method.nameAssets(of: SettlementPutView($0), in: &$1) },
       perform: { method.perform(SettlementPutView($0), $1, &$2) })
   }

@@ -6,17 +6,18 @@ internal import Wire
 extension SettlementContract {
   /// A new settlement has its shares within its total, and makes its reservation.
   static func reserving(_ put: Method) -> Method {
-    put.with(bulk: BulkSettlementPut.form(reserving: false)).amended(
-      in: 2, SettlementPut.self,
+    put.with(bulk: BulkSettlementPut.form(in: 1)).amended(
+      in: 2, SettlementPut.self, bulk: BulkSettlementPut.form(in: 2),
       derives: { call, state in
         assets(comparing: call.draft.name, settlements.newRecord(call.facts), state)
       },
       perform: { (call, scope, former) throws(Refusal) in
         try former(&scope)
+        guard scope.has(.reservations) else { return }
         if let fault = call.facts.sharesFault { throw fault }
         try scope.compare(call.draft.name)
       }
-    ).with(bulk: BulkSettlementPut.form(reserving: true))
+    )
   }
 
   /// A settlement that ends is held back no longer, and frees the invoice from which it differed.
@@ -64,7 +65,7 @@ extension SettlementContract {
       assets(reserving: call, state) + assets(naming: call.invoice, state)
     },
     perform: { (call, scope) throws(Refusal) in try scope.link(call) }
-  ).since(2, replacing: link)
+  ).since(.reservations, replacing: link)
 
   @Sendable private static func records(of call: SettlementLink) -> [AssetID] {
     (call.record.isEmpty ? [] : [settlements.asset(call.record)])

@@ -20,10 +20,11 @@ struct StartingRulesTests {
     return genesis
   }
 
-  @Test("A new chain has version 2, and the safeguards that its file names")
+  @Test("A new chain has the newest version, and the safeguards that its file names")
   func new() throws {
     let settings = try ChainSettings(genesis(province()).settings)
-    #expect(settings.rulesVersion == 2 && settings.safeguards.enabled == Safeguard.allCases)
+    #expect(settings.rulesVersion == TestRules.newest)
+    #expect(settings.safeguards.enabled == Safeguard.all(in: 2))
     #expect(settings.safeguards.registrars(of: "finance-bureau").last == "insurance-bureau")
     #expect(try StartingRules(version: nil, participants: [province()]).note(chain: "c") == nil)
 

@@ -168,18 +168,18 @@ struct BulkFormTests {
   }
 
   @Test(
-    "Blocks of sound and altered invoices", arguments: [SuiteID.sm, .intl], [1, 2] as [UInt64])
+    "Blocks of sound and altered invoices", arguments: [SuiteID.sm, .intl], TestRules.all)
   func putBlue(suite: SuiteID, rules: UInt64) throws {
     _ = try compare(suite, rules: rules, calls: call)
   }
 
-  @Test("Blocks of such settlements, which meet invoices", arguments: [1, 2] as [UInt64])
+  @Test("Blocks of such settlements, which meet invoices", arguments: TestRules.all)
   func putSettlement(rules: UInt64) throws {
     let codes = try compare(.sm, rules: rules) { invoices, random in
       random.chance(25) ? call(invoices, &random) : settlement(invoices, &random)
     }
     #expect(codes.contains("settlement.shares_differ"))
-    #expect(codes.contains("settlement.share_outside") == (rules == 2))
+    #expect(codes.contains("settlement.share_outside") == (rules > 1))
   }
 
   /// Executes blocks of calls both ways.

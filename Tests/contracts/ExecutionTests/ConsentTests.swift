@@ -73,10 +73,13 @@ extension TestChain {
     request(method, AuthorisationDecision.with { $0.name = Self.consent })
   }
 
-  func useConsent(_ numbers: [String], name: String = TestChain.useName) -> Request {
+  func useConsent(
+    _ numbers: [String], name: String = TestChain.useName, for purpose: String = "理赔"
+  ) -> Request {
     use(numbers) {
       $0.authorisation = Self.consent
       $0.name = name
+      $0.reason.purpose = purpose
     }
   }
 
@@ -99,7 +102,7 @@ extension TestChain {
   mutating func givenConsent(_ change: (inout AuthorisationFacts) -> Void = { _ in }) throws {
     try given("desk", openAccount(0x11))
     try given("fund", ask(change))
-    try given("desk", checkIdentity(0x11, .verified, for: Self.consent))
+    try givenVerified(0x11)
     try given("desk", accept())
   }
 }
@@ -167,7 +170,7 @@ struct ConsentTests {
     let copied = try chain.submit(
       "fund", Request(contract: "authorisation", method: "request", arguments: again.encoded))
     #expect(copied.first?.refused?.code == "authorisation.unknown_code")
-    try chain.given("desk", chain.checkIdentity(0x11, .verified, for: TestChain.consent))
+    try chain.givenVerified(0x11)
     try chain.given("desk", chain.accept())
   }
 
@@ -179,13 +182,15 @@ struct ConsentTests {
     try chain.givenAskedOfCustodian()
     try chain.given("desk-3", chain.end("approve"))
     #expect(try chain.submit("desk-3", chain.accept()).first?.refused?.code == "record.same_member")
-    try chain.given("desk-2", chain.accept())
+    let named = ["\(TestChain.asset("1"))", "\(TestChain.settlement("1"))"]
+    try chain.given("desk-2", chain.accept(0x11, chain.has(.custodians) ? named : []))
 
     let other = try chain.submit("hospital", chain.useConsent(["1"]))
     #expect(other.first?.refused?.code == "authorisation.outside_scope")
     try chain.given(
       "hospital",
       chain.use([]) {
+        $0.reason.purpose = "理赔"
         ($0.authorisation, $0.records) = (TestChain.consent, ["\(TestChain.settlement("1"))"])
       })
   }
@@ -195,9 +200,9 @@ struct ConsentTests {
     var chain = try TestChain()
     try chain.given("hospital", chain.blue("1"))
     try chain.given("desk", chain.openAccount(0x11))
-    #expect(
-      try chain.submit("desk", chain.grant()).first?.refused?.code == "authorisation.unverified")
-    try chain.given("desk", chain.checkIdentity(0x11, .verified, for: TestChain.consent))
+    let code = chain.has(.registrars) ? "own_organisation" : "unverified"
+    #expect(try chain.refusal("desk", chain.grant()) == "authorisation.\(code)")
+    try chain.givenVerified(0x11)
     try chain.given("desk", chain.grant())
     try chain.given("fund", chain.useConsent(["1"]))
   }
@@ -215,7 +220,9 @@ struct ConsentTests {
     chain.state.forge(asset.indexKey(chain.suite), value: state.encoded)
     let declared = try #require(AuthorisationContract.contract.method(method)?.transition)
 
-    let refused = try chain.submit("desk-3", chain.end(method)).first?.refused
+    let names = method == "accept" && chain.has(.custodians)
+    let decision = names ? chain.accept(0x11, ["\(TestChain.asset("1"))"]) : chain.end(method)
+    let refused = try chain.submit("desk-3", decision).first?.refused
 
     #expect(refused?.code == (declared.from.contains("\(status)") ? nil : "record.wrong_status"))
   }
@@ -257,7 +264,7 @@ extension RefusalCase {
       given: {
         try $0.givenAskedByCode()
         try $0.given("desk", $0.openAccount(0x12))
-        try $0.given("desk", $0.checkIdentity(0x12, .verified, for: TestChain.consent))
+        try $0.givenVerified(0x12)
       }, when: { $0.accept(0x12) }),
     RefusalCase(
       "No level is left out", AuthorisationContract.levelsMissing, field: "facts.levels",
@@ -265,14 +272,14 @@ extension RefusalCase {
     RefusalCase(
       "Nobody consents for another custodian", AuthorisationContract.notGrantor, field: "member",
       value: "desk-2", by: "desk-2",
-      given: { try $0.given("fund", $0.ask { $0.custodian = "hospital-1" }) },
+      given: { try $0.given("fund", $0.ask { ($0.custodian, $0.levels) = ("hospital-1", 1) }) },
       when: { $0.accept() }),
     RefusalCase(
       "Nobody consents for somebody whom nobody checked", AuthorisationContract.unverified,
       field: "name", value: TestChain.consent, by: "desk",
       given: {
         try $0.given("desk", $0.openAccount(0x11))
-        try $0.given("fund", $0.ask())
+        try $0.given("employer", $0.ask { $0.grantee = "employer" })
         try $0.given("desk", $0.checkIdentity(0x11, .verified, for: "another"))
       }, when: { $0.accept() }),
     RefusalCase(

@@ -160,7 +160,7 @@ struct DecisionTests {
     var chain = try TestChain()
     try chain.givenDecision(
       "p", .settings { $0.heartbeatMs = 2_000 }, .roles("patient", InvoiceContract.issuer))
-    #expect(try chain.executor.settings(chain.state) == .standard)
+    #expect(try chain.executor.settings(chain.state) == chain.genesis.settings)
     try chain.endEpoch()
     #expect(try chain.executor.settings(chain.state).heartbeatMs == 2_000)
     #expect(try chain.executor.standing(chain.state).roster.active == TestChain.organisations)

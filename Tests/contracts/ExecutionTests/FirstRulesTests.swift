@@ -9,7 +9,7 @@ import Wire
 struct FirstRulesTests {
   @Test("A proposal or vote that names a safeguard is malformed")
   func safeguards() throws {
-    var chain = try TestChain()
+    var chain = try TestChain(rules: 1)
     for request in [chain.propose("p", [.payees]), chain.vote("p", [.payees])] {
       #expect(try chain.refusal("g-fund", request) == Refusal.Code.malformedArguments.name)
     }

@@ -2,6 +2,7 @@ import BuiltinContracts
 import Cryptography
 import Execution
 import LedgerModel
+import TestSupport
 import Wire
 
 /// The governance contract's calls.
@@ -177,6 +178,7 @@ extension WireChange {
 
   static func settings(_ change: (inout ChainSettings) -> Void) -> Self {
     var settings = ChainSettings.standard
+    settings.rulesVersion = TestRules.version
     change(&settings)
     return Self(.setSettings(settings.wire))
   }

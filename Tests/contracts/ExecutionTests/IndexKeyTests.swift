@@ -1,11 +1,13 @@
 import BuiltinContracts
 import LedgerModel
+import TestSupport
 import Testing
 import Wire
 
 /// The key of the blind index is replaced by a joint decision.
 struct IndexKeyTests {
-  static let keepers = ["employer", "relative", "former"]
+  static let recorders = TestRules.version > 1 ? TestChain.recorders : []
+  static let keepers = recorders + ["employer", "relative", "former"]
 
   @Test("All who have the index key get the next one in one decision, and the former with it")
   func replaced() throws {
@@ -40,14 +42,14 @@ struct IndexKeyTests {
     }
     try chain.givenDecision(
       "p", WireChange(.replaceMemberKeys(lost)), WireChange(.addMember(newcomer)),
-      WireChange(.replaceIndexKey(.next(1, for: ["employer", "former", "n"]))))
+      WireChange(.replaceIndexKey(.next(1, for: Self.recorders + ["employer", "former", "n"]))))
 
     try chain.endEpoch()
 
     #expect(try chain.proposal("p").status == .applied)
     #expect(try chain.registered("relative")?.wrappedIndexKey == [])
     #expect(try chain.registered("n")?.indexGeneration == 1)
-    #expect(try chain.indexKey().keepers == ["employer", "former", "n"])
+    #expect(try chain.indexKey().keepers == Self.recorders + ["employer", "former", "n"])
   }
 
   @Test("A member is not given a key that was replaced since this was proposed")

@@ -1,10 +1,11 @@
 import BuiltinContracts
 import LedgerModel
+import TestSupport
 import Testing
 
 /// What version 2 of the rules refuses of invoices, and version 1 does not.
 struct InvoiceGuardTests {
-  private static let versions: [UInt64] = [1, 2]
+  private static let versions = TestRules.all
 
   @Test("A unit's postings leave room for other units", arguments: versions)
   func postings(rules: UInt64) throws {

@@ -7,12 +7,13 @@ import Wire
 @testable import BuiltinContracts
 
 extension TestChain {
-  /// The chain moves to version 2, where the fund requires so many levels of approval.
+  /// The chain has exactly these safeguards, and the fund requires so many levels of approval.
   fileprivate mutating func givenPrivacy(_ safeguards: [Safeguard], levels: UInt32 = 2) throws {
-    try givenDecision("rules", .settings(only: \.rulesVersion, 2))
-    try endEpoch()
+    try givenRules()
     let settings = WireSettings.with {
       $0.safeguards = safeguards.map(\.rawValue)
+      $0.lifted = self.settings.safeguards.enabled.filter { !safeguards.contains($0) }.map(
+        \.rawValue)
       $0.custodians = [.with { ($0.organisation, $0.levels) = ("fund", levels) }]
     }
     try givenDecision("privacy", WireChange(.setSettings(settings)))
@@ -52,7 +53,7 @@ struct PrivacyTests {
 
   @Test("A request from before the safeguard gets the custodian's levels, and reaches its end")
   func underWay() throws {
-    var chain = try TestChain {
+    var chain = try TestChain(safeguards: []) {
       $0.members.append(
         .with { ($0.id, $0.organisation, $0.roles) = ("desk-4", "fund", ["reviewer"]) })
     }
@@ -82,7 +83,7 @@ struct PrivacyTests {
     try chain.given("hospital", chain.blue("1"))
     try chain.givenConsent()
     try chain.givenPrivacy(isOn ? [.grounds] : [])
-    let code = try chain.outcome("fund", chain.useConsent(["1"]))
+    let code = try chain.outcome("fund", chain.useConsent(["1"], for: "复核"))
     #expect(code == (isOn ? "authorisation.other_purpose" : nil))
     let own = chain.use(["1"]) {
       ($0.name, $0.authorisation) = (String(repeating: "d", count: 32), TestChain.consent)
@@ -93,7 +94,7 @@ struct PrivacyTests {
 
   @Test("From version 2 on, a member without the index key names no subjects", arguments: both)
   func subjects(isSecond: Bool) throws {
-    var chain = try TestChain()
+    var chain = try TestChain(rules: 1)
     if isSecond { try chain.givenPrivacy([]) }
     let code = isSecond ? "record.not_keeper" : nil
     #expect(try chain.outcome("centre", chain.settle("1")) == code)
@@ -103,7 +104,7 @@ struct PrivacyTests {
 
   @Test("A hit is a use once for each operator, record and day, and counts as no opening")
   func hits() throws {
-    var chain = try TestChain()
+    var chain = try TestChain(rules: 1)
     for number in ["1", "2"] { try chain.given("hospital", chain.blue(number)) }
     #expect(try chain.outcome("patient", chain.hit(["1"])) == Refusal.Code.unknownMethod.name)
     try chain.givenPrivacy([])
@@ -159,11 +160,11 @@ struct PrivacyTests {
 
   @Test("Version 1 knows no later kind of record, and no consent names one", arguments: both)
   func laterKinds(isSecond: Bool) throws {
-    var chain = try TestChain()
+    var chain = try TestChain(rules: 1)
     if isSecond { try chain.givenPrivacy([]) }
     let payee = ClaimContract.payee(of: "460000:C1")
     let use = chain.use([]) { $0.records = ["\(payee)"] }
-    let contracts = BuiltinContracts.rules.contracts(ofVersion: isSecond ? 2 : 1)
+    let contracts = BuiltinContracts.rules.contracts(ofVersion: chain.settings.rulesVersion)
     let call = try #require(contracts[use.contract]?.method("use")).prepare(use.arguments)
     #expect(call.derived { _ in nil } == (isSecond ? [payee] : []))
     #expect(try chain.outcome("fund", chain.ask { $0.kinds = ["payee"] }) == "record.malformed")
@@ -215,6 +216,6 @@ extension RefusalCase {
         try $0.given("hospital", $0.blue("1"))
         try $0.givenConsent()
         try $0.givenPrivacy([.grounds])
-      }, when: { $0.useConsent(["1"]) }),
+      }, when: { $0.useConsent(["1"], for: "复核") }),
   ]
 }

@@ -1,6 +1,7 @@
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
@@ -41,14 +42,22 @@ extension TestChain {
   /// The patient has an account, and the chain has the provider and the safeguard `registrars`.
   fileprivate mutating func givenProvider(_ id: SuiteID = .sm) throws {
     try given("desk", openAccount(0x11))
-    if try registry().settings.rulesVersion == 1 {
-      try givenDecision("rules", .settings(only: \.rulesVersion, 2))
-      try endEpoch()
-    }
-    try givenDecision(
-      "provider", .providers([try TestProvider(id).record]),
-      WireChange(.setSettings(.with { $0.safeguards = ["registrars"] })))
+    try givenRules()
+    var change = WireChange.providers([try TestProvider(id).record])
+    change.setSettings.safeguards = ["registrars"]
+    try givenDecision("provider", change)
     try endEpoch()
+  }
+
+  /// The person was verified for the fund's consent: under `registrars` by a provider, otherwise
+  /// at the counter.
+  mutating func givenVerified(_ person: UInt8 = 0x11) throws {
+    guard has(.registrars) else {
+      return try given("desk", checkIdentity(person, .verified, for: Self.consent))
+    }
+    try givenDecision("provider", .providers([try TestProvider().record]))
+    try endEpoch()
+    try given("desk", signedCheck { $0.account = Self.tag(person) })
   }
 
   fileprivate mutating func givenWithdrawn() throws {
@@ -157,14 +166,7 @@ struct ProviderTests {
 
   @Test("A stand-in counts on a trial, and its consents say so")
   func trial() throws {
-    var chain = try TestChain {
-      $0.settings = ChainSettings.standard.wire
-      $0.settings.rulesVersion = 2
-      $0.settings.trial = true
-      for index in $0.members.indices where $0.members[index].id == "desk" {
-        $0.members[index].wrappedIndexKey = [UInt8](repeating: 0x44, count: 80).data
-      }
-    }
+    var chain = try TestChain(rules: TestRules.atLeast(2)) { $0.settings.trial = true }
     try chain.givenProvider()
     try chain.given("desk", chain.signedCheck { $0.standIn = true })
     try chain.given("desk", chain.grant())
@@ -187,7 +189,7 @@ struct ProviderTests {
 
   @Test("Version 1 knows neither providers nor their checks")
   func firstVersion() throws {
-    var chain = try TestChain()
+    var chain = try TestChain(rules: 1)
     #expect(try chain.refusal(of: chain.signedCheck()) == Refusal.Code.unknownMethod.name)
     let proposal = chain.propose("p", [.providers([try TestProvider().record])])
     #expect(try chain.refusal(of: proposal, by: "g-fund") == Refusal.Code.malformedArguments.name)

@@ -1,5 +1,6 @@
 import Cryptography
 import LedgerModel
+import TestSupport
 import Wire
 
 @testable import BuiltinContracts
@@ -239,7 +240,7 @@ extension RefusalCase {
     change(
       "The index key is replaced for all who have it", malformed, "replace_index_key.keepers",
       "without relative"
-    ) { _ in .replaceIndexKey(.next(1, for: ["employer", "former"])) },
+    ) { _ in .replaceIndexKey(.next(1, for: IndexKeyTests.recorders + ["employer", "former"])) },
     change(
       "The index key is replaced for nobody else", .unknownSubject, "replace_index_key.keepers",
       "patient"
@@ -249,7 +250,8 @@ extension RefusalCase {
       "0, the chain has 0"
     ) { _ in .replaceIndexKey(.next(0, for: IndexKeyTests.keepers)) },
     change(
-      "An index key is replaced once for each member", malformed, "replace_index_key.keepers", "4"
+      "An index key is replaced once for each member", malformed, "replace_index_key.keepers",
+      "\(IndexKeyTests.keepers.count + 1)"
     ) { _ in .replaceIndexKey(.next(1, for: IndexKeyTests.keepers + ["former"])) },
     change(
       "A new index key comes with the former ones", malformed, "replace_index_key.former", "0"
@@ -288,8 +290,8 @@ extension RefusalCase {
     },
     change(
       "Rules rise by one version at a time", .otherRules, "set_settings.rules_version",
-      "3, the chain has 1"
-    ) { _ in .settings { $0.rulesVersion = 3 } },
+      "\(TestRules.version + 2), the chain has \(TestRules.version)"
+    ) { _ in .settings { $0.rulesVersion += 2 } },
     change("Settings that hold are not set", .noChange, "set_settings", "") { _ in
       .settings { _ in }
     },

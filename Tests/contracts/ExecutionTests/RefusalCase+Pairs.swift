@@ -34,7 +34,7 @@ extension RefusalCase {
       given: { chain in
         chain = try .pairs(rules: 1)
         try chain.given("centre", chain.settle("1", naming: "1"))
-        try chain.switchToVersion2()
+        try chain.givenRules()
       }, when: { $0.decision("decide", .release, "1", "1") }),
   ]
 }

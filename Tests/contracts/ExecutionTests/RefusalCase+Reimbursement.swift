@@ -1,4 +1,5 @@
 import LedgerModel
+import TestSupport
 
 @testable import BuiltinContracts
 
@@ -97,7 +98,8 @@ extension RefusalCase {
         },
         when: { $0.post("1", 1) }),
       RefusalCase(
-        "An invoice has at most 256 postings", .tooLarge, field: "postings", value: "256",
+        "An invoice has at most 256 postings", .tooLarge, field: "postings",
+        value: TestRules.version == 1 ? "256" : "256 of fund",
         by: "fund",
         given: { chain in
           try chain.given("hospital", chain.blue("1"))

@@ -1,4 +1,5 @@
 import LedgerModel
+import TestSupport
 import Wire
 
 @testable import BuiltinContracts
@@ -62,7 +63,7 @@ extension RefusalCase {
       }, when: { $0.link("1", with: "2") }),
     RefusalCase(
       "A settlement has one invoice", SettlementContract.otherInvoice, field: "invoice",
-      value: "46060226:1", by: "patient",
+      value: TestRules.version == 1 ? "46060226:1" : "46060226:2", by: "patient",
       given: {
         try $0.given("hospital", $0.settledBlue("1"))
         try $0.given("hospital", $0.settledBlue("2") { $0.settled.id = "S1" })

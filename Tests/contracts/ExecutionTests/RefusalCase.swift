@@ -10,6 +10,8 @@ struct RefusalCase: CustomTestStringConvertible, Sendable {
   let member: String
   let given: @Sendable (inout TestChain) throws -> Void
   let when: @Sendable (TestChain) throws -> Request
+  /// The first version of the rules that carries the call out, and a check of its effect there.
+  private(set) var accepted: (version: UInt64, holds: @Sendable (TestChain) throws -> Bool)?
 
   init(
     _ title: String, _ code: Refusal.Code, field: String, value: String, by member: String,
@@ -23,6 +25,14 @@ struct RefusalCase: CustomTestStringConvertible, Sendable {
     self.member = member
     self.given = given
     self.when = when
+  }
+
+  func accepted(
+    from version: UInt64, then holds: @escaping @Sendable (TestChain) throws -> Bool
+  ) -> Self {
+    var story = self
+    story.accepted = (version, holds)
+    return story
   }
 
   var testDescription: String { title }

@@ -12,10 +12,15 @@ struct RefusalTests {
     try story.given(&chain)
 
     let transaction = try chain.transaction(story.member, [story.when(chain)])
-    let result = try chain.execute([transaction])
+    let result = try chain.commit([transaction])
 
     let receipts = result.transactions.flatMap(\.receipts)
     try #require(receipts.count == 1)
+    if let (version, holds) = story.accepted, chain.settings.rulesVersion >= version {
+      #expect(receipts[0].refused == nil)
+      #expect(try holds(chain))
+      return
+    }
     let refused = try #require(receipts[0].refused, "the call was carried out")
     #expect(refused.code == story.code.name)
     #expect(refused.field == story.field)

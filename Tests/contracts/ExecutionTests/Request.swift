@@ -1,6 +1,7 @@
 import BuiltinContracts
 import Cryptography
 import LedgerModel
+import TestSupport
 import Wire
 
 /// A call with the contents that travel beside it.
@@ -23,6 +24,8 @@ struct Request: Sendable {
 /// The invoice contract's calls. Every invoice has the code `46060226`, so stories name numbers.
 extension TestChain {
   static let code = "46060226"
+  /// The events of a new invoice: its own, its list's, and from version 2 on its name's.
+  static let blueEvents = TestRules.version == 1 ? 2 : 3
 
   static func asset(_ number: String) -> AssetID {
     InvoiceContract.asset(code: code, number: number)
@@ -58,7 +61,8 @@ extension TestChain {
     var key = RecordWrappedKey()
     key.recipient = member
     // A stranger has no sealing key to name.
-    if let known = try? self.member(member) {
+    let registered = try asset(Member.asset(member)).map { try Member(decoding: $0.value) }
+    if let known = (try? self.member(member)) ?? registered {
       key.keyID = Member.keyID(of: known.sealingKey, suite: suite).data
     }
     let size = suite.symmetricKeyByteCount + suite.wrapOverheadByteCount

@@ -24,7 +24,7 @@ struct RulesTests {
 
   /// A chain that has decided on version 2, before the block that ends its epoch.
   private static func decided(by rules: RuleBook) throws -> TestChain {
-    var chain = try TestChain()
+    var chain = try TestChain(rules: 1)
     chain.executor = BlockExecutor(suite: chain.suite, rules: rules)
     try chain.given("hospital", chain.blue("1"))
     try chain.givenDecision("p", .settings { $0.rulesVersion = 2 })
@@ -86,7 +86,7 @@ struct RulesTests {
     try chain.givenDecision("p", .settings(only: \.heartbeatMs, 2_000))
     try chain.givenDecision("q", .settings(only: \.blockCalls, 10_000))
     try chain.endEpoch()
-    var settings = ChainSettings.standard
+    var settings = chain.genesis.settings
     (settings.heartbeatMs, settings.blockCalls) = (2_000, 10_000)
     #expect(try chain.executor.settings(chain.state) == settings)
   }

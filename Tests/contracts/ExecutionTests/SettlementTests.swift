@@ -2,6 +2,7 @@ import BuiltinContracts
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
@@ -70,8 +71,11 @@ struct SettlementTests {
       var chain = try TestChain()
       try chain.given("hospital", chain.settledBlue("1"))
       try chain.given("centre", chain.settle("1") { change(&$0.facts) })
-      try chain.given("patient", chain.link("1", with: "1"))
-      #expect(try chain.invoice("1").link.differing == [name])
+      // From version 2 on, no settlement reserves another institution's invoice.
+      let isLinked = TestRules.version == 1 || name != "institution"
+      let code = try chain.refusal("patient", chain.link("1", with: "1"))
+      #expect(code == (isLinked ? nil : "settlement.other_invoice"))
+      #expect(try chain.invoice("1").link.differing == (isLinked ? [name] : []))
       #expect(try chain.settlementState("1").invoice.isEmpty)
     }
   }
@@ -180,7 +184,12 @@ struct SettlementTests {
 
   @Test("The institution sees its settlements, and rivals see none")
   func readers() throws {
-    var chain = try TestChain()
+    // A holder of the index key, such as `employer`, sees every settlement.
+    var chain = try TestChain { genesis in
+      for index in genesis.members.indices where genesis.members[index].id == "clinic" {
+        genesis.members[index].wrappedIndexKey = [UInt8]().data
+      }
+    }
     try chain.given("centre", chain.settle("1"))
     let asset = TestChain.settlement("1")
     let value = try #require(chain.asset(asset)?.value)

@@ -1,6 +1,7 @@
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
@@ -35,6 +36,11 @@ struct StepTests {
         uniqueKeysWithValues: State.Status.allCases.map { ($0.rawValue, "\($0)") })
       given = { (chain, status) in
         try chain.given(members.0, put(chain))
+        if contract.name == "fund" {
+          let calls = try chain.preparations(
+            of: record.key, teller: "bank", reviewers: [members.other])
+          for call in calls { try chain.given(members.0, call) }
+        }
         guard let known = chain.asset(record) else { return }
         var state = try State(strict: known.value, limit: Limits.valueBytes)
         state.status = State.Status(rawValue: status) ?? state.status
@@ -71,15 +77,19 @@ struct StepTests {
     Kind(
       FundContract.contract, FundState.self, at: TestChain.asset("fund", "1"),
       by: ("everything", "everything-2"), guarded: ["accept", "order"]
-    ) { $0.generate("1", count: 1, 100) },
+    ) { try $0.generate("1", count: 1, 100, by: "everything") },
   ]
+
+  private func chain(with method: Method) throws -> TestChain {
+    try .money(rules: TestRules.atLeast(method.earlier.first?.rules ?? method.rules))
+  }
 
   @Test("A step is possible exactly in the statuses that it declares", arguments: kinds)
   func steps(kind: Kind) throws {
     for method in kind.contract.methods where method.arguments == RecordStep.self {
       let transition = try #require(method.transition)
       for (status, name) in kind.statuses {
-        var chain = try TestChain.money(rules: method.earlier.first?.rules ?? method.rules)
+        var chain = try chain(with: method)
         try kind.given(&chain, status)
         let request = chain.step(kind.contract.name, method.name, kind.record.key) {
           $0.reason = "because"
@@ -113,7 +123,7 @@ struct StepTests {
       guard let transition = method.transition, transition.needsAnother,
         let status = kind.statuses.first(where: { transition.from.contains($0.value) })?.key
       else { continue }
-      var chain = try TestChain.money(rules: method.earlier.first?.rules ?? method.rules)
+      var chain = try chain(with: method)
       try kind.given(&chain, status)
       let request = chain.step(kind.contract.name, method.name, kind.record.key)
       let refused = try chain.submit(kind.members.0, request).first?.refused
@@ -125,7 +135,7 @@ struct StepTests {
   func lastVersion(kind: Kind) throws {
     for method in kind.contract.methods where method.arguments == RecordStep.self {
       for status in kind.statuses.keys {
-        var chain = try TestChain.money(rules: method.earlier.first?.rules ?? method.rules)
+        var chain = try chain(with: method)
         try kind.given(&chain, status)
         let request = chain.step(kind.contract.name, method.name, kind.record.key, version: .max)
         #expect(try chain.submit(kind.members.0, request).first?.refused != nil)

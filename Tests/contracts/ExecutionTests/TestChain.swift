@@ -2,6 +2,8 @@ import BuiltinContracts
 import Cryptography
 import Execution
 import LedgerModel
+import TestLedger
+import TestSupport
 import Wire
 
 /// A chain without consensus, network or disk: a registry, a state and a clock that tests move.
@@ -12,7 +14,8 @@ import Wire
 /// role. `centre` and its second desk `centre-2`, of the fund, settle treatments; `rival` would
 /// like to. `newcomer` and `former` issue, but from an hour after the start, and until an hour
 /// after it. `press` and `press-2`, of the fund, publish; `desk` and `desk-2` keep
-/// accounts. `relative`, `employer` and `former` have the chain's index key.
+/// accounts. `relative`, `employer` and `former` have the chain's index key. From version 2 on,
+/// so have the members who record for persons, but for `newcomer`.
 struct TestChain: Sendable {
   /// 2026-01-01T00:00:00Z.
   static let start: UInt64 = 1_767_225_600_000
@@ -24,6 +27,7 @@ struct TestChain: Sendable {
   let genesis: Genesis
   let suite: any CryptoSuite
   var executor: BlockExecutor
+  private var recorder: ChainRecorder
   private var keys: [String: PrivateKey]
   var state = MemoryState()
   /// The states after each block so far, genesis first.
@@ -35,8 +39,16 @@ struct TestChain: Sendable {
   private(set) var log: [LogRecord] = []
 
   /// - Parameter more: Adds organisations, members without keys, and registers.
-  init(_ id: SuiteID = .intl, more: (inout WireGenesis) -> Void = { _ in }) throws {
+  /// - Parameter safeguards: By default, as `TestRules` says.
+  init(
+    _ id: SuiteID = .intl, rules: UInt64 = TestRules.version, safeguards: [Safeguard]? = nil,
+    more: (inout WireGenesis) -> Void = { _ in }
+  ) throws {
     let suite = id.suite
+    func constantKey(_ name: String, _ use: KeyUse = .signing) throws -> PrivateKey {
+      let secret = suite.hash(.query, Array("\(name) \(use)".utf8)).bytes
+      return try suite.privateKey(SecretBytes(copying: secret), use: use)
+    }
     var keys: [String: PrivateKey] = [:]
     var wire = WireGenesis()
     wire.format = 1
@@ -46,7 +58,7 @@ struct TestChain: Sendable {
     wire.validators = try (1...4).map { number in
       var validator = WireValidatorRecord()
       validator.name = "v\(number)"
-      let key = try suite.generateSigningKey()
+      let key = try constantKey(validator.name)
       keys[Member.id(ofValidator: validator.name)] = key
       validator.signingKey = key.publicKey.encoded.data
       return validator
@@ -66,20 +78,34 @@ struct TestChain: Sendable {
       .names("archive", "", "fund"),
       .names("institution", "hospital-1", "hospital-1"),
     ]
+    if rules > 1 {
+      wire.settings = ChainSettings.standard.wire
+      wire.settings.rulesVersion = rules
+      let chosen = safeguards ?? (TestRules.hasSafeguards ? Safeguard.all(in: rules) : [])
+      wire.settings.safeguards = chosen.map(\.rawValue)
+      for index in wire.members.indices where Self.recorders.contains(wire.members[index].id) {
+        wire.members[index].wrappedIndexKey = [UInt8](repeating: 0x44, count: 80).data
+      }
+    }
     more(&wire)
     for index in wire.members.indices {
-      let key = try suite.generateSigningKey()
+      let key = try constantKey(wire.members[index].id)
       keys[wire.members[index].id] = key
       wire.members[index].signingKey = key.publicKey.encoded.data
-      wire.members[index].sealingKey = try suite.generateSealingKey().publicKey.encoded.data
+      wire.members[index].sealingKey =
+        try constantKey(wire.members[index].id, .sealing).publicKey.encoded.data
     }
-    keys["stranger"] = try suite.generateSigningKey()
+    keys["stranger"] = try constantKey("stranger")
     genesis = try Genesis(document: Genesis.document(wire))
     self.suite = suite
     self.keys = keys
-    executor = BlockExecutor(suite: suite, contracts: BuiltinContracts.all)
+    executor = BlockExecutor(suite: suite, rules: BuiltinContracts.rules)
+    recorder = try ChainRecorder(genesis)
     try apply(BlockExecutor.genesisState(genesis))
   }
+
+  /// They have the index key from version 2 on.
+  static let recorders = ["hospital", "clinic", "centre", "centre-2", "rival", "desk", "desk-2"]
 
   static let organisations = ["hospital-1", "hospital-2", "fund", "employer", "people"]
 
@@ -181,6 +207,7 @@ extension TestChain {
     _ transactions: [Transaction], endingEpoch: EpochEnd? = nil
   ) throws -> BlockResult {
     let result = try execute(transactions, endingEpoch: endingEpoch)
+    try recorder.record(transactions, timeMs: timeMs, endingEpoch: endingEpoch, result)
     try apply(result)
     height += 1
     timeMs += 1
@@ -207,6 +234,14 @@ extension TestChain {
     past.append(state)
   }
 
+  /// Raises the rules to a version by joint decisions, unless the chain has it.
+  mutating func givenRules(_ version: UInt64 = TestRules.atLeast(2)) throws {
+    for next in stride(from: settings.rulesVersion + 1, through: version, by: 1) {
+      try givenDecision("rules-\(next)", .settings(only: \.rulesVersion, next))
+      try endEpoch()
+    }
+  }
+
   /// Gives a member that is registered later, or under a new key, what it signs with.
   mutating func hold(_ key: PrivateKey, for member: String) { keys[member] = key }
 }
@@ -220,6 +255,12 @@ extension TestChain {
   }
 
   func asset(_ asset: AssetID) -> AssetState? { state.assets[asset.indexKey(suite)] }
+
+  var settings: ChainSettings {
+    asset(ChainSettings.asset).flatMap { try? ChainSettings(decoding: $0.value) } ?? .standard
+  }
+
+  func has(_ safeguard: Safeguard) -> Bool { settings.safeguards.contains(safeguard) }
 
   /// The invoice's value.
   func invoice(_ number: String) throws -> InvoiceState {

@@ -67,7 +67,8 @@ struct TrailTests {
       chain.transaction("patient", [chain.print("1")]),
     ])
 
-    #expect(result.records.map(\.kind) == [1, 1, 1, 1, 2, 2, 1, 2])
+    let kinds = [UInt8](repeating: 1, count: 2 * TestChain.blueEvents) + [2, 2, 1, 2]
+    #expect(result.records.map(\.kind) == kinds)
     for executed in result.transactions {
       for (index, receipt) in executed.receipts.enumerated() {
         let position = Int(executed.firstReceipt) + index
@@ -76,7 +77,7 @@ struct TrailTests {
       }
     }
     #expect(result.logStart == UInt64(start))
-    #expect(result.logSize == UInt64(start + 8))
+    #expect(result.logSize == UInt64(start + kinds.count))
     #expect(result.leafHashes == result.records.map { $0.leafHash(chain.suite) })
   }
 
@@ -93,7 +94,7 @@ struct TrailTests {
         ChainSettings.asset,
       ])
     #expect(try chain.registry().roster == Roster(active: TestChain.organisations))
-    #expect(try chain.registry().settings == .standard)
+    #expect(try chain.registry().settings == chain.genesis.settings)
     let trail = try chain.trail(Member.asset("patient"))
     #expect(trail.map(\.operation) == ["genesis"])
     #expect(trail.map(\.transactionID) == [chain.genesis.chainID])

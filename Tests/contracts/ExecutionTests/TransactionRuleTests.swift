@@ -137,8 +137,8 @@ struct TransactionRuleTests {
     var chain = try TestChain()
     chain.timeMs = TestChain.start + TestChain.hour - 1
 
-    let early = try chain.submit("newcomer", chain.blue("1"))
-    let onTime = try chain.submit("newcomer", chain.blue("1"))
+    let early = try chain.submit("newcomer", chain.blue("1") { $0.clearSubjects() })
+    let onTime = try chain.submit("newcomer", chain.blue("1") { $0.clearSubjects() })
 
     #expect(early.map(\.refused?.code) == ["registry.member_not_valid"])
     #expect(onTime.map(\.refused?.code) == [nil])
@@ -166,7 +166,7 @@ struct TransactionRuleTests {
 
     #expect(receipts.map(\.refused?.code) == [nil, "contract.not_permitted", nil])
     #expect(receipts.map(\.callIndex) == [0, 1, 2])
-    #expect(receipts[0].outcome == .done(events: 2))
+    #expect(receipts[0].outcome == .done(events: TestChain.blueEvents))
     #expect(try chain.invoice("2").facts.amountFen == 10_000)
   }
 
@@ -205,8 +205,10 @@ struct TransactionRuleTests {
     let start = UInt64(chain.log.count)
     let result = try chain.commit([undone, done])
 
-    #expect(result.transactions.map(\.firstReceipt) == [start, start + 4])
-    #expect(result.records.map(\.kind) == [2, 2, 1, 1, 2])
+    let before = [2, 2] + [UInt8](repeating: 1, count: TestChain.blueEvents)
+    let receipt = start + UInt64(before.count)
+    #expect(result.transactions.map(\.firstReceipt) == [start, receipt])
+    #expect(result.records.map(\.kind) == before + [2])
     #expect(chain.asset(TestChain.asset("1"))?.leaf.position == start + 2)
     #expect(try chain.trail(TestChain.asset("1")).map(\.transactionID) == [done.id])
   }
@@ -254,7 +256,8 @@ struct TransactionRuleTests {
     let receipts = try chain.submit(
       "hospital", chain.blue("1"), chain.red("2", of: "1"), allOrNothing: true)
 
-    #expect(receipts.map(\.outcome) == [.done(events: 2), .done(events: 4)])
+    let (blue, red) = (TestChain.blueEvents, TestChain.blueEvents + 2)
+    #expect(receipts.map(\.outcome) == [.done(events: blue), .done(events: red)])
     #expect(try chain.invoice("1").status == .reversed)
   }
 

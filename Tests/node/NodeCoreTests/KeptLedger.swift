@@ -20,7 +20,8 @@ struct KeptLedger {
 
   /// The names of all that are kept.
   static func all() throws -> [String] {
-    try FileManager.default.contentsOfDirectory(atPath: root.path).sorted()
+    try FileManager.default.contentsOfDirectory(atPath: root.path)
+      .filter { !$0.hasPrefix("rules-") }.sorted()
   }
 
   init(_ name: String) throws {
@@ -92,11 +93,12 @@ extension Ledger {
     for height in 0...executed.height {
       guard let state = try executed(at: height) else { break }
       let block = try block(at: height)
-      lines += [
-        "\(height)", block?.header.hash.hex ?? genesis.chainID.hex, state.indexRoot.hex,
-        state.logRoot.hex, "\(state.logSize)", "\(block?.header.epoch ?? 0)",
-        block?.finalization == nil ? "-" : "certified",
-      ].joined(separator: " ") + "\n"
+      lines +=
+        [
+          "\(height)", block?.header.hash.hex ?? genesis.chainID.hex, state.indexRoot.hex,
+          state.logRoot.hex, "\(state.logSize)", "\(block?.header.epoch ?? 0)",
+          block?.finalization == nil ? "-" : "certified",
+        ].joined(separator: " ") + "\n"
     }
     return lines
   }

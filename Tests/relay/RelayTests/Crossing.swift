@@ -3,6 +3,7 @@ import Cryptography
 import LedgerModel
 import LedgerStore
 import SwiftProtobuf
+import TestSupport
 import Wire
 
 /// Two chains with a channel between them, and what routers do with it.
@@ -29,11 +30,11 @@ final class Crossing {
   ///   - types: Messages that `there` takes; `here` sends notices of both types.
   init(
     _ source: SuiteID = .sm, _ destination: SuiteID = .intl, types: [String] = noticeTypes,
-    range: String = provinceRange
+    range: String = provinceRange, rules: UInt64 = TestRules.version
   ) throws {
-    here = try RelayChain("finance", source, number: 1)
+    here = try RelayChain("finance", source, number: 1, rules: rules)
     there = try RelayChain(
-      "province", destination, number: 2, validators: 1, registers: [range])
+      "province", destination, number: 2, validators: 1, registers: [range], rules: rules)
     routers = [
       "finance": try Self.router("router-f", number: 1),
       "province": try Self.router("router-p", number: 2),

@@ -1,5 +1,6 @@
 import BuiltinContracts
 import LedgerModel
+import TestSupport
 import Testing
 import Wire
 
@@ -9,11 +10,20 @@ struct DocumentTests {
     "posting.feedback", "voucher.report", "standing.share",
     "reimbursement.apply", "payment.order", "payment.result", "authorisation.put",
   ]
+  static let decided = ["standing.share", "payment.order", "authorisation.put"]
   static let queries = ["voucher.query", "policy.query", "catalogue.query"]
 
   private let story: Exchange
 
-  init() throws { story = try Exchange() }
+  init() throws {
+    story = try Exchange(rules: 1)
+    try story.finance.givenRules(TestRules.version)
+  }
+
+  /// Only version 1 sends the decided types freely, so their sender keeps it. Any version receives.
+  private func givenSender(of type: String) throws {
+    if !Self.decided.contains(type) { try story.province.givenRules(TestRules.version) }
+  }
 
   private func packet(
     _ type: String, _ version: UInt64 = 1, hasContent: Bool = true, lasting: UInt64 = 3_600_000,
@@ -42,6 +52,7 @@ struct DocumentTests {
     "A document or query is received under its key, and a newer version takes its place",
     arguments: puts + queries)
   func newer(type: String) throws {
+    try givenSender(of: type)
     let packets = [packet(type, 1), packet(type, 3) { $0.answers = "460000:2026:1@00000000" }]
     for packet in packets { try story.givenSent(packet, from: story.province) }
 
@@ -56,8 +67,16 @@ struct DocumentTests {
     #expect(received.answers == "460000:2026:1@00000000")
   }
 
+  @Test("From version 2 on, a plain sender sends no decided type", arguments: decided)
+  func undecided(type: String) throws {
+    try story.province.givenRules(TestRules.version)
+    let code = Expected(try story.send(packet(type), from: story.province))?.code
+    #expect(code == (TestRules.version == 1 ? nil : "contract.not_permitted"))
+  }
+
   @Test("An older version is undelivered and says why", arguments: puts + queries)
   func older(type: String) throws {
+    try givenSender(of: type)
     try story.givenSent(packet(type, 3), from: story.province)
     let late = packet(type, 2)
     try story.givenSent(late, from: story.province)
@@ -65,6 +84,12 @@ struct DocumentTests {
     try story.settle(from: story.province)
 
     let sent = try #require(try story.province.message(late))
+    // From version 2 on, a query replaces nothing.
+    if TestRules.version > 1, Self.queries.contains(type) {
+      #expect(sent.status == .delivered)
+      #expect(try received(type)?.version == 2)
+      return
+    }
     #expect(sent.status == .undelivered)
     #expect(String(decoding: sent.result, as: UTF8.self) == "message.older_version")
     #expect(try received(kind(type))?.version == 3)
@@ -72,6 +97,7 @@ struct DocumentTests {
 
   @Test("A document that does not arrive in time is undelivered", arguments: puts + queries)
   func timedOut(type: String) throws {
+    try givenSender(of: type)
     let packet = packet(type, lasting: 60_000)
     try story.givenSent(packet, from: story.province)
 
@@ -83,6 +109,7 @@ struct DocumentTests {
 
   @Test("Documents have content, queries need none", arguments: puts + queries)
   func content(type: String) throws {
+    try givenSender(of: type)
     let receipt = try story.send(packet(type, hasContent: false), from: story.province)
     if Self.puts.contains(type) {
       #expect(
@@ -114,6 +141,7 @@ struct DocumentTests {
 
   @Test("A document is malformed without a key or a version")
   func malformed() throws {
+    try givenSender(of: "voucher.report")
     func refused(_ change: (inout RelayDocument) -> Void) throws -> Expected? {
       Expected(
         try story.send(packet("voucher.report", 1, change), from: story.province))

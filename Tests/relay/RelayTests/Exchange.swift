@@ -3,6 +3,7 @@ import Cryptography
 import LedgerModel
 import LedgerStore
 import SwiftProtobuf
+import TestSupport
 import Wire
 
 /// A finance chain and a province with every type of message between them, and a router that
@@ -14,8 +15,9 @@ final class Exchange {
   let province: RelayChain
 
   /// - Parameter range: How the names of invoices begin that the province records.
-  init(range: String = Crossing.provinceRange) throws {
-    crossing = try Crossing(.intl, .nist, types: RelayContract.messageTypeNames, range: range)
+  init(range: String = Crossing.provinceRange, rules: UInt64 = TestRules.version) throws {
+    crossing = try Crossing(
+      .intl, .nist, types: RelayContract.messageTypeNames, range: range, rules: rules)
     channel = Crossing.channel
     finance = crossing.here
     province = crossing.there

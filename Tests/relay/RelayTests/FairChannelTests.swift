@@ -3,6 +3,7 @@ import Cryptography
 import Foundation
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
@@ -128,7 +129,9 @@ struct FairChannelTests {
 
   @Test("A document is its first sender's: others neither revoke it nor use up its versions")
   func documents() throws {
-    let story = try Exchange()
+    // The receiver is tested. Only version 1 sends these types without a consent on its ledger.
+    let story = try Exchange(rules: 1)
+    try story.province.givenRules(TestRules.version)
     func outcome(_ type: String, version: UInt64, by member: String) throws -> String {
       let document = RelayDocument.with { ($0.key, $0.version) = ("patient-77", version) }
       try story.givenSent(

@@ -17,16 +17,16 @@ struct ForwardingTests {
 
   init() throws {
     story = try Exchange()
-    let kinds = ["settlement", "archive", "publication"]
+    let kinds = ["settlement", "archive", "publication", "claim"]
     var terms = try #require(
       try origin.value(of: Channel.asset(Crossing.channel), as: WireChannelRecord.self))
-    terms.grounds = zip(kinds, ["110000", "", ""]).map { kind, region in
+    terms.grounds = zip(kinds, ["110000", "", "", ""]).map { kind, region in
       WireGround.with {
         ($0.kind, $0.region, $0.recipient, $0.purpose) = (kind, region, "clerk", "-")
       }
     }
     let roles = WireMemberRoles.with {
-      ($0.member, $0.roles) = ("fund", ["sender", "settler", "archivist", "publisher"])
+      ($0.member, $0.roles) = ("fund", ["sender", "settler", "archivist", "publisher", "handler"])
     }
     try origin.decide(
       [WireChange(.setChannel(terms)), WireChange(.setMemberRoles(roles))]
@@ -66,6 +66,17 @@ struct ForwardingTests {
     #expect(try copies.value(of: Self.list, as: RecordTotals.self)?.fen.first == 0)
   }
 
+  @Test("A copy is noted at its settlement's number, once")
+  func compared() throws {
+    try copies.givenRules()
+    try settle()
+    #expect(try forward() == "")
+    let call = SettlementCompareCopy.with { $0.record = Self.name }
+    let compare = Exchange.call("compareCopy", call, of: "settlement")
+    try copies.given("clerk", compare)
+    #expect(try Expected(copies.submit("clerk", compare))?.code == "record.duplicate")
+  }
+
   @Test("Only who speaks for a record sends it, and others than its owner need a ground")
   func senders() throws {
     try settle()
@@ -93,6 +104,43 @@ struct ForwardingTests {
     #expect(try adopt(1) == "record.not_arrived")
     #expect(try adopt(2, by: "insurer") == "record.not_owner")
     #expect(try adopt(2) == "" && adopt(2) == "record.duplicate")
+  }
+
+  @Test(
+    "The contents of other kinds are adopted too",
+    arguments: zip(
+      ["archive", "publication", "claim"], ["archive.put", "catalogue.share", "claim.status"]))
+  func otherKinds(kind: String, type: String) throws {
+    var draft = RecordDraft()
+    (draft.name, draft.contents) = (Self.name, [content([1], of: kind, for: "fund", on: origin)])
+    var request: RelayChain.Request
+    switch kind {
+    case "archive":
+      let put = ArchivePut.with {
+        ($0.draft, $0.facts.category, $0.facts.date) = (draft, .change, 20_260_105)
+        ($0.facts.institution, $0.facts.years) = ("医保中心", 30)
+      }
+      request = Exchange.call("put", put, of: kind)
+    case "publication":
+      let put = PublicationPut.with {
+        ($0.draft, $0.facts.sort) = (draft, .catalogue)
+        ($0.facts.title, $0.facts.fromDate) = ("目录", 20_260_101)
+      }
+      request = Exchange.call("put", put, of: kind)
+    default:
+      let submit = ClaimSubmit.with {
+        ($0.draft, $0.facts.business, $0.facts.agency) = (draft, .remote, "office")
+        ($0.facts.insurance, $0.facts.date) = ("310", 20_260_201)
+        ($0.facts.askedFen, $0.facts.totalFen) = (100, 10_000)
+        $0.facts.invoices = ["\(Exchange.code):1"]
+      }
+      request = Exchange.call("submit", submit, of: kind)
+    }
+    request.contents = [[1]]
+    try origin.given("fund", request)
+    #expect(try forward(type) == "")
+    #expect(try adopt(1, kind: kind) == "")
+    #expect(try adopt(1, kind: kind) == "record.duplicate")
   }
 
   @Test("A name that went to another record leaves the first person's list")
@@ -214,6 +262,14 @@ extension ForwardingTests {
     try origin.given("fund", request)
   }
 
+  /// A publication's content is not sealed.
+  private func content(
+    _ bytes: [UInt8], of kind: String, for owner: String, on chain: RelayChain
+  ) -> RecordContent {
+    let sealed = Exchange.sealed(bytes, to: owner, on: chain)
+    return kind == "publication" ? .with { $0.attachment = sealed.attachment } : sealed
+  }
+
   private func step(_ step: String) throws {
     let call = RecordStep.with { ($0.record, $0.version) = (Self.name, 1) }
     try origin.given("fund", Exchange.call(step, call, of: "settlement"))
@@ -247,13 +303,15 @@ extension ForwardingTests {
     return String(decoding: sent.result, as: UTF8.self)
   }
 
-  private func adopt(_ sequence: UInt64, by member: String = "clerk") throws -> String {
+  private func adopt(
+    _ sequence: UInt64, by member: String = "clerk", kind: String = "settlement"
+  ) throws -> String {
     let call = RecordAdopt.with {
       ($0.draft.name, $0.channel, $0.sequence) = (Self.name, Crossing.channel, sequence)
-      $0.draft.contents = [Exchange.sealed([2], to: member, on: copies)]
+      $0.draft.contents = [content([2], of: kind, for: member, on: copies)]
       $0.draft.subjects.subjects = [.with { $0.tag = Self.tag.data }]
     }
-    var request = Exchange.call("adopt", call, of: "settlement")
+    var request = Exchange.call("adopt", call, of: kind)
     request.contents = [[2]]
     guard case .refused(let refused) = try copies.submit(member, request).outcome else { return "" }
     return refused.code

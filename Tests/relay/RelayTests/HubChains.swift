@@ -2,6 +2,7 @@ import BuiltinContracts
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Wire
 
 /// A finance chain and two provinces, each with one channel to a hub. The provinces' members and
@@ -20,11 +21,11 @@ final class HubChains {
     crossing = try Crossing(.intl, .intl)
     func chain(_ name: String, _ number: UInt8, _ ranges: [String] = []) throws -> RelayChain {
       let chain = try RelayChain(name, .intl, number: number, validators: 1, registers: ranges)
-      try chain.decide([WireChange(.setSettings(.with { $0.rulesVersion = 2 }))])
+      try chain.givenRules()
       return chain
     }
     finance = try chain("finance", 1, [""])
-    try finance.giveIndexKey(to: "hospital")
+    if TestRules.version == 1 { try finance.giveIndexKey(to: "hospital") }
     hub = try chain("national", 2)
     upstream = Exchange(finance, hub, over: "finance", like: crossing)
     north = Exchange(hub, try chain("province", 3), over: "north", like: crossing)

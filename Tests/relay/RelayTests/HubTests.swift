@@ -193,7 +193,7 @@ struct HubTests {
     #expect(code(try story.south.send(packet, from: story.hub)) == "message.no_ground")
 
     let direct = try Exchange()
-    try direct.province.decide([WireChange(.setSettings(.with { $0.rulesVersion = 2 }))])
+    try direct.province.givenRules()
     try direct.givenShared("1")
     let copy = story.share("1", over: direct, from: direct.province)
     #expect(code(try direct.send(copy, from: direct.province)) == "invoice.other_origin")
@@ -210,7 +210,7 @@ struct HubTests {
     var change = story.register("invoice", "46", of: story.finance, through: story.south)
     #expect(refusal(province, change) == "governance.unknown")
     change.setRegister.through = "north"
-    #expect(refusal(try Exchange().province, change) == "contract.malformed_arguments")
+    #expect(refusal(try Exchange(rules: 1).province, change) == "contract.malformed_arguments")
     change.setRegister.hub = story.south.province.id.data
     #expect(refusal(province, change) == "governance.malformed")
   }

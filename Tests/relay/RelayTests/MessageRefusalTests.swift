@@ -1,6 +1,7 @@
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
@@ -13,6 +14,7 @@ struct MessageRefusalTests {
   private static let share = AssetID(
     namespace: "message.sent", key: "invoice.share:c:n@0707070708080808")
   private let other = [UInt8](repeating: 9, count: 32).data
+  private var hasRegister = true
 
   init() {
     var packet = RelayPacket()
@@ -54,7 +56,7 @@ struct MessageRefusalTests {
     let registers = WireRegisters.with {
       $0.registers = [WireRegister.with { ($0.kind, $0.chain) = ("invoice", packet.sourceChain) }]
     }
-    if let registers = try? Registers(decoding: registers.encoded) {
+    if hasRegister, let registers = try? Registers(decoding: registers.encoded) {
       standing.registers = registers
     }
     return standing
@@ -63,16 +65,23 @@ struct MessageRefusalTests {
   private func scope(
     touching assets: [AssetID], _ value: @escaping @Sendable (AssetID) -> [UInt8]?
   ) -> CallScope {
-    CallScope(
+    // The methods that carry a packet declare its channel.
+    let channel = Channel.asset("")
+    var scope = CallScope(
       chainID: SuiteID.intl.suite.hash(.query, []),
       caller: Member(
         id: "router", organisation: "office", roles: [InvoiceContract.reimburser],
         region: .everywhere, signingKey: [], sealingKey: []),
       height: 1, timeMs: 100, attachments: [], suite: SuiteID.intl.suite, standing: standing,
-      touches: assets,
+      touches: assets + [channel],
       read: { asset in
-        value(asset).map { AssetValue(value: $0, closed: Exchange.subjects.encoded, eventCount: 1) }
+        guard asset != channel || assets.contains(channel) else { return nil }
+        return value(asset).map {
+          AssetValue(value: $0, closed: Exchange.subjects.encoded, eventCount: 1)
+        }
       })
+    scope.rules = TestRules.version
+    return scope
   }
 
   @Test("A document under another chain's key is refused, and the key stays that chain's")
@@ -144,6 +153,8 @@ struct MessageRefusalTests {
   func facts() throws {
     var invoice = InvoiceState()
     invoice.facts.institution = "caf\u{e9}"
+    // From version 2 on, a share replaces a record that is no copy.
+    if TestRules.version > 1 { invoice.head.origin.chain = packet.sourceChain }
     var share = InvoiceShare()
     share.facts.institution = "cafe\u{301}"
     #expect(try refused(ShareMessage.self, share, before: invoice) == "record.conflict")
@@ -174,6 +185,11 @@ struct MessageRefusalTests {
     invoice.head.readers[0].chain = [UInt8]().data
     #expect(try refused(AuthoriseMessage.self, body, before: invoice) == nil)
     invoice.head.readers = Array(repeating: invoice.head.readers[0], count: Records.Limit.readers)
+    // From version 2 on, each chain has room of its own.
+    let code = TestRules.version == 1 ? "contract.too_large" : nil
+    #expect(try refused(AuthoriseMessage.self, body, before: invoice) == code)
+    grant.member = "other"
+    invoice.head.readers = Array(repeating: grant, count: Records.Limit.readers)
     #expect(try refused(AuthoriseMessage.self, body, before: invoice) == "contract.too_large")
   }
 
@@ -235,7 +251,8 @@ struct MessageRefusalTests {
   }
 
   @Test("What another chain does with an invoice needs that one of the two shared it")
-  func notShared() throws {
+  mutating func notShared() throws {
+    hasRegister = false
     var invoice = InvoiceState()
     invoice.facts.code = "c"
     invoice.facts.number = "n"

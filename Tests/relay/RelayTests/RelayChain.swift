@@ -5,6 +5,8 @@ import LedgerModel
 import LedgerStore
 import Storage
 import SwiftProtobuf
+import TestLedger
+import TestSupport
 import Wire
 
 /// A whole chain in one process: contracts, ledger, and validators who finalise every block.
@@ -21,6 +23,7 @@ final class RelayChain {
   let suite: any CryptoSuite
   let executor: BlockExecutor
   let ledger: Ledger
+  private var recorder: ChainRecorder
   private var memberKeys: [String: PrivateKey] = [:]
   private var sealingKeys: [String: PrivateKey] = [:]
   /// By member, the oldest first.
@@ -44,7 +47,7 @@ final class RelayChain {
   /// - Parameter registers: How the names of invoices begin that this chain records.
   init(
     _ name: String, _ suiteID: SuiteID, number: UInt8, validators count: Int = 4,
-    registers: [String] = [""]
+    registers: [String] = [""], rules: UInt64 = TestRules.version
   ) throws {
     let suite = suiteID.suite
     self.suite = suite
@@ -58,6 +61,10 @@ final class RelayChain {
     wire.name = name
     wire.suite = suiteID.name
     wire.timeMs = Self.start
+    if rules > 1 {
+      wire.settings = ChainSettings.standard.wire
+      wire.settings.rulesVersion = rules
+    }
     for index in 0..<12 {
       let key = try key(UInt8(1 + index))
       validatorKeys[key.publicKey.encoded] = key
@@ -93,10 +100,15 @@ final class RelayChain {
       let sealing = try key(UInt8(150 + index), .sealing)
       sealingKeys[id] = sealing
       member.sealingKey = sealing.publicKey.encoded.data
+      // From version 2 on, only a holder of the index key names an invoice's payer.
+      if rules > 1, id == "hospital" {
+        member.wrappedIndexKey = [UInt8](repeating: 1, count: 32 + suite.wrapOverheadByteCount).data
+      }
       wire.members.append(member)
     }
     genesis = try Genesis(document: Genesis.document(wire))
     validators = genesis.validators
+    recorder = try ChainRecorder(genesis)
     executor = BlockExecutor(suite: suite, contracts: BuiltinContracts.all + [Forge.contract])
     ledger = try Ledger(
       store: MemoryStore(), genesis: genesis,
@@ -195,11 +207,11 @@ extension RelayChain {
     let header = try header(batches, timeMs: timeMs ?? self.timeMs + 1_000, electing: next)
     let block = StoredBlock(
       header: header, batches: batches, finalization: try certificate(for: header))
+    let end = next.map { _ in EpochEnd(epoch: epoch, executedHeight: height) }
     let result = try executor.execute(
       transactions, height: header.height, timeMs: header.timeMs,
-      logSize: ledger.executed.logSize,
-      endingEpoch: next.map { _ in EpochEnd(epoch: epoch, executedHeight: height) },
-      state: ledger)
+      logSize: ledger.executed.logSize, endingEpoch: end, state: ledger)
+    try recorder.record(transactions, timeMs: header.timeMs, endingEpoch: end, result)
     try ledger.commit(result, of: block)
     if let next {
       epoch += 1
@@ -252,6 +264,14 @@ extension RelayChain {
   func given(_ member: String, _ request: Request, at timeMs: UInt64? = nil) throws {
     let receipt = try submit(member, request, at: timeMs)
     guard receipt.isDone else { throw Unexpected(receipt: receipt) }
+  }
+
+  /// Raises the rules to a version by joint decisions, unless the chain has it.
+  func givenRules(_ version: UInt64 = TestRules.atLeast(2)) throws {
+    let present = try executor.settings(ledger).rulesVersion
+    for next in stride(from: present + 1, through: version, by: 1) {
+      try decide([WireChange(.setSettings(.with { $0.rulesVersion = next }))])
+    }
   }
 
   /// Decides these changes and begins the epoch in which they are in force.

@@ -1,13 +1,14 @@
 import BuiltinContracts
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
 extension RelayChain {
-  /// The chain moves to version 2 of the rules.
+  /// The chain moves to version 2 of the rules, or a later one.
   fileprivate func givenSecondRules(_ safeguards: [Safeguard] = []) throws {
-    try decide([WireChange(.setSettings(.with { $0.rulesVersion = 2 }))])
+    try givenRules()
     if !safeguards.isEmpty { try givenOn(safeguards) }
   }
 
@@ -40,7 +41,7 @@ struct ReleaseTests {
     try story.finance.givenSecondRules(isOn ? [.grounds] : [])
     #expect(try share("1", to: "insurer") == (isOn ? "message.no_ground" : nil))
     #expect(try share("2", to: "fund") == nil)
-    // The other chain has version 1.
+    // The other chain has no safeguard, and may have version 1.
     try story.settle(from: story.finance)
     #expect(try story.province.invoice("2")?.head.owner == "fund")
     #expect(try story.province.invoice("1")?.head.owner == (isOn ? nil : "insurer"))
@@ -105,8 +106,10 @@ struct ReleaseTests {
     #expect(try share("1", to: "fund") == nil)
     try story.carry(from: story.finance)
     let province = story.province
-    let early = try province.open(1, sent: false, by: "clerk")
-    #expect(Expected(early)?.code == Refusal.Code.unknownMethod.name)
+    if TestRules.version == 1 {
+      let early = try province.open(1, sent: false, by: "clerk")
+      #expect(Expected(early)?.code == Refusal.Code.unknownMethod.name)
+    }
     try province.givenSecondRules()
 
     for _ in 1...2 { #expect(try province.open(1, sent: false, by: "clerk").isDone) }

@@ -2,6 +2,7 @@ import Cryptography
 import Foundation
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
@@ -10,14 +11,7 @@ import Wire
 /// Shares of the fund and postings, when an invoice is on two chains. Each story begins on
 /// version 1 of the rules.
 struct ReservationTests {
-  private static let versions: [UInt64] = [1, 2]
-
-  private func move(_ chains: RelayChain..., to rules: UInt64) throws {
-    guard rules > 1 else { return }
-    for chain in chains {
-      try chain.decide([WireChange(.setSettings(.with { $0.rulesVersion = rules }))])
-    }
-  }
+  private static let versions = TestRules.all
 
   private func code(_ receipt: Receipt) -> String? { Expected(receipt)?.code }
 
@@ -38,9 +32,9 @@ struct ReservationTests {
   @Test(
     "An upload reserves the fund's share at the origin until it is revoked", arguments: versions)
   func uploaded(rules: UInt64) throws {
-    let story = try Exchange()
+    let story = try Exchange(rules: 1)
     try story.givenShared("1")
-    try move(story.finance, to: rules)
+    try story.finance.givenRules(rules)
     #expect(try upload("settlement.upload", "S1", 6_000, in: story) == "")
 
     #expect(try story.finance.invoice("1")?.remainingFen == (rules == 1 ? 10_000 : 4_000))
@@ -52,21 +46,21 @@ struct ReservationTests {
 
   @Test("An upload is refused if postings leave no room for it")
   func noRoom() throws {
-    let story = try Exchange()
+    let story = try Exchange(rules: 1)
     try story.givenShared("1")
-    try move(story.finance, to: 2)
+    try story.finance.givenRules()
     try story.finance.given("insurer", Exchange.post("1", 5_000, "V1"))
     #expect(try upload("settlement.upload", "S1", 6_000, in: story) == "settlement.exceeds_invoice")
   }
 
   @Test("A shared invoice meets the settlement that named it before", arguments: versions)
   func shared(rules: UInt64) throws {
-    let story = try Exchange()
+    let story = try Exchange(rules: 1)
     try story.province.decide([
       WireChange(.setMemberRoles(.with { ($0.member, $0.roles) = ("clerk", ["settler"]) })),
       WireChange(.setRegister(.with { ($0.kind, $0.organisation) = ("settlement", "office") })),
     ])
-    try move(story.province, to: rules)
+    try story.province.givenRules(rules)
     var put = SettlementPut()
     put.draft.name = "460000:S1"
     put.facts = .with {
@@ -85,14 +79,14 @@ struct ReservationTests {
   /// A chain recorded invoice 1 and posted 70 and 20 yuan, and then took its range from finance,
   /// which has it too.
   private func ceded(rules: UInt64) throws -> Exchange {
-    let first = try Exchange()
-    let late = try RelayChain("national", .intl, number: 3, validators: 1)
+    let first = try Exchange(rules: 1)
+    let late = try RelayChain("national", .intl, number: 3, validators: 1, rules: 1)
     try first.givenRecorded("1", on: late)
     try late.given("fund", Exchange.post("1", 7_000, "460100:C1"))
     try late.given("insurer", Exchange.post("1", 2_000, "V2"))
     try first.givenRecorded("1", on: first.finance)
     let story = try Exchange(joining: late, to: first, over: "late", range: "4606")
-    try move(late, to: rules)
+    try late.givenRules(rules)
     return story
   }
 
@@ -116,7 +110,7 @@ struct ReservationTests {
 
   @Test("The origin's share replaces it; postings go there, and a refused one is overpaid")
   func replaced() throws {
-    let story = try ceded(rules: 2)
+    let story = try ceded(rules: TestRules.atLeast(2))
     let (late, finance) = (story.province, story.finance)
     try finance.given("fund", Exchange.post("1", 5_000, "V9"))
     try story.givenSent(story.share("1"), from: finance)
@@ -147,13 +141,14 @@ struct ReservationTests {
   @Test("Grants that another chain tells of leave room for the owner's own", arguments: versions)
   func readers(rules: UInt64) throws {
     var scope = CallScope(
-      chainID: .zero, caller: try Exchange().finance.genesis.members[0], height: 1, timeMs: 1,
+      chainID: .zero, caller: try Exchange(rules: 1).finance.genesis.members[0], height: 1,
+      timeMs: 1,
       attachments: [], suite: SuiteID.intl.suite, touches: [], read: { _ in nil })
     scope.rules = rules
     var head = RecordHead()
     head.readers = (0..<256).map { n in .with { ($0.member, $0.chain) = ("m\(n)", [1].data) } }
     #expect(throws: Refusal.self) { try scope.checkRoom(forReaderOf: [1], in: head) }
-    #expect(((try? scope.checkRoom(forReaderOf: [], in: head)) != nil) == (rules == 2))
+    #expect(((try? scope.checkRoom(forReaderOf: [], in: head)) != nil) == (rules > 1))
   }
 
   @Test("A unit's revoked postings push out only its own", arguments: [false, true])

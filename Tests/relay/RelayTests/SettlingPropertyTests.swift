@@ -149,13 +149,15 @@ private enum Sample {
   static var scope: CallScope {
     let digest = SuiteID.intl.suite.hash(.query, [])
     let invoice = AssetValue(value: [], closed: Exchange.subjects.encoded, eventCount: 1)
-    return CallScope(
+    var scope = CallScope(
       chainID: digest,
       caller: Member(
         id: "fund", organisation: "office", roles: [InvoiceContract.reimburser],
         region: .everywhere, signingKey: [], sealingKey: []),
       height: 1, timeMs: now, attachments: [], suite: SuiteID.intl.suite,
       touches: [InvoiceContract.asset(code: "", number: "")], read: { _ in invoice })
+    scope.rules = TestRules.version
+    return scope
   }
 
   static func packet(_ random: inout SeededGenerator) -> RelayPacket {

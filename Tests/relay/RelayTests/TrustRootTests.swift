@@ -12,7 +12,7 @@ struct TrustRootTests {
   private var terms = WireChannelRecord()
 
   init() throws {
-    chain = try RelayChain("province", .intl, number: 1, validators: 1, registers: [])
+    chain = try RelayChain("province", .intl, number: 1, validators: 1, registers: [], rules: 1)
     (terms.id, terms.localChain, terms.messageTypes) = ("fabric", chain.id.data, ["notice"])
     (terms.window, terms.maxTimeoutMs) = (Crossing.window, Crossing.maxTimeoutMs)
     terms.lead(to: "fabric", through: "router", suite: chain.suite)
@@ -30,9 +30,37 @@ struct TrustRootTests {
     #expect(refusal(.setChannel(terms)) == "contract.malformed_arguments")
   }
 
+  @Test("The recipient of a foreign chain's invoice confirms its evidence, or disputes it, once")
+  func evidence() throws {
+    try chain.givenRules()
+    let place = try Place(on: chain)
+    var terms = Place.terms(on: chain)
+    (terms.trustRoot, terms.messageTypes) = (self.terms.trustRoot, ["invoice.share"])
+    let range = WireRegister.with { ($0.kind, $0.chain) = ("invoice", terms.remoteChain) }
+    try chain.decide([WireChange(.setChannel(terms)), WireChange(.setRegister(range))])
+    let share = InvoiceShare.with { $0.facts = Exchange.facts("1") }
+    try chain.given(Place.gateway, place.deposit("invoice.share", share, id: "1"))
+
+    let confirm = InvoiceConfirmEvidence.with {
+      ($0.code, $0.number, $0.sequence) = (Exchange.code, "1", 1)
+    }
+    let dispute = RelayDispute.with {
+      ($0.channel, $0.sequence, $0.cause) = (terms.id, 1, "evidence.forged")
+    }
+    for call in [
+      Exchange.call("confirmEvidence", confirm), Exchange.call("dispute", dispute, of: "relay"),
+    ] {
+      #expect(try !chain.submit("sender", call).isDone)
+      try chain.given("clerk", call)
+      #expect(try !chain.submit("clerk", call).isDone)
+    }
+    #expect(try chain.invoice("1")?.evidence.verifiedBy == ["office"])
+    #expect(try place.state()?.blamed == 1)
+  }
+
   @Test("A foreign chain gets its first range in the decision that sets its trust root")
   func ranges() throws {
-    try chain.decide([WireChange(.setSettings(.with { $0.rulesVersion = 2 }))])
+    try chain.givenRules()
     let range = WireRegister.with {
       ($0.kind, $0.prefix, $0.chain) = ("invoice", "46", terms.remoteChain)
     }

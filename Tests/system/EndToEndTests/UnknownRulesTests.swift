@@ -1,3 +1,4 @@
+import BuiltinContracts
 import Foundation
 import LedgerClient
 import LedgerModel
@@ -8,6 +9,8 @@ import Wire
 extension EndToEnd {
   @Suite("Unknown rules")
   struct UnknownRules {
+    private static let newest = BuiltinContracts.rules.newest
+    private static let unknown = newest + 1
     private static let remedy = "install a release that has them and start the node again"
 
     @Test("A node that lacks proposed rules warns, and stops with the reason once they are decided")
@@ -18,16 +21,17 @@ extension EndToEnd {
           $0.hasSuffix("-governor")
         }
         let careful = try await network.yilian(
-          "governance", "propose", "p", "--rules-version", "3", "--as", governors[0])
+          "governance", "propose", "p", "--rules-version", "\(Self.unknown)", "--as", governors[0])
         #expect(
-          careful.status == 1 && careful.error.contains("knows the rules up to version 2"),
+          careful.status == 1
+            && careful.error.contains("knows the rules up to version \(Self.newest)"),
           "\(careful)")
 
         // Another client may not ask.
         try await propose(network, by: governors[0])
         let status = try await network.connection.status()
-        #expect(status.rulesVersion == 2 && status.rulesKnown == 2)
-        #expect(status.why.contains("version 3 of the rules"), "\(status.why)")
+        #expect(status.rulesVersion == Self.newest && status.rulesKnown == Self.newest)
+        #expect(status.why.contains("version \(Self.unknown) of the rules"), "\(status.why)")
 
         for governor in governors { await vote(network, by: governor) }
         try await expectReason(network)
@@ -41,7 +45,7 @@ extension EndToEnd {
 
     private var change: WireChange {
       var change = WireChange()
-      change.setSettings.rulesVersion = 3
+      change.setSettings.rulesVersion = Self.unknown
       return change
     }
 

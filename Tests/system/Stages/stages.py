@@ -22,7 +22,13 @@ OF_RULES = r"^(Execution|Relay|Workflows)Tests\."
 DEADLINES = r"\.(Print|SeveralInvoices|HostileFile|ThreadLane|PeerConnection)Tests"
 SLOW = (
     r"^SimulatorTests\.|\.(Mutation|Variation|Recognition|AlteredByte|Checkpoint|FaultyNation)Tests"
-    r"|\.(History|ArrivalOrder|BulkForm|PagedIndex|PlainXML|Migration|BaseTable)Tests"
+    r"|\.(History|ArrivalOrder|BulkForm|PagedIndex|PlainXML|Migration|BaseTable|FrozenRules)Tests"
+)
+# These choose their versions themselves, or have no chain.
+OF_ALL_RULES = r"\.(FrozenRules|BulkForm|Coding|Decoding)Tests"
+OF_MONEY_AND_CONSENT = (
+    r"^ExecutionTests\.(Consent|SystemStories|Rival|Pair|MoneyHistory|Refusal|Privacy|Provider"
+    r"|RareMethod|Use)"
 )
 RELEASED_NATIONS = ["nation", "rules-nation", "demo-nation"]
 
@@ -136,8 +142,12 @@ def computing(programs, kind, newest_rules):
     )
     yield background("memory-nation", "YILIAN_SEEDS=1-20", *swift_tests(programs, FLOWS))
     for version in range(1, newest_rules):
-        of_rules = swift_tests(programs, OF_RULES, skip=[DEADLINES])
+        # The histories would play version 2 in the place of version 1.
+        repeated = [r"\.HistoryTests"] if version == 1 else []
+        of_rules = swift_tests(programs, OF_RULES, skip=[DEADLINES, OF_ALL_RULES, *repeated])
         yield background(f"rules-{version}", f"YILIAN_TEST_RULES={version}", *of_rules)
+    guarded = swift_tests(programs, OF_MONEY_AND_CONSENT)
+    yield background("safeguards", "YILIAN_TEST_SAFEGUARDS=all", *guarded)
     counts = ["Benchmarks/counts", programs, "--hold", kind]
     # An unoptimised build is too slow to fill ten million assets in.
     if kind != "debug":

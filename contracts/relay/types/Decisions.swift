@@ -37,7 +37,9 @@ extension Method {
         call.packet.decision.map { $0.kind.records(of: $0.document, state) } ?? []
       },
       perform: { (call, scope, send) throws(Refusal) in
-        guard let (kind, document) = call.packet.decision else { return try send(&scope) }
+        guard scope.has(.decidedPackets), let (kind, document) = call.packet.decision else {
+          return try send(&scope)
+        }
         try scope.check(kind.sender)
         let told = try kind.release(document, in: call.packet, &scope)
         try send(&scope)

@@ -41,7 +41,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
   static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID] { [] }
 
   static func derived(_ packet: RelayPacket, from copy: AssetValue?) -> [AssetID] {
-    guard let told = try? record(in: packet) else { return [] }
+    guard let told = try? record(in: packet, rules: .max) else { return [] }
     return Kind.records.lists(of: copy) + Kind.records.lists(of: copy.subjects, told)
   }
 
@@ -128,7 +128,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
       Kind.records.name, body.record, from: packet.sourceChain.octets, field: "packet.body.record")
     try body.checkContent(of: packet)
     let asset = delivery(packet)
-    var told = try record(in: packet)
+    var told = try record(in: packet, rules: scope.rules)
     if scope.rules > 1 { try packet.checkTells(path, of: body.record) }
     told.head.origin.chain = path.chain
     told.head.origin.through = path.through
@@ -165,10 +165,10 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
   static func answer(_ delivery: State) -> [UInt8] { [] }
 
   /// The record in the packet, with nothing but what is the same on every chain.
-  private static func record(in packet: RelayPacket) throws(Refusal) -> State {
+  private static func record(in packet: RelayPacket, rules: UInt64) throws(Refusal) -> State {
     guard let told = try? State(strict: packet.told.octets, limit: RelayContract.Limit.toldBytes),
       1...Records.Limit.version ~= told.head.version, State.Status.allCases.contains(told.status),
-      !told.hasLaterFields, Kind.carries(told),
+      !told.hasLaterFields, told.rulesNeeded <= rules, Kind.carries(told),
       told.head.origin.contents.count <= Limits.attachmentsPerCall,
       told.head.origin.contents.allSatisfy({ $0.count == Digest.byteCount })
     else {

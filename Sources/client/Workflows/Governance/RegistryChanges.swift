@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 package import LedgerModel
 internal import SwiftProtobuf
 package import Wire
@@ -117,7 +118,7 @@ extension WireSettings {
     // The chain's refusal of a value does not name its bounds; this one does.
     var all = ChainSettings.standard.wire
     try all.merge(serializedBytes: settings.serializedBytes() as [UInt8])
-    all.rulesVersion = max(all.rulesVersion, 2)
+    all.rulesVersion = max(all.rulesVersion, BuiltinContracts.rules.newest)
     all.lifted = []
     _ = try ChainSettings(all)
     return settings

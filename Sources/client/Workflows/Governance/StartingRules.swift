@@ -38,7 +38,7 @@ package struct StartingRules {
       guard !safeguards.isEmpty || !custodians.isEmpty else { return nil }
       return "note: \(chain) has version 1 of the rules: its safeguards and custodians are left out"
     }
-    let off = Safeguard.allCases.map(\.rawValue).filter { !safeguards.contains($0) }
+    let off = Safeguard.all(in: version).map(\.rawValue).filter { !safeguards.contains($0) }
     guard !off.isEmpty else { return nil }
     return "note: safeguards that are off on \(chain): \(off.joined(separator: ", ")). Name them "
       + "in a participants file, as genesis/province.json does, or turn them on by a decision"

@@ -78,7 +78,7 @@ public struct ChainSettings: Hashable, Sendable {
     for field in fields where change[keyPath: field] != 0 {
       next[keyPath: field] = change[keyPath: field]
     }
-    try safeguards.changed(by: change).write(to: &next)
+    try safeguards.changed(by: change, under: rulesVersion).write(to: &next)
     try providers.changed(by: change).write(to: &next)
     return try ChainSettings(next)
   }

@@ -14,6 +14,16 @@ public enum Safeguard: String, CaseIterable, Sendable {
   case grounds
   /// The right to look up one record is no right to list them.
   case listing
+
+  /// The first version of the rules that has it.
+  package var since: UInt64 {
+    switch self {
+    case .payees, .custodians, .registrars, .grounds, .listing: 2
+    }
+  }
+
+  /// The safeguards that a version of the rules has.
+  package static func all(in rules: UInt64) -> [Safeguard] { allCases.filter { $0.since <= rules } }
 }
 
 /// The safeguards that a chain has turned on, and what its custodians require.
@@ -48,17 +58,19 @@ public struct Safeguards: Hashable, Sendable {
     if let name = wire.lifted.first {
       throw .invalid(field: "settings.lifted", value: name, remedy: "leave the safeguard out")
     }
-    guard wire.rulesVersion > 1 || !wire.namesSafeguards else {
+    guard wire.rulesVersion >= wire.rulesNeeded else {
       throw .invalid(
         field: "settings.rules_version", value: "\(wire.rulesVersion)",
         remedy: "safeguards, providers and trials need version 2 of the rules")
     }
-    self = try Safeguards().changed(by: wire)
+    self = try Safeguards().changed(by: wire, under: wire.rulesVersion)
   }
 
-  func changed(by change: WireSettings) throws(ModelFault) -> Safeguards {
-    let added = try Self.named(change.safeguards, field: "safeguards")
-    let lifted = try Self.named(change.lifted, field: "lifted")
+  func changed(by change: WireSettings, under rules: UInt64) throws(ModelFault) -> Safeguards {
+    // A later safeguard is an unknown name. Version 1 refuses the field itself, in `init`.
+    let known = Safeguard.all(in: max(rules, 2))
+    let added = try Self.named(change.safeguards, among: known, field: "safeguards")
+    let lifted = try Self.named(change.lifted, among: known, field: "lifted")
     if let both = added.first(where: lifted.contains) {
       throw .invalid(
         field: "settings.lifted", value: both.rawValue, remedy: "turn it either on or off")
@@ -104,17 +116,22 @@ public struct Safeguards: Hashable, Sendable {
     }
   }
 
-  private static func named(_ names: [String], field: String) throws(ModelFault) -> [Safeguard] {
-    if let other = names.first(where: { Safeguard(rawValue: $0) == nil }) {
+  private static func named(
+    _ names: [String], among known: [Safeguard], field: String
+  ) throws(ModelFault) -> [Safeguard] {
+    if let other = names.first(where: { !known.map(\.rawValue).contains($0) }) {
       throw .invalid(
         field: "settings.\(field)", value: other,
-        remedy: "use \(Safeguard.allCases.map(\.rawValue).joined(separator: ", "))")
+        remedy: "use \(known.map(\.rawValue).joined(separator: ", "))")
     }
     return names.compactMap(Safeguard.init)
   }
 }
 
 extension WireSettings {
+  /// The first version of the rules that knows all its fields.
+  package var rulesNeeded: UInt64 { namesSafeguards ? 2 : 1 }
+
   /// Whether it has a field that version 1 of the rules does not know.
   public var namesSafeguards: Bool {
     !safeguards.isEmpty || !lifted.isEmpty || !custodians.isEmpty || trial || !providers.isEmpty

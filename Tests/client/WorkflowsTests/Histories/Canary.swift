@@ -1,6 +1,6 @@
 import BuiltinContracts
 
-/// Version 2 of the rules with one guard taken out. The histories must notice each.
+/// The newest rules with one guard taken out. The histories must notice each.
 enum Canary: CaseIterable {
   /// Reviewers take their step without opening the table.
   case reviewersSkipTable
@@ -16,15 +16,13 @@ enum Canary: CaseIterable {
   case noReservations
 
   var rules: RuleBook {
-    let methods: [(contract: String, name: String)] =
-      switch self {
-      case .reviewersSkipTable, .bankSkipsFile: []
-      case .anyPayee: [("fund", "add")]
-      case .anyOrder: [("relay", "send")]
-      case .treasurerCorrects: [("fund", "correct")]
-      case .noReservations: [("settlement", "put"), ("settlement", "link"), ("invoice", "putBlue")]
-      }
-    return BuiltinContracts.rules.reverting(methods)
+    switch self {
+    case .reviewersSkipTable, .bankSkipsFile: BuiltinContracts.rules
+    case .anyPayee: BuiltinContracts.rules.without(.payeeChecks)
+    case .anyOrder: BuiltinContracts.rules.without(.decidedPackets)
+    case .treasurerCorrects: BuiltinContracts.rules.without(.bankCorrections)
+    case .noReservations: BuiltinContracts.rules.without(.reservations)
+    }
   }
 
   /// What goes wrong without the guard, and the first seed that shows it.

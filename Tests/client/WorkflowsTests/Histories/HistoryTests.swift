@@ -35,7 +35,8 @@ import Testing
   @Test("Without any one guard, a history goes wrong", arguments: Canary.allCases)
   func canary(_ canary: Canary) async throws {
     try await find(
-      canary.expected.kind, from: canary.expected.seed, rules: TestRules.atLeast(2), canary: canary)
+      canary.expected.kind, from: canary.expected.seed, rules: UInt64(TestRules.newest),
+      canary: canary)
   }
 
   @Test(

@@ -69,7 +69,7 @@ extension Network {
         all.registers = try (all.registers ?? []) + [decoded(register)]
       }
       return try MemoryChain(
-        name, of: all, rules: rules, safeguards: rules > 1 ? Safeguard.allCases : [], bounds: .tiny)
+        name, of: all, rules: rules, safeguards: Safeguard.all(in: rules), bounds: .tiny)
     }
     finance = try found(
       "finance",

@@ -129,7 +129,7 @@ struct ArrivalOrderTests {
       for order in Self.orders([.invoice, .settlement, .second, .posting]) {
         var chain = try TestChain.pairs(rules: 1)
         for step in order.prefix(3) { try take(step, naming, on: &chain) }
-        try chain.switchToVersion2()
+        try chain.givenRules()
         try take(order[3], naming, on: &chain)
         for name in ["460100:S1", "460100:S2", "460000:S1"] {
           let reserve = SettlementLink.with { $0.record = name }

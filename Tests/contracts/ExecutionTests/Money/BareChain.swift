@@ -1,7 +1,8 @@
-import BuiltinContracts
 import Cryptography
 import LedgerModel
 import Wire
+
+@testable import BuiltinContracts
 
 /// The contracts of one chain without blocks, signatures and trails: fast enough for a million
 /// calls. It keeps what it wrote decoded, for checks after every call.
@@ -36,6 +37,14 @@ final class BareChain {
     standing.registers = try Registers(decoding: wire.encoded)
   }
 
+  /// Registers members, so that contents can be sealed to them.
+  func register(_ members: [Member]) {
+    for member in members {
+      let value = AssetValue(value: member.wire.encoded, eventCount: 1)
+      chain.state.put(value, at: Member.asset(member.id).indexKey(chain.suite))
+    }
+  }
+
   func wait(_ milliseconds: UInt64) { chain.timeMs += milliseconds }
 
   /// Runs a call as the executor does.
@@ -65,10 +74,12 @@ final class BareChain {
 
   func scope(_ caller: Member, _ touches: [AssetID], _ attachments: [Digest] = []) -> CallScope {
     let values = Dictionary(touches.compactMap { id in value(id).map { (id, $0) } }) { $1 }
-    return CallScope(
+    var scope = CallScope(
       chainID: id, caller: caller, height: 1, timeMs: chain.timeMs, attachments: attachments,
       suite: chain.suite, standing: standing, contracts: contracts, touches: touches,
       read: { values[$0] })
+    scope.rules = standing.settings.rulesVersion
+    return scope
   }
 
   func value(_ asset: AssetID) -> AssetValue? { chain.asset(asset).map(AssetValue.init) }

@@ -8,6 +8,8 @@ import Wire
 /// One direction of a channel, with what the relay promises and its own tests hold it to: packets
 /// arrive in order and at most once, and their source learns the truth at some later time.
 final class BareChannel {
+  private static let terms = Channel.asset("channel")
+
   let source: BareChain
   let destination: BareChain
   private let router: Member
@@ -19,6 +21,13 @@ final class BareChannel {
 
   init(from source: BareChain, to destination: BareChain, router: Member) {
     (self.source, self.destination, self.router) = (source, destination, router)
+    var terms = WireChannelRecord()
+    terms.grounds = ["invoice", "settlement", "claim"].map { kind in
+      .with { ($0.kind, $0.recipient, $0.purpose) = (kind, "handler", "-") }
+    }
+    source.apply([
+      PendingEvent(asset: Self.terms, operation: "", value: terms.encoded, details: [], actor: "")
+    ])
   }
 
   var isIdle: Bool { travelling.isEmpty && outcomes.isEmpty }
@@ -39,7 +48,7 @@ final class BareChannel {
     packet.businessKey = RelayContract.businessKey(of: packet) ?? ""
     guard !keys.contains(name + packet.businessKey) else { return false }
     var scope = source.scope(
-      sender, RelayContract.origin(packet) + RelayContract.besides(packet, .sent))
+      sender, RelayContract.origin(packet) + RelayContract.besides(packet, .sent) + [Self.terms])
     packet.told = type.told(packet, scope).data
     do { try type.send(packet, &scope) } catch { return false }
     source.apply(scope.pending)
@@ -60,7 +69,7 @@ final class BareChannel {
       sealed.attachment = Digest.zero.bytes.data
       sealed.keys = [.with { $0.recipient = packet.recipient }]
       let assets = RelayContract.besides(arriving: packet, destination.value)
-      var scope = destination.scope(router, [type.delivery(packet)] + assets)
+      var scope = destination.scope(router, [type.delivery(packet), Self.terms] + assets)
       outcome.failure = type.receive(packet, sealed, &scope).failure
       destination.apply(scope.pending)
     }

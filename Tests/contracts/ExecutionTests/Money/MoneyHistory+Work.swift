@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Cryptography
 import LedgerModel
 import SwiftProtobuf
 import TestSupport
@@ -120,7 +121,11 @@ extension MoneyHistory {
   }
 
   /// A new batch with a payment for each group of claims.
-  func pay(_ groups: [[String]], on index: Int, by agency: Agency, summary: String = "") throws {
+  func pay(
+    _ groups: [[String]], on index: Int, by agency: Agency, summary: String = "",
+    teller: String = "bank"
+  ) throws {
+    for claim in groups.joined() { try vouch(for: claim, on: index, agency) }
     let (calls, batch) = (chains[index].chain, newNumber(on: index, in: agency))
     var add = FundAdd()
     add.record = batch
@@ -131,13 +136,28 @@ extension MoneyHistory {
       return entry
     }
     let total = add.payments.reduce(0) { $0 + $1.amountFen }
-    let generate = calls.generate(batch, count: UInt64(groups.count), total) {
+    let owner = agency.members[0]
+    let generate = try calls.generate(batch, count: UInt64(groups.count), total, by: owner.id) {
       $0.summary = summary
     }
     try call(on: index, agency.members[0], generate)
     if try !call(on: index, agency.members[0], calls.call("fund", "add", add)) {
       try call(on: index, agency.members[0], calls.step("fund", "revoke", batch))
+      return
     }
+    let preparations = try chains[index].chain.preparations(
+      of: batch, teller: teller, reviewers: agency.members.dropFirst().map(\.id))
+    for request in preparations { try call(on: index, owner, request) }
+  }
+
+  private func vouch(for name: String, on index: Int, _ agency: Agency) throws {
+    let chain = chains[index]
+    guard chain.chain.has(.payees), try chain.chain.claimed(name).payee.confirmedBy.isEmpty
+    else { return }
+    for member in agency.members.prefix(2) {
+      try call(on: index, member, chain.chain.namePayee(of: name, by: member.id))
+    }
+    try call(on: index, agency.members[1], chain.chain.confirmBasis(of: name))
   }
 
   func payments(of batch: String, on index: Int) -> [(name: String, state: FundPaymentState)] {
@@ -208,7 +228,9 @@ extension MoneyHistory {
     for channel in channels.flatMap({ [$0.out, $0.back] }) { try channel.drain() }
     var (actors, bank) = (agencies, try member("bank"))
     if bySuccessors {
-      actors = try agencies.map { try Self.agency("after-\($0.place)", $0.place, first: "heir") }
+      actors = try agencies.map {
+        try Self.agency("after-\($0.place)", $0.place, first: "heir", on: chains)
+      }
       bank = try member("other-bank")
       let heirs = zip(agencies, actors).map { ($0.organisation, $1.organisation) }
       for chain in chains {
@@ -243,7 +265,7 @@ extension MoneyHistory {
         claim.status == .submitted ? "withdraw" : claim.isGranted ? "annulReview" : "refuse"
       let member = agency.members.last { !claim.head.hands.contains($0.id) } ?? agency.members[0]
       guard try !call(on: index, member, chain.chain.take("claim", step, name)) else { continue }
-      try pay([[name]], on: index, by: agency)
+      try pay([[name]], on: index, by: agency, teller: bank.id)
     }
     return operations > before
   }
@@ -254,6 +276,8 @@ extension MoneyHistory {
     let calls = chains[index].chain
     let waiting = payments(of: name, on: index).filter { $0.state.status == .waiting }
     let stop = FundStop.with { ($0.record, $0.payments) = (name, waiting.map(\.name)) }
+    // From version 2 on, only a batch's owner names its teller and readers: successors begin anew.
+    let mayGoOn = calls.settings.rulesVersion == 1 || batch.head.owner == agency.members[0].id
     switch batch.status {
     case .reconciled: return
     case .returned, .revoked:
@@ -267,7 +291,8 @@ extension MoneyHistory {
         .with { ($0.payment, $0.status, $0.amountFen) = (key, .paid, payment.facts.amountFen) }
       }
       try call(on: index, bank, calls.call("fund", "report", report))
-    case _ where batch.facts.summary.isEmpty && batch.head.hands.count < 5 && !waiting.isEmpty:
+    case _
+    where batch.facts.summary.isEmpty && batch.head.hands.count < 5 && !waiting.isEmpty && mayGoOn:
       try takeNextStep(of: name, batch, on: index, agency)
     default:
       try call(on: index, agency.members[0], calls.call("fund", "stop", stop))

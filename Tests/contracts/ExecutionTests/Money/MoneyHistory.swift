@@ -45,8 +45,8 @@ final class MoneyHistory {
       )
     }
     agencies = [
-      try Self.agency("fund", "460100", first: "handler"),
-      try Self.agency("employer", "520000", first: "usurper"),
+      try Self.agency("fund", "460100", first: "handler", on: chains),
+      try Self.agency("employer", "520000", first: "usurper", on: chains),
     ]
     for (chain, letter) in zip(chains, Self.letters).dropFirst() {
       let origin = chains[0].id.bytes
@@ -59,11 +59,17 @@ final class MoneyHistory {
     try recordInvoices()
   }
 
-  static func agency(_ organisation: String, _ place: String, first: String) throws -> Agency {
+  static func agency(
+    _ organisation: String, _ place: String, first: String, on chains: [BareChain]
+  ) throws -> Agency {
     let roles = ["handler", "reviewer", "treasurer", "reimburser"]
-    let members = try ([first] + (2...6).map { "\(organisation)-\($0)" }).map {
-      try member($0, of: organisation, roles)
+    let members = try ([first] + (2...6).map { "\(organisation)-\($0)" }).map { id in
+      var wire = try ((try? chains[0].chain.member(id)) ?? chains[0].chain.member("handler")).wire
+      (wire.id, wire.organisation, wire.roles) = (id, organisation, roles)
+      wire.wrappedIndexKey = [UInt8](repeating: 0x44, count: 80).data
+      return try Member(wire)
     }
+    for chain in chains { chain.register(members) }
     return Agency(organisation: organisation, place: place, members: members)
   }
 
@@ -125,7 +131,7 @@ final class MoneyHistory {
     past.append((index, member, request))
     guard chains[index].call(member, request) == nil else { return false }
     done["\(request.contract).\(request.method)", default: 0] += 1
-    if let objection = try naive[index].note(request, by: member.id) {
+    if let objection = try naive[index].note(request, by: member.id, on: chains[index].chain) {
       throw MoneyInvariants.Broken(description: objection)
     }
     try check(index)

@@ -28,7 +28,22 @@ struct MoneyInvariants {
     try checkBatches()
     try checkLists()
     let paid = claims.filter { [.paid, .recovered].contains($0.state.status) }
-    try expect(paid.reduce(0) { $0 + $1.state.grantedFen } == naive.balance, "the balance")
+    let granted = paid.reduce(0) { $0 + $1.state.grantedFen }
+    try expect(granted + overpaidFen() == naive.balance, "the balance")
+  }
+
+  /// Only the bank's later word pays a claim too often, and the claim then names that payment.
+  private func overpaidFen() throws -> Int64 {
+    var fen: Int64 = 0
+    for (name, claim) in claims {
+      for key in claim.overpaid {
+        guard let payment = naive.payments[key], payment.isPaidLate, payment.status == .paid,
+          let index = payment.claims.firstIndex(of: name)
+        else { throw Broken(description: "\(name) was not overpaid by \(key)") }
+        fen += payment.shares[index]
+      }
+    }
+    return fen
   }
 
   private func expect(_ holds: Bool, _ what: @autoclosure () -> String) throws {
@@ -44,7 +59,10 @@ struct MoneyInvariants {
   }
 
   private func check(_ claim: ClaimState, named name: String) throws {
-    let live = naive.payments.values.filter { $0.isLive && $0.claims.contains(name) }
+    let live = naive.payments.compactMap { key, payment in
+      payment.isLive && payment.claims.contains(name) && !claim.overpaid.contains(key)
+        ? payment : nil
+    }
     let statuses: [ClaimState.Status] =
       switch live.first?.status {
       case .waiting: [.paying]

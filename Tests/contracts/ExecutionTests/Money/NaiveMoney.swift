@@ -7,6 +7,10 @@ struct NaiveMoney {
   struct Payment {
     let batch: String
     let claims: [String]
+    /// What each of the claims granted when the payment was made.
+    let shares: [Int64]
+    /// Whether the bank said that it was paid after all.
+    var isPaidLate = false
     var status = FundPaymentState.Status.waiting
 
     var isLive: Bool { status == .waiting || status == .paid }
@@ -27,12 +31,12 @@ struct NaiveMoney {
   }
 
   func amount(of payment: Payment) -> Int64 {
-    payment.claims.reduce(0) { $0 + (approved[$1] ?? 0) }
+    payment.shares.reduce(0, +)
   }
 
   /// Notes a call that was carried out.
   /// - Returns: Why it should not have been.
-  mutating func note(_ request: Request, by member: String) throws -> String? {
+  mutating func note(_ request: Request, by member: String, on chain: TestChain) throws -> String? {
     func call<Call: WireMessage>(_ type: Call.Type) throws -> Call {
       try Call(strict: request.arguments, limit: Limits.argumentBytes)
     }
@@ -61,7 +65,11 @@ struct NaiveMoney {
       }
     case ("fund", "report"):
       return try call(FundReport.self).results.compactMap { take($0) }.first
-    case ("fund", "correct"): return take(try call(FundCorrect.self).result)
+    case ("fund", "correct"):
+      let result = try call(FundCorrect.self).result
+      if chain.settings.rulesVersion == 1 { return take(result) }
+      // From version 2 on, a treasurer only proposes.
+      if member.hasSuffix("bank") { return try takeLaterWord(result, on: chain) }
     default: break
     }
     return nil
@@ -79,7 +87,8 @@ struct NaiveMoney {
     makers[call.record]?.insert(member)
     for entry in call.payments where payments[entry.name] == nil {
       if let obstacle = obstacle(toPaying: entry.claims) { return obstacle }
-      payments[entry.name] = Payment(batch: call.record, claims: entry.claims)
+      payments[entry.name] = Payment(
+        batch: call.record, claims: entry.claims, shares: entry.claims.map { approved[$0] ?? 0 })
     }
     return nil
   }
@@ -92,6 +101,31 @@ struct NaiveMoney {
     }
     let others = reviewers[batch, default: []].subtracting(makers[batch] ?? [])
     return others.count >= 3 ? nil : "\(batch) was ordered with the consent of \(others)"
+  }
+
+  /// The bank's correction is never refused. It stops the further payments that are not ordered.
+  private mutating func takeLaterWord(_ result: FundResult, on chain: TestChain) throws -> String? {
+    guard let payment = payments[result.payment], ordered.contains(payment.batch) else {
+      return "\(result.payment) was corrected and not ordered"
+    }
+    if try chain.payment(result.payment).unapplied == result {
+      let isRecovery = try payments.values.filter(\.isLive).flatMap(\.claims).contains { name in
+        let facts = try chain.claimed(name).facts
+        return facts.business == .recovery
+          && (payment.claims.contains(name) || payment.claims.contains(facts.corrects))
+      }
+      return isRecovery && result.status == .bounced ? nil : "\(result.payment) was not corrected"
+    }
+    if result.status == .paid, payment.status != .paid {
+      payments[result.payment]?.isPaidLate = true
+      for (name, other) in payments
+      where !ordered.contains(other.batch) && other.claims.contains(where: payment.claims.contains)
+      {
+        payments[name]?.status = .stopped
+      }
+    }
+    payments[result.payment]?.status = result.status
+    return nil
   }
 
   private mutating func take(_ result: FundResult) -> String? {

@@ -213,7 +213,7 @@ struct PairTests {
     var old = try TestChain.pairs(rules: 1)
     try old.given(
       "centre", old.settle("1") { ($0.facts.pooledFen, $0.facts.cashFen) = (96_000, -89_000) })
-    try old.switchToVersion2()
+    try old.givenRules()
     #expect(try old.claimableFen() == 96_000)
     try old.given("patient", old.reserve("1"))
     #expect(try old.claimableFen() == 0)

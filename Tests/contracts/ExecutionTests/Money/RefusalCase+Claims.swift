@@ -1,5 +1,6 @@
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Wire
 
 @testable import BuiltinContracts
@@ -24,14 +25,16 @@ extension RefusalCase {
       "Only a recovery asks for less than nothing", Records.malformed, "facts.asked_fen",
       "-1 of special", by: "handler", when: { $0.claim("1", .special, -1) }),
     money(
-      "Who is on the black list is not accepted", ClaimContract.listed, "person", "460100",
+      "Who is on the black list is not accepted", ClaimContract.listed,
+      TestRules.version == 1 ? "person" : "person.listed_in_region", "460100",
       by: "handler",
       given: {
         try $0.givenStanding(.black)
         try $0.given("handler", $0.claim("1", .special, 1))
       }, when: { $0.take("claim", "accept", "1") }),
     money(
-      "A suspension follows a person to a further tag", ClaimContract.suspended, "person", "460100",
+      "A suspension follows a person to a further tag", ClaimContract.suspended,
+      TestRules.version == 1 ? "person" : "person.suspended_in_region", "460100",
       by: "handler",
       given: {
         try $0.givenStanding(.suspension)

@@ -1,5 +1,6 @@
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Wire
 
 @testable import BuiltinContracts
@@ -14,10 +15,9 @@ extension RefusalCase {
       "A submitter of version 1 does not either", Records.sameMember, "member", "everything",
       by: "everything",
       given: { chain in
-        chain = try .money()
+        chain = try .money(rules: 1)
         try chain.given("everything", chain.claim("1", .special, 100))
-        try chain.givenDecision("p", .settings { $0.rulesVersion = 2 })
-        try chain.endEpoch()
+        try chain.givenRules()
         try assessAgain(&chain)
       }, when: { $0.take("claim", "review", "1") }),
     second(
@@ -39,12 +39,11 @@ extension RefusalCase {
       "A claim that grants nothing is not decided", ClaimContract.nothingGranted,
       "assessment.granted_fen", "0 for 1 invoices", by: "second",
       given: { chain in
-        chain = try .money()
+        chain = try .money(rules: 1)
         try chain.givenSettledInvoice("1")
         let claim = chain.claim("1", .scattered, 100, invoices: ["1"], settlements: ["1"])
         try chain.givenReviewed(claim, granting: 0)
-        try chain.givenDecision("p", .settings { $0.rulesVersion = 2 })
-        try chain.endEpoch()
+        try chain.givenRules()
       }, when: { $0.take("claim", "decide", "1") }),
     second(
       "Nothing is completed without a decision", ClaimContract.notDecided, "version", "6",
@@ -78,6 +77,7 @@ extension RefusalCase {
       "A payee whom nobody confirmed is not added", FundContract.unconfirmed, "claim/460100:1",
       "payee", by: "treasurer",
       given: { chain in
+        chain = try .money(rules: TestRules.atLeast(2), safeguards: [])
         try chain.givenApproved("1")
         try chain.given("treasurer", chain.generate("B", count: 1, 100))
         try chain.givenDecision("p", .payees)
@@ -86,8 +86,8 @@ extension RefusalCase {
     second(
       "A batch without a table is not generated", FundContract.noTerms, "draft.contents",
       "no payee table", by: "treasurer",
-      given: { $0 = try .money(rules: 2, safeguards: [.payees]) },
-      when: { $0.generate("B", count: 1, 100) }),
+      given: { $0 = try .money(rules: TestRules.atLeast(2), safeguards: [.payees]) },
+      when: { _ in try TestChain.money(safeguards: []).generate("B", count: 1, 100) }),
     second(
       "A batch that no member can answer is not ordered", FundContract.noTeller, "facts.bank",
       "bank", by: "treasurer", given: approved, when: { $0.take("fund", "order", "B") }),
@@ -119,7 +119,7 @@ extension RefusalCase {
     RefusalCase(
       title, code, field: field, value: value, by: member,
       given: { chain in
-        chain = try .money(rules: 2)
+        chain = try .money(rules: TestRules.atLeast(2))
         try given(&chain)
       }, when: when)
   }
@@ -142,15 +142,16 @@ extension RefusalCase {
   }
 
   @Sendable private static func approved(_ chain: inout TestChain) throws {
+    // Under `payees`, a batch without terms does not get this far.
+    chain = try .money(rules: TestRules.atLeast(2), safeguards: [])
     try chain.givenApproved("1")
-    try chain.givenBatch("B", of: ["1"], .approved)
+    try chain.givenBatch("B", of: ["1"], .generated)
+    try chain.advance("B", to: .approved, withTerms: false)
   }
 
   @Sendable private static func ordered(_ chain: inout TestChain) throws {
     try chain.givenApproved("1")
-    try chain.givenBatch("B", of: ["1"], .generated)
-    try chain.given("treasurer", chain.terms(teller: "bank"))
-    try chain.advance("B", to: .ordered)
+    try chain.givenBatch("B", of: ["1"], .ordered)
   }
 }
 
@@ -168,11 +169,11 @@ extension TestChain {
     return call("fund", "setTerms", terms)
   }
 
-  fileprivate func receipt(from account: String) -> Request {
+  func receipt(from account: String, as method: String = "receive") -> Request {
     var file = FundFile()
     (file.record, file.account, file.format) = (Self.name("B"), account, "text")
     file.commitment = [UInt8](repeating: 1, count: 32).data
-    return call("fund", "receive", file)
+    return call("fund", method, file)
   }
 }
 

@@ -9,7 +9,7 @@ extension RefusalCase {
   private static let openBatches: [RefusalCase] = [
     money(
       "A batch goes to a bank that can answer", FundContract.unknownBank, "facts.bank", "nobody",
-      by: "treasurer", when: { $0.generate("B", count: 1, 1) { $0.bank = "nobody" } }),
+      by: "treasurer", when: { try $0.generate("B", count: 1, 1) { $0.bank = "nobody" } }),
     money(
       "A claim is in one payment at a time", FundContract.notApproved, "claim/460100:1",
       "paying in 460100:B-1", by: "treasurer",
@@ -26,7 +26,7 @@ extension RefusalCase {
       "460100:1, of fund", by: "usurper",
       given: {
         try $0.givenApproved("1")
-        try $0.given("usurper", $0.generate("520000:B", count: 1, 100))
+        try $0.given("usurper", $0.generate("520000:B", count: 1, 100, by: "usurper"))
       }, when: { try $0.add(["1"], to: "520000:B") }),
     money(
       "A payment in ten thousands of yuan is not what was granted", FundContract.otherAmount,
@@ -128,7 +128,10 @@ extension RefusalCase {
       given: {
         try answered(&$0)
         try $0.givenBatch("C", of: ["2"], .generated)
-      }, when: { try $0.correct("2", in: "B", to: .paid) }),
+      }, when: { try $0.correct("2", in: "B", to: .paid) }
+    ).accepted(from: 2) {
+      try $0.payment("C-2").status == .stopped && $0.claimed("2").status == .paid
+    },
     money(
       "A payment does not bounce while it is being recovered", FundContract.corrected, "460100:B-1",
       "460100:1", by: "bank",
@@ -136,7 +139,8 @@ extension RefusalCase {
         try answered(&$0)
         try $0.givenApproved($0.recovery("R", of: "1", 10))
         try $0.givenBatch("C", of: ["R"], .generated)
-      }, when: { try $0.correct("1", in: "B", to: .bounced) }),
+      }, when: { try $0.correct("1", in: "B", to: .bounced) }
+    ).accepted(from: 2) { try $0.payment("B-1").hasUnapplied && $0.claimed("1").status == .paid },
     money(
       "What bounced is not recovered", FundContract.notApproved, "claim/460100:R",
       "460100:1 is approved", by: "treasurer",

@@ -56,9 +56,12 @@ struct RivalMoneyTests {
     func askers(_ asset: AssetID) throws -> [String] {
       let kind = try #require(BuiltinContracts.assets(in: asset.namespace))
       return try ["cashier", "bank", "other-bank", "usurper", "hospital"].filter {
-        kind.answers(
+        // A holder of the index key sees every record.
+        var asker = try chain.member($0).wire
+        asker.wrappedIndexKey = [UInt8]().data
+        return kind.answers(
           .init(
-            asker: try chain.member($0), asset: asset, value: chain.asset(asset)?.value,
+            asker: try Member(asker), asset: asset, value: chain.asset(asset)?.value,
             standing: standing))
       }
     }
@@ -68,7 +71,10 @@ struct RivalMoneyTests {
     ] {
       #expect(try askers(asset) == ["cashier", "bank"], "\(asset)")
     }
-    #expect(try chain.operations(TestChain.asset("fund", "B")) == ["generate", "add", "accept"])
+    let readers = [String](repeating: "addReader", count: chain.has(.payees) ? 3 : 0)
+    let terms = TestRules.version == 1 ? [] : ["setTerms"] + readers
+    let trail = ["generate", "add"] + terms + ["accept"]
+    #expect(try chain.operations(TestChain.asset("fund", "B")) == trail)
     #expect(try askers(TestChain.asset("claim", "1")) == ["cashier"])
     #expect(try askers(TestChain.asset("budget", "2026-310-special")) == ["cashier"])
   }
@@ -89,6 +95,7 @@ struct RivalMoneyTests {
     #expect(try chain.refusal("second", chain.approve("1")) == "claim.not_posted")
     try answer(.acknowledged)
     try chain.given("second", chain.approve("1"))
+    try chain.givenVouched(for: "1")
     try answer(.disputed)
     try chain.given("treasurer", chain.generate("A", count: 1, 100))
     #expect(try chain.refusal("treasurer", chain.add(["1"], to: "A")) == "fund.not_approved")
@@ -117,7 +124,10 @@ struct RivalMoneyTests {
     try chain.given("handler", unpost)
     try chain.given("centre", chain.take("settlement", "refund", "S1"))
     let bounce = try chain.correct("R2", in: "BR2", to: .bounced)
-    #expect(try chain.refusal("bank", bounce) == "fund.corrected")
+    // From version 2 on, the bank's word is recorded even where it cannot take effect.
+    #expect(try chain.refusal("bank", bounce) == (TestRules.version == 1 ? "fund.corrected" : nil))
+    #expect(try chain.payment("BR2-R2").hasUnapplied == (TestRules.version > 1))
+    #expect(try chain.claimed("1").status == .recovered)
   }
 
   @Test(

@@ -1,6 +1,7 @@
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
@@ -129,6 +130,11 @@ struct MoneySystemStories {
 
     // Money that another bank sent back is marked by hand, by a second treasurer.
     try chain.given("cashier", chain.correct("1", in: "B", to: .bounced))
+    if TestRules.version > 1 {
+      // That is only a proposal until the bank confirms it.
+      #expect(try chain.budget("allocation").paidFen == 200_001)
+      try chain.given("bank", chain.correct("1", in: "B", to: .bounced))
+    }
     #expect(try chain.budget("allocation").paidFen == 0)
   }
 
@@ -376,7 +382,7 @@ struct ServiceSystemStories {
 
     try chain.given("hospital", chain.blue("1"))
     try chain.given("fund", chain.ask())
-    try chain.given("desk", chain.checkIdentity(person, .verified, for: TestChain.consent))
+    try chain.givenVerified(person)
     try chain.given("desk", chain.accept())
     try chain.given("fund", chain.useConsent(["1"]))
     try chain.given("desk", chain.end("revoke"))

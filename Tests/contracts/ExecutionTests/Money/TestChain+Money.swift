@@ -2,6 +2,7 @@ import BuiltinContracts
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Wire
 
 /// A chain with all who handle money. Records are named by their numbers in the place 460100.
@@ -16,7 +17,9 @@ extension TestChain {
   /// The institution whose settlements `settle` records.
   static let hospital = "hospital-1"
 
-  static func money(rules: UInt64 = 1, safeguards: [Safeguard] = []) throws -> TestChain {
+  static func money(
+    rules: UInt64 = TestRules.version, safeguards: [Safeguard]? = nil
+  ) throws -> TestChain {
     let all = ["handler", "reviewer", "treasurer", "reimburser", "archivist"]
     let posts: [(id: String, organisation: String, roles: [String])] = [
       ("handler", "fund", ["handler", "reimburser"]), ("first", "fund", ["reviewer"]),
@@ -25,18 +28,13 @@ extension TestChain {
       ("everything", "fund", all), ("everything-2", "fund", all), ("bank", "bank", ["bank"]),
       ("other-bank", "people", ["bank"]), ("usurper", "employer", all),
     ]
-    return try TestChain { genesis in
-      if rules > 1 {
-        genesis.settings = ChainSettings.standard.wire
-        genesis.settings.rulesVersion = rules
-        genesis.settings.safeguards = safeguards.map(\.rawValue)
-      }
+    return try TestChain(rules: rules, safeguards: safeguards) { genesis in
       genesis.organisations.append(.with { ($0.id, $0.name) = ("bank", "bank") })
       genesis.members += posts.map { post in
         .with { ($0.id, $0.organisation, $0.roles) = (post.id, post.organisation, post.roles) }
       }
-      // Under version 2 only a keeper names a claim's person.
-      let keepers = rules > 1 ? ["everything", "handler", "desk"] : ["everything"]
+      // From version 2 on, only a keeper names a claim's person.
+      let keepers = rules > 1 ? ["everything", "handler", "usurper"] : ["everything"]
       for keeper in genesis.members.indices where keepers.contains(genesis.members[keeper].id) {
         genesis.members[keeper].wrappedIndexKey = [UInt8](repeating: 0x44, count: 80).data
       }
@@ -202,6 +200,7 @@ extension TestChain {
       try given("handler", post(String(invoice), claim.grantedFen, id: name))
     }
     try given("second", approve(name))
+    try givenVouched(for: name)
   }
 
   func approve(_ claim: String) -> Request { take("claim", "approve", claim) }
@@ -227,14 +226,19 @@ extension TestChain {
 // Batches. The payment of claim `C` in batch `B` is `B-C`.
 extension TestChain {
   func generate(
-    _ number: String, count: UInt64, _ fen: Int64, _ change: (inout FundFacts) -> Void = { _ in }
-  ) -> Request {
+    _ number: String, count: UInt64, _ fen: Int64, by owner: String = "treasurer",
+    _ change: (inout FundFacts) -> Void = { _ in }
+  ) throws -> Request {
     var call = FundGenerate()
     call.draft.name = Self.name(number)
     (call.facts.insurance, call.facts.bank, call.facts.date) = ("310", "bank", 20_260_210)
     (call.facts.count, call.facts.totalFen) = (count, fen)
     change(&call.facts)
-    return self.call("fund", "generate", call)
+    guard has(.payees) else { return self.call("fund", "generate", call) }
+    let table = Array("payees".utf8)
+    call.draft.contents = [try sealed(table, owner: owner)]
+    call.draft.contents[0].schema = FundContract.tableSchema
+    return Request(contract: "fund", method: "generate", arguments: call.encoded, contents: [table])
   }
 
   func add(
@@ -318,12 +322,19 @@ extension TestChain {
   }
 
   /// Takes a batch's ordinary steps, up to its order.
-  mutating func advance(_ batch: String, to status: FundState.Status) throws {
+  mutating func advance(_ batch: String, to status: FundState.Status, withTerms: Bool = true) throws
+  {
     let steps = [
       ("treasurer", "accept"), ("first", "review"), ("second", "recheck"), ("third", "approve"),
       ("treasurer", "order"),
     ]
     for (member, step) in steps[try self.batch(batch).status.rawValue..<status.rawValue] {
+      if step == "accept", withTerms {
+        let reviewers = ["first", "second", "third"]
+        for call in try preparations(of: batch, teller: "bank", reviewers: reviewers) {
+          try given(member, call)
+        }
+      }
       try given(member, take("fund", step, batch))
     }
   }

@@ -1,22 +1,21 @@
 import BuiltinContracts
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Wire
 
-// Invoices and their settlements under either version of the rules.
+// Invoices and their settlements under any version of the rules.
 extension TestChain {
   /// The hospital has the index key. `handler` handles claims, `first` and `second` review them.
   /// `centre` is also a reviewer, and so is `platform`, which issues. `stray` reviews for the
   /// employer.
-  static func pairs(rules: UInt64 = 2) throws -> TestChain {
+  static func pairs(rules: UInt64 = TestRules.atLeast(2)) throws -> TestChain {
     let posts: [(id: String, organisation: String, roles: [String])] = [
       ("handler", "fund", ["handler", "reimburser"]), ("first", "fund", ["reviewer"]),
       ("second", "fund", ["reviewer"]), ("platform", "fund", ["reviewer", "issuer"]),
-      ("stray", "employer", ["reviewer"]),
+      ("stray", "employer", ["reviewer"]), ("third", "fund", ["reviewer"]),
     ]
-    return try TestChain { genesis in
-      genesis.settings = ChainSettings.standard.wire
-      genesis.settings.rulesVersion = rules
+    return try TestChain(rules: rules) { genesis in
       genesis.members += posts.map { post in
         .with { ($0.id, $0.organisation, $0.roles) = (post.id, post.organisation, post.roles) }
       }
@@ -32,11 +31,6 @@ extension TestChain {
         .names("invoice", "46060226:8", "fund"),
       ]
     }
-  }
-
-  mutating func switchToVersion2() throws {
-    try givenDecision("rules", .settings(only: \.rulesVersion, 2))
-    try endEpoch()
   }
 
   /// A settlement that names an invoice.

@@ -1,6 +1,7 @@
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Wire
 
 @testable import BuiltinContracts
@@ -115,12 +116,17 @@ extension InvoiceFacts {
 
 // Calls.
 extension Province {
-  /// Calls a method, with its roles checked.
+  /// Calls a method in the form that the tested rules have, with its roles checked.
   func call(
     _ method: Method, _ arguments: some Message, by member: Member = Province.fund
   ) throws(Refusal) {
     try method.permit(member, of: "", standing.permissions)
-    let call = try method.prepare(arguments.encoded)
+    let contracts = BuiltinContracts.rules.contracts(ofVersion: TestRules.version).values
+    let form = contracts.compactMap { $0.method(method.name) }.first {
+      $0.arguments == method.arguments
+    }
+    guard let form else { throw Refusal(.unknownMethod, field: "method", value: method.name) }
+    let call = try form.prepare(arguments.encoded)
     try run(call.touches + call.derived { assets[$0] }, by: member, call.perform)
   }
 
@@ -131,6 +137,7 @@ extension Province {
     var scope = CallScope(
       chainID: id, caller: member, height: 1, timeMs: nowMs, attachments: [], suite: Self.suite,
       standing: standing, touches: touches, read: { loaded[$0] })
+    scope.rules = TestRules.version
     try body(&scope)
     for event in scope.pending { assets[event.asset] = event.value(after: assets[event.asset]) }
   }

@@ -1,0 +1,36 @@
+package import LedgerModel
+
+/// A named difference between versions of the rules. A contract asks `scope.has(.change)`, and a
+/// client asks `settings.has(.change)`.
+///
+/// - Source: docs/spec/08-contracts.md, rule X8.
+package enum RuleChange: CaseIterable, Sendable {
+  /// A claim enters a payment only if it is not overpaid, and its payee is confirmed where needed.
+  case payeeChecks
+  /// A packet that carries a decision, such as a payment order, needs that decision on the ledger.
+  case decidedPackets
+  /// A treasurer only proposes a correction, and the bank's own correction is always recorded.
+  case bankCorrections
+  /// Invoices and settlements reserve each other when they are recorded or linked.
+  case reservations
+
+  /// The first version that has the change.
+  package var since: UInt64 {
+    switch self {
+    case .payeeChecks, .decidedPackets, .bankCorrections, .reservations: 2
+    }
+  }
+
+  /// The newest version that has a change.
+  static var newest: UInt64 { allCases.map(\.since).max() ?? 1 }
+}
+
+extension CallScope {
+  /// Whether the rules of this call have a change.
+  func has(_ change: RuleChange) -> Bool { rules >= change.since && change != disabledChange }
+}
+
+extension ChainSettings {
+  /// Whether the chain's rules have a change.
+  package func has(_ change: RuleChange) -> Bool { rulesVersion >= change.since }
+}
