@@ -2,6 +2,7 @@ import BuiltinContracts
 import Documents
 import LedgerClient
 import LedgerModel
+import TestSupport
 import Testing
 import Wording
 import Workflows
@@ -54,14 +55,20 @@ import Workflows
     #expect(try await state().paid == FundTally(count: 2, fen: 20_300))
   }
 
-  @Test(
-    "Another treasurer than the owner orders only if the caller accepts a bank that cannot read")
+  @Test("Another treasurer than the owner orders only if the bank can read, or the caller accepts")
   func orderByAnother() async throws {
     try await approve()
     let other = chain["treasurer-2"]
     func order(needsOwner: Bool) async throws {
       try await other.submit(
         other.order(batch: Self.name, state(), Decision(), needsOwner: needsOwner))
+    }
+    guard TestRules.version == 1 else {
+      // The bank holds the table in custody, so the owner need not let it read.
+      try await order(needsOwner: true)
+      try await report(codes: ["0000", "0000"])
+      #expect(try await state().paid == FundTally(count: 2, fen: 20_300))
+      return
     }
     #expect(try await refusal { try await order(needsOwner: true) } == "record.not_owner")
     try await order(needsOwner: false)

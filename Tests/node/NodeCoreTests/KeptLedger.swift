@@ -93,12 +93,11 @@ extension Ledger {
     for height in 0...executed.height {
       guard let state = try executed(at: height) else { break }
       let block = try block(at: height)
-      lines +=
-        [
-          "\(height)", block?.header.hash.hex ?? genesis.chainID.hex, state.indexRoot.hex,
-          state.logRoot.hex, "\(state.logSize)", "\(block?.header.epoch ?? 0)",
-          block?.finalization == nil ? "-" : "certified",
-        ].joined(separator: " ") + "\n"
+      lines += [
+        "\(height)", block?.header.hash.hex ?? genesis.chainID.hex, state.indexRoot.hex,
+        state.logRoot.hex, "\(state.logSize)", "\(block?.header.epoch ?? 0)",
+        block?.finalization == nil ? "-" : "certified",
+      ].joined(separator: " ") + "\n"
     }
     return lines
   }

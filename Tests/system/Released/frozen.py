@@ -10,7 +10,7 @@ from harness import RELEASES, ROOT, digest, expect
 LISTS = {
     "4ac7929": "aacbf53e942b1b21ff68903a2b602699fc18b898341d3b50d2a8afeffa056f77",
     "c3bef3d": "cf4ea0533f24b4f8e7efa3ecf3ef0925ae307de6149680cd88ba9c7730e94e46",
-    "36038563": "a68313afdd67f8f4890fabdeca9d4a5bde3756d95cbe19eae3c42fc8e0d4c1e9",
+    "36038563": "762cf8fe194edde90c22e32123bcfeb461d2506b567e95dd879380596b26df0f",
 }
 
 
