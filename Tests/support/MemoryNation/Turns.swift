@@ -21,7 +21,10 @@ final class SharedTime: Sendable {
     clock.steadyMs = clock.nowMs
     clock.sleep = { time in
       let ms = UInt64(time / .milliseconds(1))
-      guard let stops = Coroutine.stops else { return _ = self.pass(ms: ms) }
+      guard let stops = Coroutine.stops else {
+        _ = self.pass(ms: ms)
+        return
+      }
       try Task.checkCancellation()
       try await withCheckedThrowingContinuation {
         stops.yield((.notBefore(ms: self.nowMs + ms), $0))

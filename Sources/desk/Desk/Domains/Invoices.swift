@@ -43,7 +43,8 @@ extension Desk {
   /// Shows that a file is the original, without an opening. Only the member that sealed it can.
   private func blinding(of file: [UInt8], as found: JSON) async throws -> [UInt8]? {
     guard let asset = AssetID(named: "\(found["kind"]?.text ?? "")/\(found["key"]?.text ?? "")"),
-      let value = try await session.visible([asset]).values.first, let head = Records.head(of: value.value)
+      let value = try await session.visible([asset]).values.first,
+      let head = Records.head(of: value.value)
     else { return nil }
     return await onThread { [identity, ledger] in
       SealedContent.blinding(
