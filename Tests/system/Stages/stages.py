@@ -27,8 +27,8 @@ SLOW = (
 # These choose their versions themselves, or have no chain.
 OF_ALL_RULES = r"\.(FrozenRules|BulkForm|Coding|Decoding)Tests"
 OF_MONEY_AND_CONSENT = (
-    r"^ExecutionTests\.(Consent|SystemStories|Rival|Pair|MoneyHistory|Refusal|Privacy|Provider"
-    r"|RareMethod|Use)"
+    r"^ExecutionTests\.(Consent|\w+SystemStories|Rival|Pair|MoneyHistory|Refusal|Privacy|Provider"
+    r"|RareMethod|Use|(Settlement|Decision|Account)Tests)"
 )
 RELEASED_NATIONS = ["nation", "rules-nation", "demo-nation"]
 

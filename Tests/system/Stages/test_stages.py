@@ -100,6 +100,7 @@ class Queue(unittest.TestCase):
         for test, wanted in {
             "MerkleTests.TreeTests/a()": ["unit"],
             "RelayTests.RelayTwinTests/a()": ["unit", "rules-1", "rules-2"],
+            "ExecutionTests.MoneySystemStories/a()": ["unit", "rules-1", "rules-2", "safeguards"],
             "WorkflowsTests.ThreadLaneTests/a()": ["deadlines"],
             "TransportTests.LinkTests/a()": ["connections"],
             "FlowsTests.FaultyNationTests/a()": ["memory-nation"],
@@ -119,6 +120,13 @@ class Queue(unittest.TestCase):
         words = {str(word) for stage in queue() for word in stage.command}
         suites = {word for word in words if word.startswith("scripts/test-")}
         self.assertEqual(suites, set(map(str, Path("scripts").glob("test-*"))))
+
+    def test_names_are_unique_and_a_stage_waits_only_for_an_earlier_one(self):
+        earlier = [None]
+        for stage in stages.preparation() + queue():
+            self.assertNotIn(stage.name, earlier)
+            self.assertIn(stage.after, earlier)
+            earlier.append(stage.name)
 
     def test_a_chosen_stage_brings_the_stage_that_it_needs(self):
         found = names(chosen(queue(), ["operations", "rules-*"]))
