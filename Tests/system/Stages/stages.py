@@ -94,7 +94,7 @@ def tests(programs, kind, newest_rules, packages):
 
 
 def with_programs(programs, packages):
-    """The longest first, but for `packaging`, for which two long stages wait."""
+    """Nations first, because few can run at once. Tests with short deadlines come last."""
 
     def suite(name, script, *arguments, takes=NETWORK):
         return Stage(name, isolated(f"scripts/test-{script}", programs, *arguments), takes)
@@ -109,30 +109,30 @@ def with_programs(programs, packages):
     package = isolated("scripts/package", "--programs", programs, "--out", packages, "--fast")
     return [
         Stage("packaging", package, NETWORK),
-        serial("end-to-end-1", first),
-        serial("end-to-end-2", second),
-        serial("end-to-end-3", END_TO_END, skip=[first, second]),
-        suite("desk", "desk"),
-        suite("workbench", "workbench"),
-        # It runs two pages at once.
-        suite("manual", "manual", takes={"nations": 2, "slots": 3}),
-        # It makes its own namespaces, in which it boots containers.
-        Stage("operations", ["scripts/test-operations", packages], NETWORK, after="packaging"),
-        suite("monitoring", "monitoring"),
-        # It runs three parts at once.
-        released("released", "--skip", *RELEASED_NATIONS, takes={"slots": 3}),
-        # The only test with the machine's network: pip fetches the Python client's dependencies.
-        Stage("packages", ["scripts/test-packages", packages], NATION, after="packaging"),
-        suite("bureau", "workbench", "--pattern", "bureau_day.py", takes=NATION),
-        *(released(f"released-{part}", part, takes=NATION) for part in RELEASED_NATIONS),
         *(
             suite(file.stem.replace("_", "-"), "flows", "--pattern", file.name, takes=NATION)
             for file in sorted(Path("Tests/desk/DeskStories").glob("flow_*.py"))
         ),
-        serial("connections", CONNECTING),
-        suite("buckets", "buckets"),
-        serial("deadlines", DEADLINES),
+        *(released(f"released-{part}", part, takes=NATION) for part in RELEASED_NATIONS),
+        suite("bureau", "workbench", "--pattern", "bureau_day.py", takes=NATION),
+        # The only test with the machine's network: pip fetches the Python client's dependencies.
+        Stage("packages", ["scripts/test-packages", packages], NATION, after="packaging"),
+        # It runs two pages at once.
+        suite("manual", "manual", takes={"nations": 2, "slots": 2}),
         suite("clients", "clients"),
+        suite("buckets", "buckets"),
+        suite("desk", "desk"),
+        suite("monitoring", "monitoring"),
+        serial("end-to-end-1", first),
+        serial("end-to-end-2", second),
+        serial("end-to-end-3", END_TO_END, skip=[first, second]),
+        # It makes its own namespaces, in which it boots containers.
+        Stage("operations", ["scripts/test-operations", packages], NETWORK, after="packaging"),
+        suite("workbench", "workbench"),
+        # It runs three parts at once.
+        released("released", "--skip", *RELEASED_NATIONS, takes={"slots": 2}),
+        serial("connections", CONNECTING),
+        serial("deadlines", DEADLINES),
     ]
 
 
