@@ -7,11 +7,11 @@ from pathlib import Path
 from scheduler import Stage
 
 CORES = len(os.sched_getaffinity(0))
-# A test that starts programs mostly waits for blocks, so a core has room for two and a half.
-LIMITS = {"slots": 5 * CORES // 2, "nations": CORES, "background": CORES}
+# A test that starts programs mostly waits for blocks, so a core has room for two.
+LIMITS = {"slots": 2 * CORES, "background": CORES}
 NETWORK = {"slots": 1}
 # Four chains with their routers and desks: 20 processes.
-NATION = {"nations": 1, "slots": 2}
+NATION = {"slots": 2}
 SECONDS_PER_STAGE = 7200
 
 CONNECTING = r"^(Gateway|LedgerClient|NodeAPI|Projection|Transport)Tests\."
@@ -94,7 +94,9 @@ def tests(programs, kind, newest_rules, packages):
 
 
 def with_programs(programs, packages):
-    """Nations first, because few can run at once. Tests with short deadlines come last."""
+    """Nations first, and apart from the others: the kernel gives each of their processes as much
+    time as all other stages get together.
+    """
 
     def suite(name, script, *arguments, takes=NETWORK):
         return Stage(name, isolated(f"scripts/test-{script}", programs, *arguments), takes)
@@ -106,9 +108,10 @@ def with_programs(programs, packages):
         return Stage(name, as_root(isolated("scripts/test-released", programs, *arguments)), takes)
 
     first, second = (f"{END_TO_END}EndToEnd/[{letters}]" for letters in ("A-F", "G-M"))
+    unit = swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, FLOWS])
     package = isolated("scripts/package", "--programs", programs, "--out", packages, "--fast")
     return [
-        Stage("packaging", package, NETWORK),
+        Stage("packaging", package, {"background": 1}),
         *(
             suite(file.stem.replace("_", "-"), "flows", "--pattern", file.name, takes=NATION)
             for file in sorted(Path("Tests/desk/DeskStories").glob("flow_*.py"))
@@ -117,29 +120,27 @@ def with_programs(programs, packages):
         suite("bureau", "workbench", "--pattern", "bureau_day.py", takes=NATION),
         # The only test with the machine's network: pip fetches the Python client's dependencies.
         Stage("packages", ["scripts/test-packages", packages], NATION, after="packaging"),
-        # It runs two pages at once.
-        suite("manual", "manual", takes={"nations": 2, "slots": 2}),
-        suite("clients", "clients"),
-        suite("buckets", "buckets"),
-        suite("desk", "desk"),
-        suite("monitoring", "monitoring"),
+        # It takes all slots, so that no later stage runs beside a nation.
+        suite("manual", "manual", takes={"slots": sys.maxsize}),
+        Stage("unit", ["nice", "-n", 19, *isolated(*unit)], NETWORK),
         serial("end-to-end-1", first),
         serial("end-to-end-2", second),
         serial("end-to-end-3", END_TO_END, skip=[first, second]),
+        suite("desk", "desk"),
         # It makes its own namespaces, in which it boots containers.
         Stage("operations", ["scripts/test-operations", packages], NETWORK, after="packaging"),
         suite("workbench", "workbench"),
         # It runs three parts at once.
         released("released", "--skip", *RELEASED_NATIONS, takes={"slots": 2}),
+        suite("monitoring", "monitoring"),
+        suite("clients", "clients"),
+        suite("buckets", "buckets"),
         serial("connections", CONNECTING),
         serial("deadlines", DEADLINES),
     ]
 
 
 def computing(programs, kind, newest_rules):
-    yield background(
-        "unit", *swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, FLOWS])
-    )
     yield background("memory-nation", "YILIAN_SEEDS=1-20", *swift_tests(programs, FLOWS))
     for version in range(1, newest_rules):
         # The histories would play version 2 in the place of version 1.
@@ -151,5 +152,5 @@ def computing(programs, kind, newest_rules):
     counts = ["Benchmarks/counts", programs, "--hold", kind]
     # An unoptimised build is too slow to fill ten million assets in.
     if kind != "debug":
-        yield background("large-counts", *counts, "--fill", 10_000_000)
-    yield background("counts", *counts)
+        yield Stage("large-counts", isolated(*counts, "--fill", 10_000_000), NETWORK)
+    yield Stage("counts", isolated(*counts), NETWORK)
