@@ -33,8 +33,8 @@ class Admission(unittest.TestCase):
     def test_stages_start_in_order_until_the_slots_are_taken(self):
         self.assertEqual(self.starting([stages.NETWORK] * 9, [stages.NATION]), [0, 1, 2])
 
-    def test_nations_are_bounded_and_other_stages_pass_them(self):
-        ready = [stages.NATION] * 4 + [stages.NETWORK]
+    def test_a_stage_passes_those_that_wait_for_another_resource(self):
+        ready = [{"nations": 1, "slots": 2}] * 4 + [stages.NETWORK]
         self.assertEqual(self.starting(ready, slots=20), [0, 1, 4])
         self.assertEqual(self.starting(ready), [0, 1, 4])
 
