@@ -50,7 +50,8 @@ extension FlowContext {
   private static let publicationsMax: Int = 100_000
 
   fileprivate func release(in session: Session) -> InvoiceRelease {
-    InvoiceRelease(in: session, parser: invoices, over: rules.neighbours)
+    InvoiceRelease(
+      in: session, parser: invoices, over: rules.neighbours, opensAccounts: rules.runs("attribute"))
   }
 
   /// - Parameter position: Publications from before it in the log are all considered.

@@ -23,8 +23,13 @@ package struct InvoiceRelease: Sendable {
   let parser: InvoiceParser
   /// The ways to the neighbouring chains.
   let ways: [Crossing]
+  /// Whether a payer gets a missing account. `Attribution` skips an invoice that was linked here.
+  let opensAccounts: Bool
 
-  package init(in session: Session, parser: InvoiceParser, over ways: [Crossing]) {
+  package init(
+    in session: Session, parser: InvoiceParser, over ways: [Crossing], opensAccounts: Bool
+  ) {
+    self.opensAccounts = opensAccounts
     self.session = session
     self.parser = parser
     self.ways = ways
@@ -102,7 +107,12 @@ package struct InvoiceRelease: Sendable {
       let isOwn = invoice.asset == InvoiceContract.asset(code: file.code, number: file.number)
       if isOwn, file.payer.identifier != nil {
         subjects = index.subjects(of: file)
-        try await session.submit(session.attribute(invoice.asset, subjects))
+        let payers = opensAccounts ? [PersonClues(file)].compactMap(\.self) : []
+        let accounts = try await session.accountOpenings(for: payers, indexes)
+        let link = session.prepare("attribute", invoice.asset, subjects)
+        if case let refused?? = try await session.refusals(of: [link] + accounts).first {
+          throw LedgerClientFault(refused)
+        }
       }
     }
     guard subjects.names(summary.identityNumber, under: indexes) else {
