@@ -57,6 +57,7 @@ extension Session {
     guard !plans.isEmpty else { return [] }
     let organisation = try await member().organisation
     var refusals: [LedgerClientFault?] = []
+    var hasWaited = false
     while refusals.count < plans.count {
       let window = try await ledger.terms(channel).terms?.window ?? 0
       let state = try await ledger.message(
@@ -72,9 +73,13 @@ extension Session {
       refusals += try outcomes.map { refused in
         guard let refused, refused.code != "relay.business_key_used" else { return nil }
         guard Keeper.isOfRecord(refused.code) else { throw LedgerClientFault(refused) }
+        // Its deadline passed while the window was full. The caller must make the packet again.
+        if hasWaited, refused.code == "relay.timeout" { throw LedgerClientFault(refused) }
         return LedgerClientFault(refused)
       }
-      if outcomes.isEmpty { try await clock.sleep(.milliseconds(500)) }
+      guard outcomes.isEmpty else { continue }
+      hasWaited = true
+      try await clock.sleep(.milliseconds(500))
     }
     return refusals
   }
