@@ -133,7 +133,7 @@ extension LogEvents {
   /// An opening is an event too: a rule that opens a record and fails must not call itself again.
   package var withoutOpenings: Self { filter { $0.event.operation != "use" } }
 
-  /// What they are about, each once.
+  /// The assets of the events, each once.
   package var assets: [AssetID] {
     var known: Set<AssetID> = []
     return map(\.event.asset).filter { known.insert($0).inserted }

@@ -11,7 +11,7 @@ package final class TodoList: Sendable {
     var pauseMs: UInt64 = TodoList.pausesMs.lowerBound
   }
 
-  /// Of one rule, so that a flood of one kind leaves room for the others.
+  /// The most jobs of one rule, so that a flood of one kind leaves room for the others.
   static let jobsMax = 1_000
   private static let pausesMs: ClosedRange<UInt64> = 2_000...600_000
 
