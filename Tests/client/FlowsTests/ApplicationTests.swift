@@ -72,6 +72,21 @@ import Testing
     #expect(copy?.copyLink.settlement == "460000:S1")
   }
 
+  @Test("A payer gets an account although the application reaches the invoice first")
+  func applicationFirst() async throws {
+    let attributing = nation.desk("hainan/insurance").workers.first {
+      $0.name.hasSuffix("attribute")
+    }
+    try #require(attributing).isHeld = true
+    try await nation.record(invoice: visit.invoiceFile())
+    let name = try await nation.apply(visit, in: "hainan")
+    #expect(try nation.claim(name, on: "hainan").status == .assessed)
+    attributing?.isHeld = false
+    try await nation.settle()
+    let account = try await nation["hainan"]["insurance"].account(of: .person(visit.person))
+    #expect(nation["hainan"].names(in: AccountContract.name) == [account])
+  }
+
   @Test("A correction that comes too late is told")
   func lateCorrection() async throws {
     try await nation.record(invoice: visit.invoiceFile())

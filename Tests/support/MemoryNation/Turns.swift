@@ -37,6 +37,8 @@ final class SharedTime: Sendable {
 /// A follower, a lane, a carrier or a person. One worker has its turn at a time.
 final class Worker {
   let name: String
+  /// While it is held, all others overtake it.
+  var isHeld = false
   private let chains: [MemoryChain]
   private let step: () async throws -> StepResult
   private var coroutine: Coroutine?
@@ -60,7 +62,7 @@ final class Worker {
     self.coroutine = coroutine
   }
 
-  var isIdle: Bool { idleAt == revision }
+  var isIdle: Bool { isHeld || idleAt == revision }
 
   func wake() { idleAt = nil }
 
