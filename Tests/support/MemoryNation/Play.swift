@@ -56,8 +56,10 @@ final class Play {
     try await judgeRepetition()
   }
 
-  /// The findings, and the history that led to them.
+  /// The history, the banks' lines and the verdict.
   var story: String {
-    (findings.map(\.description) + nation.history).joined(separator: "\n")
+    let verdict = findings.isEmpty ? ["no finding"] : findings.map(\.description)
+    return (nation.history + bureaus.flatMap(\.lines).map { "\($0)" } + verdict)
+      .joined(separator: "\n")
   }
 }

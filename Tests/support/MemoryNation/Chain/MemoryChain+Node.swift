@@ -89,15 +89,26 @@ extension MemoryChain.State {
       names[update.asset.namespace, default: []].append(update.asset.key)
     }
     let receipts = result.transactions.flatMap(\.receipts)
+    let records = result.updates.compactMap { label(of: $0.asset) }.sorted()
+    let actor = ([transaction.member] + records).joined(separator: " ")
     var attachments = transaction.attachments[...]
     for (call, receipt) in zip(transaction.calls, receipts) {
       let own = Array(attachments.prefix(call.attachments.count))
       attachments = attachments.dropFirst(own.count)
       let outcome = [receipt].refusal?.code ?? (receipt.isDone ? "done" : "rolled back")
-      outcomes.append("\(transaction.member) \(call.contract).\(call.method) \(outcome)")
+      outcomes.append("\(actor) \(call.contract).\(call.method) \(outcome)")
       if receipt.isDone { calls.append(PreparedCall(call: call, attachments: own)) }
     }
     return receipts
+  }
+
+  /// A record as histories name it. A claim gets a number, because its key differs from run to run.
+  private func label(of asset: AssetID) -> String? {
+    switch asset.namespace {
+    case "invoice", "settlement", "fund": "[\(asset)]"
+    case "claim": names["claim"]?.firstIndex(of: asset.key).map { "[claim \($0 + 1)]" }
+    default: nil
+    }
   }
 
   fileprivate mutating func answer(_ target: String, _ body: [UInt8], for member: String?) throws
