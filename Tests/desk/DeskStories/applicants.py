@@ -70,10 +70,12 @@ def policy(insurance="310"):
     return json.dumps({"code": insurance, "term": {"fromDate": 20250101, "benefit": BENEFIT}})
 
 
-def publish(nation, chain):
-    """A province's catalogue, and its policy for the insurance 310."""
-    publish_one(nation, chain, "YP", "catalogue", CATALOGUE)
-    publish_one(nation, chain, "DY", "policy", policy())
+def publish(nation, chain, policy_number="DY"):
+    """A province's catalogue, and its policy for the insurance 310. Gives their names."""
+    return [
+        publish_one(nation, chain, "YP", "catalogue", CATALOGUE),
+        publish_one(nation, chain, policy_number, "policy", policy()),
+    ]
 
 
 def application(number, applicant, invoices, region="110100", **fields):

@@ -5,20 +5,14 @@ import http.server
 import json
 import shutil
 import threading
-import unittest
 
 import applicants
 import deciding
 from applicants import application, apply, person, progress, record_invoice, verifying
-from nation import Nation, base_port, member
+from nation import base_port, member
+from shared_nation import Stories
 from world import FIXTURES, eventually
 
-DESKS = {
-    "beijing": ["insurance", "review-1", "review-2"],
-    "hainan": ["insurance"],
-    "finance": ["finance"],
-    "national": ["insurance"],
-}
 SEND = "/v1/applications"
 
 
@@ -34,16 +28,16 @@ class BusinessSystem(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class Applications(unittest.TestCase):
+class Applications(Stories):
     @classmethod
     def setUpClass(cls):
-        cls.nation = cls.enterClassContext(Nation(desks=DESKS))
+        super().setUpClass()
         cls.national, cls.beijing, cls.hainan = (
             cls.nation.desk(name, "insurance") for name in ("national", "beijing", "hainan")
         )
         cls.finance = cls.nation.desk("finance", "finance")
         for name in applicants.PROVINCES:
-            applicants.publish(cls.nation, name)
+            cls.withdraw_afterwards(name, *applicants.publish(cls.nation, name, "MZ"))
 
     def claim(self, desk, name, status="ASSESSED"):
         def reached():
@@ -211,6 +205,7 @@ class Applications(unittest.TestCase):
             applicants.publish_one(
                 self.nation, "beijing", number, "policy", applicants.policy("390")
             )
+        self.withdraw_afterwards("beijing", "110000:JM2")
         eventually(lambda: "110000:JM2" in json.dumps(self.beijing.done("/v1/publication")))
         flows = member(self.nation.manifest, "beijing", "insurance")["flows"]
         manager.done("/v1/rules", {"flows": flows})
@@ -240,6 +235,7 @@ class Applications(unittest.TestCase):
             shutil.rmtree(self.beijing.home / folder)
         hook = {"url": f"http://127.0.0.1:{system.server_port}/", "operations": ["assess"]}
         self.beijing.configure(lambda settings: settings.update(webhooks=[hook]))
+        self.addCleanup(self.beijing.configure, lambda settings: settings.update(webhooks=[]))
         self.nation.start()
 
         self.claim(self.beijing, name)

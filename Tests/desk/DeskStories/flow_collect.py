@@ -4,27 +4,27 @@ finance is told what the province does with them."""
 import base64
 import json
 import subprocess
-import unittest
 
-from applicants import person
-from nation import Nation, manifest, member
+import applicants
+from shared_nation import Stories
 from treatments import DIALECT, HOSPITAL, in_dialect, invoice, key, settlement
 from world import PROGRAMS, eventually
 
 TO_FINANCE = ("--channel", "hainan-finance", "--to", "finance")
 
 
+def person(index):
+    return applicants.person(100 + index)
+
+
 def name(number):
     return key(number).split(":")
 
 
-class Collecting(unittest.TestCase):
+class Collecting(Stories):
     @classmethod
     def setUpClass(cls):
-        desks = {"hainan": ["insurance", "review-1"], "finance": ["finance"]}
-        whole = manifest()
-        member(whole, "finance", "finance")["roles"].append("reimburser")
-        cls.nation = cls.enterClassContext(Nation(whole, desks))
+        super().setUpClass()
         cls.finance = cls.nation.desk("finance", "finance")
         cls.insurance = cls.nation.desk("hainan", "insurance")
 
@@ -219,7 +219,17 @@ class Collecting(unittest.TestCase):
         eventually(lambda: "upload" not in self.at_finance(50) and not self.readers_at_finance(50))
 
         self.hainan("invoice", "post", *name(51), "--amount", 50, "--posting", "P1", *TO_FINANCE)
-        eventually(lambda: "posting.feedback" in json.dumps(self.finance.done("/v1/packets")))
+
+        def is_told():
+            packets = [
+                one["value"]["packet"] for one in self.finance.done("/v1/packets")["received"]
+            ]
+            told = [
+                one["businessKey"] for one in packets if one["messageType"] == "posting.feedback"
+            ]
+            return any(key(51) in each for each in told)
+
+        eventually(is_told)
 
     def test_an_upload_that_finance_refuses_is_a_todo_and_holds_the_settlement_back(self):
         self.collected(60, payer=person(60), settlement="S60")

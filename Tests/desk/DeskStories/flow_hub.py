@@ -8,29 +8,11 @@ import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from nation import Nation, chain, manifest, member
+from nation import chain, manifest, member
+from shared_nation import Stories
 from world import FIXTURES, PROGRAMS, eventually
 
 PROVINCES = ("beijing", "tianjin")
-
-
-def with_tianjin():
-    """The nation without flows, and one more province whose members have the ids of Beijing's."""
-    whole = manifest()
-    for each in whole["chains"]:
-        for entry in each["participants"]["members"]:
-            entry.pop("flows", None)
-
-    def twin(part, key, name):
-        text = json.dumps(next(each for each in whole[part] if each[key] == name))
-        whole[part].append(json.loads(text.replace("beijing", "tianjin").replace('"11', '"12')))
-
-    twin("chains", "name", "beijing")
-    twin("routers", "name", "beijing-router")
-    twin("channels", "id", "beijing-national")
-    hub = next(each for each in whole["routers"] if each["chain"] == "national")
-    hub["shares"].append({"channel": "tianjin-national", "member": "insurance"})
-    return whole
 
 
 def attempt(*arguments):
@@ -80,10 +62,11 @@ class Manifests(unittest.TestCase):
         self.assertIn("a hub needs version 2", self.refusal(whole))
 
 
-class Hub(unittest.TestCase):
+class Hub(Stories):
     @classmethod
     def setUpClass(cls):
-        cls.nation = cls.enterClassContext(Nation(with_tianjin(), desks={"beijing": ["insurance"]}))
+        super().setUpClass()
+        cls.run_only("beijing")
 
     def json(self, name, *arguments):
         return json.loads(self.nation.yilian(name, *arguments, "--json"))

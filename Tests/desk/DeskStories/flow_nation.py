@@ -6,13 +6,12 @@ import json
 import os
 import random
 import threading
-import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 import applicants
 import deciding
 from deciding import answered, done, reaches
-from nation import Nation
+from shared_nation import Stories
 from world import eventually
 
 # 577.80 yuan, less a tenth of 179.80 in class B and a deductible of 50.00, at 80%.
@@ -27,8 +26,8 @@ def killing(nation):
     dice, is_over, killed = random.Random(seed), threading.Event(), []
 
     def kill():
-        # Desks without flows only pass decisions on.
-        idle = ("desk-review", "desk-bank", "hainan/desk-treasurer")
+        # The bank's desk only passes decisions on, and Tianjin has no part in the story.
+        idle = ("desk-bank", "tianjin")
         homes = [home for home in nation.homes() if not any(part in home for part in idle)]
         while not is_over.is_set():
             dice.shuffle(homes)
@@ -50,11 +49,13 @@ def killing(nation):
             print(f"killed {len(killed)}: {' '.join(killed)}")
 
 
-class WholeJob(unittest.TestCase):
+class WholeJob(Stories):
     @classmethod
     def setUpClass(cls):
-        cls.nation = cls.enterClassContext(Nation())
+        super().setUpClass()
         cls.nation.yilian("", "network", "trial", "--visits", 50)
+        for chain, region in applicants.PROVINCES.items():
+            cls.withdraw_afterwards(chain, f"{region}:ML", f"{region}:DY")
         (cls.sample,) = (cls.nation.folder / "sample").iterdir()
         cls.finance = cls.nation.desk("finance", "finance")
         cls.national = cls.nation.desk("national", "insurance")
@@ -112,7 +113,7 @@ class WholeJob(unittest.TestCase):
         self.assertEqual(pairs(), compared)
 
     def test_2_decisions_alone_take_an_application_to_the_banks_answer(self):
-        payer = applicants.person(1)
+        payer = applicants.person(201)
         invoice = self.invoice(payer)
         claim = self.apply("A-1", payer, invoice, "110100")
         deciding.review_claim(self.nation, "beijing", claim)
@@ -120,7 +121,7 @@ class WholeJob(unittest.TestCase):
         self.assert_paid_once("A-1", claim, invoice, order_file)
 
     def test_2_each_applicant_of_a_batch_learns_the_own_result(self):
-        payers = {f"B-{n}": applicants.person(10 + n) for n in (1, 2, 3)}
+        payers = {f"B-{n}": applicants.person(210 + n) for n in (1, 2, 3)}
         claims = [self.apply(n, who, self.invoice(who), "110100") for n, who in payers.items()]
         for claim in claims:
             deciding.review_claim(self.nation, "beijing", claim)
@@ -128,7 +129,11 @@ class WholeJob(unittest.TestCase):
         eventually(lambda: [self.status(number) for number in payers] == ["paid", "failed", "paid"])
 
     def test_3_two_provinces_claim_one_invoice_while_processes_are_killed(self):
-        payer, regions = applicants.person(2), {"beijing": "110100", "hainan": "460100"}
+        payer, regions = applicants.person(202), {"beijing": "110100", "hainan": "460100"}
+        stuck = {
+            chain: sum(each["rule"] == "postings" for each in self.todos(chain))
+            for chain in regions
+        }
         with killing(self.nation) as killed:
             invoice = self.invoice(payer)
             claims = {chain: self.apply(chain, payer, invoice, regions[chain]) for chain in regions}
@@ -161,4 +166,4 @@ class WholeJob(unittest.TestCase):
         self.assertEqual(self.status(loser), "reviewed")
         self.assertEqual(self.posted(invoice), [(claims[winner], GRANTED_FEN)])
         metrics = done(self.nation.desk(loser, "insurance"), "/v1/metrics").decode()
-        self.assertIn('yilian_desk_todos{rule="postings"} 1\n', metrics)
+        self.assertIn(f'yilian_desk_todos{{rule="postings"}} {stuck[loser] + 1}\n', metrics)

@@ -2,26 +2,20 @@
 
 import json
 import subprocess
-import unittest
 
-from nation import Nation
+from shared_nation import Stories
 from world import FIXTURES, PROGRAMS, eventually
 
 PERSON = "110101199003070011"
 SAMPLE = FIXTURES / "settlements/0009-4600202509065721519345.json"
 INVOICE = next((FIXTURES / "invoices").glob("0011-blue-*.xml"))
-CHAINS = ["hainan", "beijing", "national"]
 
 
 def way(province):
     return ["--channel", f"{province}-national", "--to", "insurance"]
 
 
-class Passing(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.nation = cls.enterClassContext(Nation(desks=dict.fromkeys(CHAINS, ["insurance"])))
-
+class Passing(Stories):
     def attempt(self, chain, *arguments):
         command = [PROGRAMS / "yilian", *map(str, arguments), "--dir", self.nation.folder / chain]
         return subprocess.run(command, capture_output=True, text=True, timeout=180)
@@ -83,7 +77,7 @@ class Passing(unittest.TestCase):
         return {each["number"]: each for each in entries if each.get("kind") == "FILING"}
 
     def test_a_catalogue_of_beijing_is_used_in_hainan_and_ends_there(self):
-        name, notice = "110000:YP", self.file("notice.txt", "京医保发 1 号")
+        name, notice = "110000:XY", self.file("notice.txt", "京医保发 1 号")
         self.publish("beijing", name, "catalogue", "--file", notice)
         rows = "".join(f"C{number},药品,甲\n" for number in range(150))
         table = f"目录编码,名称,甲乙类\n{rows}XA01ABD075A002010100483,阿莫西林胶囊,甲\n"
@@ -147,9 +141,9 @@ class Passing(unittest.TestCase):
         self.assertEqual(self.shown("beijing", "settlement", at_home), {})
 
     def test_each_query_is_answered(self):
-        self.publish("hainan", "460000:DY", "policy")
+        self.publish("hainan", "460000:ZC", "policy")
         at_home, visitor = self.settle("S2", "460100"), self.settle("S3", "110100")
-        eventually(lambda: self.shown("national", "publication", "460000:DY"))
+        eventually(lambda: self.shown("national", "publication", "460000:ZC"))
         eventually(lambda: self.shown("beijing", "settlement", visitor))
         # Two provinces ask the hub the same.
         for province in ("hainan", "beijing"):
@@ -165,10 +159,10 @@ class Passing(unittest.TestCase):
             return [bytes.fromhex(each["body"])[2:].decode() for each in notices]
 
         for chain, province, kind, name, verdict in [
-            ("beijing", "beijing", "policy", "460000:DY", "sent"),
+            ("beijing", "beijing", "policy", "460000:ZC", "sent"),
             ("beijing", "beijing", "voucher", visitor, "sent"),
             ("national", "hainan", "voucher", visitor, "sent"),
-            ("hainan", "hainan", "policy", "460000:DY", "not-released"),
+            ("hainan", "hainan", "policy", "460000:ZC", "not-released"),
         ]:
             before = answers(chain, province)
             self.do(chain, "packet", "document", f"{kind}.query", name, *way(province))
@@ -243,6 +237,10 @@ class Passing(unittest.TestCase):
                 *options,
             )
 
+        def results():
+            return len(self.packets("finance", "finance-national", "received", "payment.result"))
+
+        before = results()
         send("payment.result", "national:PC-1")
         send("payment.result", "PC-2", "--policy", "region/440000")
         send("payment.result", "PC-3", "--policy", "region/460000")
@@ -252,9 +250,7 @@ class Passing(unittest.TestCase):
             ("posting.feedback", "0a:46060225:7766385917"),
         ]:
             self.assertEqual(self.opened("finance", "finance-national", kind, key, "finance"), key)
-        self.assertEqual(
-            len(self.packets("finance", "finance-national", "received", "payment.result")), 1
-        )
+        self.assertEqual(results(), before + 1)
         (todo,) = eventually(lambda: self.todos("national", "passDocument"))
         self.assertEqual(todo["records"][0]["key"], "payment.result:PC-2")
 

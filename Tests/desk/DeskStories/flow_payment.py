@@ -4,18 +4,16 @@ import base64
 import itertools
 import json
 import re
-import unittest
 
 import deciding
 from deciding import done, reaches
-from nation import Nation, manifest
+from shared_nation import Stories
 from world import FIXTURES, eventually
 
 PERSON = "460106201101199865"
 PAYEE = {"name": "周伟", "account": "9900000000000201"}
 TOTAL_FEN = 57_780
 REGIONS = {"beijing": "110000", "hainan": "460000"}
-STAFF = ["insurance", "review-1", "review-2", "review-3", "treasurer", "bank"]
 NUMBERS = itertools.count(8_000_000_001)
 
 
@@ -26,27 +24,22 @@ def invoice_file(number):
     return re.sub("<SettlementID>.*</OtherPayAmount>", "", text)
 
 
-class Payments(unittest.TestCase):
+class Payments(Stories):
     @classmethod
     def setUpClass(cls):
-        whole = manifest()
-        # The story shares and attributes its invoices itself.
-        for router in whole["routers"]:
-            for share in router["shares"]:
-                share.pop("subscription", None)
-        for chain in whole["chains"]:
-            for member in chain["participants"]["members"]:
-                own = {"postings", "batches", "results"}.intersection(member.get("flows", []))
-                member["flows"] = sorted(own)
-        desks = {"beijing": STAFF, "hainan": STAFF[:3], "finance": ["finance"]}
-        cls.nation = cls.enterClassContext(Nation(whole, desks | {"national": ["insurance"]}))
+        super().setUpClass()
+        for chain in REGIONS:
+            cls.run_only(chain, "postings")
         cls.finance = cls.nation.desk("finance", "finance")
 
     def share(self, name, source, channel, target):
-        desk = self.nation.desk(target, "insurance")
         sender = "finance" if source == "finance" else "insurance"
         way = ["--channel", channel, "--to", "insurance", "--as", sender]
         self.nation.yilian(source, "invoice", "share", *name.split(":"), *way)
+        self.await_copy(name, target)
+
+    def await_copy(self, name, chain):
+        desk = self.nation.desk(chain, "insurance")
         eventually(lambda: desk.ask(f"/v1/invoice/{name}").status == 200)
 
     def invoice(self, *chains):
@@ -55,7 +48,7 @@ class Payments(unittest.TestCase):
         name = self.finance.done("/v1/invoice", file)["records"][0]["key"]
         for chain in chains:
             if chain == "hainan":
-                self.share(name, "finance", "hainan-finance", "hainan")
+                self.await_copy(name, "hainan")
             else:
                 self.share(name, "finance", "finance-national", "national")
                 self.share(name, "national", "beijing-national", "beijing")

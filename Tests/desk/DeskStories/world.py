@@ -96,10 +96,10 @@ class Desk:
         answer = self.ask(path, body, **headers)
         return answer.status, answer.body.get("code")
 
-    def program(self, name, roles):
+    def program(self, name, roles, *options):
         """The same desk for a new operator."""
         other = Desk(self.home, run(
-            "yilian-desk", "operator", "add", name, "--home", self.home, "--program", "--roles", roles))
+            "yilian-desk", "operator", "add", name, "--home", self.home, "--program", "--roles", roles, *options))
         eventually(lambda: other.ask("/v1/network").status == 200)
         return other
 

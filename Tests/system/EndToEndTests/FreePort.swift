@@ -8,10 +8,10 @@ private let promised = Mutex<[Set<Int>]>([])
 /// A TCP port of the loopback interface that nobody listens on, as are those at these offsets.
 ///
 /// Far below those that Linux gives outgoing connections (32,768 and up): one of these could take
-/// a port before the program does that it is meant for. Processes that run side by side
-/// each get a range by `YILIAN_FIRST_PORT`; the suites in Python draw ports below 22,000.
+/// a port before the program does that it is meant for. The suites in Python
+/// draw ports below 22,000.
 func freePort(offsets: [Int] = [0]) throws -> Int {
-  let lowest = ProcessInfo.processInfo.environment["YILIAN_FIRST_PORT"].flatMap(Int.init) ?? 22_000
+  let lowest = 22_000
   for _ in 0..<1_000 {
     let first = Int.random(in: lowest..<lowest + 3_000)
     let ports = Set(offsets.map { first + $0 })

@@ -2,7 +2,6 @@
 
 import os
 import sys
-from pathlib import Path
 
 from scheduler import Stage
 
@@ -10,7 +9,7 @@ CORES = len(os.sched_getaffinity(0))
 # A test that starts programs mostly waits for blocks, so a core has room for two.
 LIMITS = {"slots": 2 * CORES, "background": CORES}
 NETWORK = {"slots": 1}
-# Four chains with their routers and desks: 20 processes.
+# The chains of a nation with their routers and desks: about 20 processes.
 NATION = {"slots": 2}
 SECONDS_PER_STAGE = 7200
 
@@ -112,10 +111,7 @@ def with_programs(programs, packages):
     package = isolated("scripts/package", "--programs", programs, "--out", packages, "--fast")
     return [
         Stage("packaging", package, {"background": 1}),
-        *(
-            suite(file.stem.replace("_", "-"), "flows", "--pattern", file.name, takes=NATION)
-            for file in sorted(Path("Tests/desk/DeskStories").glob("flow_*.py"))
-        ),
+        suite("flows", "flows", takes=NATION),
         *(released(f"released-{part}", part, takes=NATION) for part in RELEASED_NATIONS),
         suite("bureau", "workbench", "--pattern", "bureau_day.py", takes=NATION),
         # The only test with the machine's network: pip fetches the Python client's dependencies.
