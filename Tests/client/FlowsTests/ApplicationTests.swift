@@ -87,6 +87,27 @@ import Testing
     #expect(nation["hainan"].names(in: AccountContract.name) == [account])
   }
 
+  @Test(
+    "A request stays answered if its invoice is reversed or settled later",
+    arguments: [true, false])
+  func answeredRequest(isReversed: Bool) async throws {
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.apply(visit)
+    if isReversed {
+      try await nation.record(invoice: visit.redFile())
+      try await nation.settle()
+    } else {
+      try await nation.recordSettlement(of: visit)
+    }
+    for desk in ["finance/finance", "national/insurance"].map(nation.desk) {
+      let sent = desk.line.chain.names(in: "relay.sent").count
+      nation.addDesk("\(desk.name)-2", of: desk.member, on: desk.line.chain)
+      try await nation.settle()
+      #expect(nation.causes(of: visit.invoice.key, at: "\(desk.name)-2") == [])
+      #expect(desk.line.chain.names(in: "relay.sent").count == sent)
+    }
+  }
+
   @Test("A correction that comes too late is told")
   func lateCorrection() async throws {
     try await nation.record(invoice: visit.invoiceFile())

@@ -49,6 +49,10 @@ package struct InvoiceRelease: Sendable {
       if let province, province.source != arrival.packet.sourceChain.octets {
         throw LedgerClientFault(ApplicationCause.otherRegion, "region", summary.region)
       }
+      // A red invoice or a settlement that came after the answer does not open the request again.
+      if let invoice = try await delivered(request.invoice, to: arrival) {
+        return try await checkPayer(of: invoice, is: summary)
+      }
       for invoice in try await obtain([request.invoice], for: summary, arrival) {
         try await share(invoice, with: arrival)
       }
@@ -163,7 +167,18 @@ package struct InvoiceRelease: Sendable {
     }
   }
 
-  private func share(_ invoice: InvoiceState, with arrival: Arrival) async throws {
+  /// The invoice, if the chain that asks has got it from this one.
+  private func delivered(_ name: String, to arrival: Arrival) async throws -> ProvenValue? {
+    guard case let value?? = try await ledger.allValues(of: [Self.asset(name)]).first,
+      case let invoice = try ledger.invoiceState(value.value), !invoice.isAnnulled, !invoice.isRed,
+      try await sentShare(of: invoice, to: arrival)?.status == .delivered
+    else { return nil }
+    return value
+  }
+
+  private func sentShare(of invoice: InvoiceState, to arrival: Arrival) async throws
+    -> RelaySentMessage?
+  {
     var share = InvoiceShare()
     share.facts = invoice.facts
     var packet = RemoteLedger.packet(share)
@@ -172,7 +187,11 @@ package struct InvoiceRelease: Sendable {
     guard let record = RelayContract.origin(named: packet) else {
       throw RecordWait(ApplicationCause.malformed, invoice: invoice.asset.key)
     }
-    let sent = try await ledger.message(RelaySentMessage.self, of: record).message
+    return try await ledger.message(RelaySentMessage.self, of: record).message
+  }
+
+  private func share(_ invoice: InvoiceState, with arrival: Arrival) async throws {
+    let sent = try await sentShare(of: invoice, to: arrival)
     if sent?.status == .delivered { return }
     if sent?.status != .underWay {
       do {
