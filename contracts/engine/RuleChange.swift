@@ -13,11 +13,30 @@ package enum RuleChange: CaseIterable, Sendable {
   case bankCorrections
   /// Invoices and settlements reserve each other when they are recorded or linked.
   case reservations
+  /// What any fund paid at the hospital counts against the invoice, not only the pooled share.
+  case allFunds
+  /// A settlement is held until the origin of its invoice has reserved its share.
+  case originReservations
+  /// A red invoice, a refund or an origin's status is always recorded, and stops unpaid claims.
+  case lateFacts
+  /// What was paid too much is a debt until it is repaid, set off or written off.
+  case debts
+  /// A claim has at most one order that a bank may act on.
+  case liveOrders
+  /// A successor chain pays only after it has compared with its neighbours and its bank.
+  case successorChecks
+  /// A second check needs another person, not only another member.
+  case persons
+  /// A record leaves only under the condition of its ground.
+  case groundConditions
 
   /// The first version that has the change.
   package var since: UInt64 {
     switch self {
     case .payeeChecks, .decidedPackets, .bankCorrections, .reservations: 2
+    case .allFunds, .originReservations, .lateFacts, .debts, .liveOrders, .successorChecks,
+      .persons, .groundConditions:
+      3
     }
   }
 

@@ -14,11 +14,16 @@ public enum Safeguard: String, CaseIterable, Sendable {
   case grounds
   /// The right to look up one record is no right to list them.
   case listing
+  /// An application or consent rests only on an identity check in which the patient took part.
+  case patients
+  /// Each step that needs two people names its person by a staff number.
+  case staff
 
   /// The first version of the rules that has it.
   package var since: UInt64 {
     switch self {
     case .payees, .custodians, .registrars, .grounds, .listing: 2
+    case .patients, .staff: 3
     }
   }
 
