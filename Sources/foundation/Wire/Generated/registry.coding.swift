@@ -174,12 +174,14 @@ extension WireProvider: WireMessage {
     if let value = reader.string(1) { self.name = value }
     if let value = reader.string(2) { self.suite = value }
     if let value = reader.data(3) { self.signingKey = value }
+    if let value = reader.bool(4) { self.liveFace = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.name)
     writer.string(2, self.suite)
     writer.data(3, self.signingKey)
+    writer.bool(4, self.liveFace)
   }
 }
 

@@ -297,6 +297,9 @@ public nonisolated struct WireProvider: Sendable {
   /// empty only in a change: it withdraws the provider
   public var signingKey: Data = Data()
 
+  /// its face checks prove that the person was present; since rules 3
+  public var liveFace: Bool = false
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1128,7 +1131,7 @@ nonisolated extension WireSettings: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension WireProvider: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Provider"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}suite\0\u{3}signing_key\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}suite\0\u{3}signing_key\0\u{3}live_face\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1139,6 +1142,7 @@ nonisolated extension WireProvider: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.suite) }()
       case 3: try { try decoder.decodeSingularBytesField(value: &self.signingKey) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.liveFace) }()
       default: break
       }
     }
@@ -1154,6 +1158,9 @@ nonisolated extension WireProvider: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if !self.signingKey.isEmpty {
       try visitor.visitSingularBytesField(value: self.signingKey, fieldNumber: 3)
     }
+    if self.liveFace != false {
+      try visitor.visitSingularBoolField(value: self.liveFace, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1161,6 +1168,7 @@ nonisolated extension WireProvider: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.name != rhs.name {return false}
     if lhs.suite != rhs.suite {return false}
     if lhs.signingKey != rhs.signingKey {return false}
+    if lhs.liveFace != rhs.liveFace {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

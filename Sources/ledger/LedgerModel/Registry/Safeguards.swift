@@ -135,7 +135,9 @@ public struct Safeguards: Hashable, Sendable {
 
 extension WireSettings {
   /// The first version of the rules that knows all its fields.
-  package var rulesNeeded: UInt64 { namesSafeguards ? 2 : 1 }
+  package var rulesNeeded: UInt64 {
+    providers.contains(where: \.liveFace) ? 3 : namesSafeguards ? 2 : 1
+  }
 
   /// Whether it has a field that version 1 of the rules does not know.
   public var namesSafeguards: Bool {
