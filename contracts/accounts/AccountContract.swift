@@ -26,8 +26,9 @@ public enum AccountContract {
       accounts.put(
         AccountOpen.self, named: "open", by: registrar, to: .open, again: [.closed], check: check
       ).replacingWhatRecordsSaid, openForRecord,
-      addTag, endTag, checkAtCounter, setOrChangeStanding, confirmStandingOrChange,
-      endStandingAndChange, moveEnrolment,
+      addTag, endTag, checkAtCounter, setOrChangeStanding.proposingEntry,
+      confirmStandingOrChange.confirmingEntry, endStandingAndChange.endingEntry,
+      moveEnrolment.confirmingEntry,
       accounts.attach(by: registrar, in: [.open], newestCounts: true),
       accounts.step(
         "close", by: .role(registrar), [.open], to: .closed,

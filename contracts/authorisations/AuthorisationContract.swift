@@ -25,7 +25,12 @@ public enum AuthorisationContract {
   }
 
   public static let contract = Contract(
-    name, methods: [issueCode, request, approve, accept, grant, refuse, use, hit, answer, revoke],
+    name,
+    methods: [
+      issueCode, requestByPerson, approveByPerson, acceptByPerson, grant,
+      refuse.withOperator(AuthorisationDecision.self), use, hit, answer,
+      revoke.withOperator(AuthorisationDecision.self),
+    ],
     codes: [
       cannotOpen, unverified, expired, usedUp, outsideScope, notAsked, unknownCode, otherPerson,
       levelsMissing, notGrantor,

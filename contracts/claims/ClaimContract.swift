@@ -40,7 +40,7 @@ public enum ClaimContract {
     ],
     fixesSubjects: { claim in
       claim.status == .submitted || claim.head.hasOrigin ? nil : ("status", "\(claim.status)")
-    })
+    }, sameStaff: sameStaff)
 
   public static let contract = Contract(
     name,
@@ -54,7 +54,8 @@ public enum ClaimContract {
         ClaimSubmit.self, by: handler, in: [.submitted], besides: yearAssets, effect: submit,
         check: checkSubmitted
       ).worked(on: claims, .makes) { (call: ClaimSubmit) in (call.draft.name, call.draft.operator) }
-        .endingConfirmations { (call: ClaimSubmit) in call.draft.name }.leavingOutHeld,
+        .endingConfirmations { (call: ClaimSubmit) in call.draft.name }.leavingOutHeld
+        .keepingApplication,
       claims.step(
         "accept", by: .role(handler), [.submitted], to: .accepted, besides: claimantAssets,
         effect: accept),
@@ -71,7 +72,7 @@ public enum ClaimContract {
       ).worked(on: claims, .reviews).approvingWithoutHeld,
       claims.step(
         "return", by: reviewer, open, to: .submitted,
-        effect: { _, claim, _ in claim.head.hands = [] }
+        effect: { _, claim, _ in claim.head.clearHands() }
       ).worked(on: claims, .returns),
       claims.step("refuse", by: reviewer, open, to: .refused),
       claims.step("withdraw", by: .role(handler), [.submitted], to: .withdrawn),
@@ -98,10 +99,7 @@ public enum ClaimContract {
     messages: [DocumentMessage<ReimbursementApplication>.self, RecordMessage<ClaimStatus>.self])
 
   private static var common: [Method] {
-    claims.common.map { method in
-      guard method.arguments == RecordAttribute.self else { return method }
-      return method.endingConfirmations { (call: RecordAttribute) in call.record }
-    }
+    claims.common { $0.endingConfirmations { (call: RecordAttribute) in call.record } }
   }
 
   /// The asset of the claim with this name.

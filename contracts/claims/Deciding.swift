@@ -39,6 +39,9 @@ extension ClaimContract {
       claim.decision.invoices = (former + claim.facts.invoices).suffix(decidedInvoicesMax)
       var trial = scope
       try trial.hold(Holding(name: call.record, claim: claim.approved()), needsPostings: false)
+      let persons = claim.head.persons.of(RecordPerson.steps)
+      try scope.check(call.operator, isNoneOf: persons, sameStaff)
+      try scope.checkSecond(call.operator, afterWorkers: claim.knownWorkers)
       try scope.write(claim, of: claims, at: asset, "decide", details: call)
     }
   ).since(2)
@@ -63,6 +66,7 @@ extension ClaimContract {
         !scope.standing.roster.isSuspended(reviewer.organisation)
       else { throw Refusal(notDecided, field: "decision.reviewer", value: reviewer.id) }
       var claim = try decided.approved()
+      scope.add(decided.decision.operator, to: &claim.head.persons, for: RecordPerson.steps)
       try approve(call, &claim, &scope)
       try scope.write(claim, of: claims, at: asset, "complete", details: call)
     }

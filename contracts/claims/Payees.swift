@@ -115,6 +115,7 @@ extension CallScope {
       throw Refusal(Records.sameMember, field: "member", value: caller.id)
     }
     try makers.checkOtherStaff(person)
+    try checkSecond(person, afterWorkers: makers)
   }
 
   fileprivate func confirmPayee(_ call: ClaimNamePayee, of claim: inout ClaimState) throws(Refusal)
@@ -126,7 +127,9 @@ extension CallScope {
       try check(AccountContract.reviewer)
       try checkOutsider(to: claim, call.operator)
     } else {
-      try claim.workers.filter { $0.member == claim.payee.enteredBy }.checkOtherStaff(call.operator)
+      let first = claim.workers.filter { $0.member == claim.payee.enteredBy }
+      try first.checkOtherStaff(call.operator)
+      try checkSecond(call.operator, afterWorkers: first)
     }
     claim.payee.confirmedBy = caller.id
   }
@@ -135,6 +138,8 @@ extension CallScope {
     _ call: ClaimNamePayee, of claim: inout ClaimState
   ) throws(Refusal) {
     try check(AccountContract.handler)
+    // A flow enters an application's payee. Only a person replaces one.
+    if claim.hasPayee { try checkNumbered(call.operator) }
     try check(call.sealed, owner: caller, field: "sealed")
     try call.treasurers.map(\.recipient)
       .checkNames("treasurers", in: 0...ClaimContract.treasurersMax)

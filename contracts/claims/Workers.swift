@@ -31,7 +31,9 @@ extension Method {
       let before = scope.value(of: kind.asset(name), as: State.self)
       try former(&scope)
       var workers = before.flatMap { $0.isAnnulled ? nil : $0.knownWorkers } ?? []
+      let earlier = workers
       try workers.admit(scope.caller.id, person, duty)
+      if duty == .reviews { try scope.checkSecond(person, afterWorkers: earlier) }
       try scope.revise(kind.asset(name)) { (record: inout State) in record.workers = workers }
     }
   }
@@ -39,6 +41,13 @@ extension Method {
   /// The same for a plain step.
   func worked<State: Worked>(on kind: RecordKind<State>, _ duty: Duty) -> Method {
     worked(on: kind, duty) { (call: RecordStep) in (call.record, call.operator) }
+  }
+}
+
+extension CallScope {
+  /// J19, for the workers of a claim or batch.
+  func checkSecond(_ name: String, afterWorkers workers: [ClaimWorker]) throws(Refusal) {
+    try checkSecond(name, after: workers.compactMap { person($0.staff) }, ClaimContract.sameStaff)
   }
 }
 

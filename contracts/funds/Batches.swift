@@ -5,6 +5,8 @@ internal import Wire
 
 extension FundContract {
   static let summaries = "fund.summary"
+  /// The matter under which a batch keeps the person who ordered it.
+  static let ordering = "order"
 
   @Sendable static func batchAssets(
     _ call: RecordStep, _ batch: FundState, _ state: AssetLookup
@@ -39,6 +41,7 @@ extension FundContract {
       if summary.ordered.isEmpty { summary.ordered = call.record }
     }
     batch.makers = batch.head.hands
+    scope.add(call.operator, to: &batch.head.persons, for: ordering)
     for name in batch.nothing {
       let payment = try scope.record(name, of: payments).1
       try scope.move(payment, named: name, to: .paid, in: &batch, "order", details: call)
@@ -68,6 +71,7 @@ extension FundContract {
     guard scope.caller.id != batch.orderedBy else {
       throw Refusal(Records.sameMember, field: "member", value: scope.caller.id)
     }
+    try scope.checkSecond(call.operator, after: batch.head.persons.of(ordering))
     try batch.check(call)
   }
 

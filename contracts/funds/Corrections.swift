@@ -48,6 +48,8 @@ extension CallScope {
     guard !batch.makers.contains(caller.id) else {
       throw Refusal(Records.sameMember, field: "member", value: caller.id)
     }
+    try checkSecond(call.operator, afterWorkers: batch.workers)
+    try check(call.operator, isNoneOf: batch.head.persons.of(FundContract.ordering))
     try call.result.entry.checkElement("result.entry")
     var payment = try payment(of: call.result, in: call.record)
     guard payment.status != call.result.status, payment.proposed != call.result else {

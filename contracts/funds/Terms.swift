@@ -50,6 +50,13 @@ extension FundContract {
       try call.payments.checkNames("payments", in: 0...Limit.perCall)
       var (asset, batch) = try scope.record(call.record, of: batches, for: .role(treasurer))
       try batch.checkStatus(in: open)
+      let (own, other) =
+        scope.caller.roles.contains(treasurer)
+        ? ("override", "agreement") : ("agreement", "override")
+      if !call.payments.isEmpty {
+        try scope.checkSecond(call.operator, after: batch.head.persons.of(other))
+        scope.add(call.operator, to: &batch.head.persons, for: own)
+      }
       for name in call.payments {
         var state = try scope.payment(name, of: call.record)
         if scope.caller.roles.contains(treasurer) {

@@ -67,7 +67,11 @@ extension InvoiceContract {
       }
       try scope.write(invoice, of: invoices, at: asset, "matchPayer", details: details)
     }
-  ).since(2)
+  ).since(2).withOperator(RecordAttribute.self) { (call, scope) throws(Refusal) in
+    try scope.revisePersons(of: call.record, invoices) { persons, scope in
+      scope.add(call.operator, to: &persons, for: matchNamespace)
+    }
+  }
 
   /// Another keeper confirms the match, which links the invoice to that person.
   static let confirmPayer: Method = Method(
@@ -109,7 +113,10 @@ extension InvoiceContract {
       try scope.write(
         invoice, of: invoices, at: asset, "confirmPayer", details: call, subjects: subjects)
     }
-  ).since(2)
+  ).since(2).withOperator(InvoiceConfirmPayer.self) { (call, scope) throws(Refusal) in
+    let persons = try scope.record(call.record, of: invoices).1.head.persons
+    try scope.checkSecond(call.operator, after: persons.of(matchNamespace))
+  }
 
   static let notMatched: Refusal.Code = Refusal.Code(
     "invoice.not_matched",
@@ -128,6 +135,8 @@ extension CallScope {
       .flatMap { $0.after == invoice.head.after ? $0 : nil }
   }
 }
+
+extension InvoiceConfirmPayer: LateOperator {}
 
 extension InvoiceMethods {
   package static let matchPayer: MethodHandle<RecordAttribute> = MethodHandle(

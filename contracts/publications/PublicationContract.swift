@@ -30,7 +30,11 @@ public enum PublicationContract {
             throw Refusal(otherSort, field: "facts.sort", value: "\(publication.facts.sort)")
           }
         }, check: check),
-      setItems,
+      setItems.withOperator(PublicationSetItems.self) { (call, scope) throws(Refusal) in
+        try scope.revisePersons(of: call.record, publications) { persons, scope in
+          scope.add(call.operator, to: &persons, for: RecordPerson.steps)
+        }
+      },
       publications.step("withdraw", by: .role(publisher), [.proposed, .inForce], to: .withdrawn),
       publications.adopt,
     ],
@@ -66,6 +70,7 @@ public enum PublicationContract {
 
 extension PublicationState.Status: RecordStatus {}
 extension PublicationState: Recorded {}
+extension PublicationSetItems: LateOperator {}
 extension PublicationPut: Recording {}
 
 extension PublicationFacts.Sort {

@@ -23,12 +23,19 @@ extension RecordDraftView {
   }
 
   /// Appends the fields of the new record's head.
-  func writeHead(by member: String, to head: inout WireWriter) {
+  /// - Parameter organisation: The caller's, under rules that keep persons.
+  func writeHead(by member: String, of organisation: String?, to head: inout WireWriter) {
     if owner.isEmpty { head.string(RecordHeadField.owner, member) }
     head.span(RecordHeadField.owner, owner)
     for index in 0..<contentsCount { contents(index).write(sealedBy: member, to: &head) }
     head.uint32(RecordHeadField.version, 1)
     head.string(RecordHeadField.hands, member)
+    guard let organisation, !operatorName.isEmpty, let staff = RecordPerson.staff(operatorName.text)
+    else { return }
+    head.nested(RecordHeadField.persons) { person in
+      person.string(RecordPersonField.staff, staff)
+      person.string(RecordPersonField.organisation, organisation)
+    }
   }
 
   /// Appends its fields as the trail keeps them: without the subjects.

@@ -3,7 +3,12 @@ internal import Wire
 
 // J3, J5. Methods that every kind of record has.
 extension RecordKind {
-  var common: [Method] { [addReader, removeReader, attribute] }
+  var common: [Method] { common { $0 } }
+
+  /// - Parameter amending: The kind's own amendment of `attribute`, up to version 2.
+  func common(_ amending: (Method) -> Method) -> [Method] {
+    [addReader, removeReader, amending(attribute).withOperator(RecordAttribute.self)]
+  }
 
   /// The owner lets a member read: one wrapped key for each content.
   private var addReader: Method {
@@ -70,13 +75,13 @@ extension RecordKind {
       },
       perform: { (call, scope) throws(Refusal) in
         try call.subjects.check("subjects")
-        let (asset, record) = try scope.record(call.record, of: self)
+        var (asset, record) = try scope.record(call.record, of: self)
         guard scope.caller.isKeeper, !record.head.contents(readableBy: scope.caller.id).isEmpty
         else { throw Refusal(Records.notKeeper, field: "member", value: scope.caller.id) }
         guard !call.subjects.subjects.isEmpty else {
           throw Refusal(Records.malformed, field: "subjects", value: "none")
         }
-        let known = scope.subjects(of: asset)
+        let (known, matter) = (scope.subjects(of: asset), "subjects")
         if !known.subjects.isEmpty {
           guard !known.isSame(as: call.subjects) || known.elements != call.subjects.elements else {
             throw Refusal(Records.duplicate, field: "record", value: call.record)
@@ -84,6 +89,10 @@ extension RecordKind {
           guard known.by != scope.caller.id else {
             throw Refusal(Records.sameMember, field: "member", value: known.by)
           }
+          // Programs correct subjects too, so no staff number is required.
+          let recorders = record.head.persons.of(RecordPerson.steps)
+          let named = record.head.persons.of(matter)
+          try scope.check(call.operator, isNoneOf: named.isEmpty ? Array(recorders.prefix(1)) : named)
           if record.head.hasOrigin {
             try record.head.checkOwner(scope.caller)
           } else {
@@ -93,6 +102,8 @@ extension RecordKind {
         if let (field, value) = fixesSubjects(record) {
           throw Refusal(Records.inUse, field: field, value: value)
         }
+        record.head.persons.forget(matter)
+        scope.add(call.operator, to: &record.head.persons, for: matter)
         var subjects = call.subjects
         subjects.by = scope.caller.id
         // Tags are for few: the details name the record only.

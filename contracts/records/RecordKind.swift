@@ -28,6 +28,8 @@ struct RecordKind<State: Recorded>: Sendable {
   var parties: [PartyList<State>] = []
   /// What was decided on whom a record concerns, so that this is corrected no longer.
   var fixesSubjects: @Sendable (State) -> (field: String, value: String)? = { _ in nil }
+  /// The refusal of a person's second step.
+  var sameStaff = Records.sameStaff
 
   /// Of its records.
   var namespace: String { isPublic ? "public.\(name)" : name }

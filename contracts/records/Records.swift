@@ -35,7 +35,7 @@ public enum Records {
   public static let codes: [Refusal.Code] = [
     malformed, duplicate, conflict, notFound, notOwner, ownerIsReader, alreadyReader, notReader,
     wrappedKey, content, notKeeper, sameMember, noSubject, wrongStatus, newerVersion, otherSubject,
-    period, notArrived, inUse,
+    period, notArrived, inUse, sameStaff, noStaff,
   ]
 
   static let malformed = Refusal.Code(
@@ -65,6 +65,11 @@ public enum Records {
     "only an index-key holder that may read the record can link it to a person or unit")
   static let sameMember = Refusal.Code(
     "record.same_member", "a member other than the named one must do this")
+  static let sameStaff = Refusal.Code(
+    "record.same_staff", "this staff number took an earlier step: another person must take this one")
+  package static let noStaff = Refusal.Code(
+    "record.no_staff",
+    "give --operator staff:NUMBER; at a desk, have a manager assign you a staff number")
   static let wrongStatus = Refusal.Code(
     "record.wrong_status", "this cannot be done while the record has the named status")
   static let newerVersion = Refusal.Code(

@@ -155,8 +155,13 @@ extension RecordKind {
         guard !needsAnother || !record.head.hands.contains(caller) else {
           throw Refusal(Records.sameMember, field: "member", value: caller)
         }
+        if needsAnother {
+          let persons = record.head.persons.of(RecordPerson.steps)
+          try scope.checkSecond(call.operator, after: persons, sameStaff)
+        }
         record.status = status
         record.head.pass(through: caller)
+        scope.add(call.operator, to: &record.head.persons, for: RecordPerson.steps)
         try effect?(call, &record, &scope)
         try scope.write(record, of: self, at: asset, step, details: call)
       })
@@ -263,8 +268,9 @@ extension CallScope {
     _ head: inout RecordHead, from draft: RecordDraft, isPublic: Bool
   ) throws(Refusal) {
     try setContents(of: &head, from: draft, isPublic: isPublic)
-    head.hands = []
+    head.clearHands()
     head.pass(through: caller.id)
+    add(draft.operator, to: &head.persons, for: RecordPerson.steps)
   }
 
   /// Those who could read the former contents have no key for the new ones: the owner lets them
@@ -285,6 +291,12 @@ extension CallScope {
 }
 
 extension RecordHead {
+  /// Nobody has worked on the record as it is now.
+  mutating func clearHands() {
+    hands = []
+    persons.forget(RecordPerson.steps)
+  }
+
   /// Another version, by this member.
   mutating func pass(through member: String) {
     version += 1

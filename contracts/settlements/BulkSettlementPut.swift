@@ -11,9 +11,12 @@ struct BulkSettlementPut: Sendable {
 
   /// Whether it is the twin of the method that `SettlementContract.reserving` gives.
   private let isReserving: Bool
+  private let keepsPersons: Bool
 
   static func form(in rules: UInt64) -> BulkForm {
-    let method = Self(isReserving: rules >= RuleChange.reservations.since)
+    let method = Self(
+      isReserving: rules >= RuleChange.reservations.since,
+      keepsPersons: rules >= RuleChange.persons.since)
     return BulkForm(
       inVersion: { form(in: $0) },
       name: { method.nameAssets(of: SettlementPutView($0), in: &$1) },
@@ -62,9 +65,12 @@ struct BulkSettlementPut: Sendable {
     else { return false }
 
     let (caller, operation) = (call.caller.member.id, table.write(text: "put"))
+    let organisation = keepsPersons ? call.caller.member.organisation : nil
     table.append(
       to: settlement, operation,
-      value: table.write { put.writeState(by: caller, hasPair: isReserving, to: &$0) },
+      value: table.write {
+        put.writeState(by: caller, of: organisation, hasPair: isReserving, to: &$0)
+      },
       closed: table.write(draft.subjects, by: caller),
       details: table.write { put.writeDetails(to: &$0) }, by: call.cause)
     let listed = table.write { $0.span(RecordListedField.record, draft.name) }
@@ -83,8 +89,12 @@ struct BulkSettlementPut: Sendable {
 }
 
 extension SettlementPutView {
-  fileprivate func writeState(by member: String, hasPair: Bool, to state: inout WireWriter) {
-    state.nested(SettlementStateField.head) { draft.writeHead(by: member, to: &$0) }
+  fileprivate func writeState(
+    by member: String, of organisation: String?, hasPair: Bool, to state: inout WireWriter
+  ) {
+    state.nested(SettlementStateField.head) {
+      draft.writeHead(by: member, of: organisation, to: &$0)
+    }
     state.span(SettlementStateField.facts, facts.bytes)
     if hasPair { state.nested(SettlementStateField.pair) { _ in } }
   }

@@ -12,6 +12,8 @@ extension SettlementDecide: Reasoned {
 extension SettlementContract {
   /// Invoices that one settlement can be released from.
   fileprivate static let releasedMax: Int = 16
+  /// The matter under which a settlement keeps the person who proposed.
+  private static let proposal: String = "proposal"
 
   /// A settler proposes a decision that could be carried out now. It replaces an earlier proposal.
   static let decide: Method = Method(
@@ -25,6 +27,9 @@ extension SettlementContract {
       guard pair.proposer != scope.caller.id || !pair.proposal.isSame(as: call) else {
         throw Refusal(Records.duplicate, field: "record", value: call.record)
       }
+      try scope.checkNumbered(call.operator)
+      settlement.state.head.persons.forget(proposal)
+      scope.add(call.operator, to: &settlement.state.head.persons, for: proposal)
       settlement.state.pair.proposal = call
       settlement.state.pair.proposer = scope.caller.id
       try scope.store(settlement, "decide", details: call)
@@ -46,6 +51,11 @@ extension SettlementContract {
       guard caller != pair.proposer, caller != recorder,
         !settlement.state.head.hands.contains(caller)
       else { throw Refusal(Records.sameMember, field: "member", value: caller) }
+      let persons = settlement.state.head.persons
+      // A proposal under earlier rules has only its operator.
+      let proposer = persons.of(proposal).first ?? scope.person(pair.proposal.operator)
+      try scope.checkSecond(
+        call.operator, after: persons.of(RecordPerson.steps) + [proposer].compactMap(\.self))
       try scope.carryOut(call, settlement)
     }
   ).since(2)

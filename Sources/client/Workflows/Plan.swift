@@ -7,7 +7,7 @@ internal import Wire
 /// Calls that take effect together or not at all. A workflow makes the plan; its caller submits or
 /// rehearses it.
 package struct Plan: Sendable {
-  package private(set) var calls: [Transaction.Call]
+  package internal(set) var calls: [Transaction.Call]
   private(set) var attachments: [[UInt8]]
   /// The asset whose trail has the first of such calls, with its arguments as details.
   var trail: AssetID?

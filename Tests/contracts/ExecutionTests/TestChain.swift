@@ -81,7 +81,9 @@ struct TestChain: Sendable {
     if rules > 1 {
       wire.settings = ChainSettings.standard.wire
       wire.settings.rulesVersion = rules
-      let chosen = safeguards ?? (TestRules.hasSafeguards ? Safeguard.all(in: rules) : [])
+      // The stories name no operators. `PersonTests` has the steps under `staff`.
+      let all = Safeguard.all(in: rules).filter { $0 != .staff }
+      let chosen = safeguards ?? (TestRules.hasSafeguards ? all : [])
       wire.settings.safeguards = chosen.map(\.rawValue)
       for index in wire.members.indices where Self.recorders.contains(wire.members[index].id) {
         wire.members[index].wrappedIndexKey = [UInt8](repeating: 0x44, count: 80).data

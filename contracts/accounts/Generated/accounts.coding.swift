@@ -202,11 +202,13 @@ extension AccountSetStanding: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.record = value }
     if let value = reader.message(2, AccountStanding.self) { self.standing = value }
+    if let value = reader.string(3) { self.operator = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.record)
     if self.hasStanding { writer.message(2, self.standing) }
+    writer.string(3, self.operator)
   }
 }
 
@@ -216,6 +218,7 @@ extension AccountStandingStep: WireMessage {
     if let value = reader.enumeration(2, Swift.type(of: self.kind)) { self.kind = value }
     if let value = reader.string(3) { self.number = value }
     if let value = reader.string(4) { self.reason = value }
+    if let value = reader.string(5) { self.operator = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -223,6 +226,7 @@ extension AccountStandingStep: WireMessage {
     writer.enumeration(2, self.kind)
     writer.string(3, self.number)
     writer.string(4, self.reason)
+    writer.string(5, self.operator)
   }
 }
 

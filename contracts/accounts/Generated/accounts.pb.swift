@@ -789,6 +789,9 @@ public nonisolated struct AccountSetStanding: Sendable {
   /// Clears the value of `standing`. Subsequent reads from it will return its default value.
   public mutating func clearStanding() {self._standing = nil}
 
+  /// 经办人: from version 3 of the rules on
+  public var `operator`: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -810,6 +813,9 @@ public nonisolated struct AccountStandingStep: Sendable {
   public var number: String = String()
 
   public var reason: String = String()
+
+  /// 经办人: from version 3 of the rules on
+  public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1550,7 +1556,7 @@ nonisolated extension AccountStanding.Status: SwiftProtobuf._ProtoNameProviding 
 
 nonisolated extension AccountSetStanding: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SetStanding"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}standing\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}standing\0\u{1}operator\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1560,6 +1566,7 @@ nonisolated extension AccountSetStanding: SwiftProtobuf.Message, SwiftProtobuf._
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._standing) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       default: break
       }
     }
@@ -1576,12 +1583,16 @@ nonisolated extension AccountSetStanding: SwiftProtobuf.Message, SwiftProtobuf._
     try { if let v = self._standing {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: AccountSetStanding, rhs: AccountSetStanding) -> Bool {
     if lhs.record != rhs.record {return false}
     if lhs._standing != rhs._standing {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1589,7 +1600,7 @@ nonisolated extension AccountSetStanding: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension AccountStandingStep: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".StandingStep"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}kind\0\u{1}number\0\u{1}reason\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}kind\0\u{1}number\0\u{1}reason\0\u{1}operator\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1601,6 +1612,7 @@ nonisolated extension AccountStandingStep: SwiftProtobuf.Message, SwiftProtobuf.
       case 2: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.number) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       default: break
       }
     }
@@ -1619,6 +1631,9 @@ nonisolated extension AccountStandingStep: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.reason.isEmpty {
       try visitor.visitSingularStringField(value: self.reason, fieldNumber: 4)
     }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1627,6 +1642,7 @@ nonisolated extension AccountStandingStep: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.kind != rhs.kind {return false}
     if lhs.number != rhs.number {return false}
     if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

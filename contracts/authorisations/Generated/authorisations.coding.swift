@@ -40,11 +40,13 @@ extension AuthorisationRequest: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.name = value }
     if let value = reader.message(2, AuthorisationFacts.self) { self.facts = value }
+    if let value = reader.string(3) { self.operator = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.name)
     if self.hasFacts { writer.message(2, self.facts) }
+    writer.string(3, self.operator)
   }
 }
 
@@ -53,12 +55,14 @@ extension AuthorisationAccept: WireMessage {
     if let value = reader.string(1) { self.name = value }
     if let value = reader.string(2) { self.account = value }
     while let value = reader.string(3, evenEmpty: true) { self.records.append(value) }
+    if let value = reader.string(4) { self.operator = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.name)
     writer.string(2, self.account)
     for value in self.records { writer.string(3, value, evenEmpty: true) }
+    writer.string(4, self.operator)
   }
 }
 
@@ -106,11 +110,13 @@ extension AuthorisationDecision: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.name = value }
     if let value = reader.string(2) { self.reason = value }
+    if let value = reader.string(3) { self.operator = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.name)
     writer.string(2, self.reason)
+    writer.string(3, self.operator)
   }
 }
 
@@ -126,6 +132,7 @@ extension AuthorisationState: WireMessage {
     if let value = reader.string(8) { self.provider = value }
     if let value = reader.string(9) { self.check = value }
     if let value = reader.bool(10) { self.standIn = value }
+    while let value = reader.message(15, RecordPerson.self) { self.persons.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -139,6 +146,7 @@ extension AuthorisationState: WireMessage {
     writer.string(8, self.provider)
     writer.string(9, self.check)
     writer.bool(10, self.standIn)
+    for value in self.persons { writer.message(15, value) }
   }
 }
 

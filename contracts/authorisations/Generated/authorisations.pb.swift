@@ -147,6 +147,9 @@ public nonisolated struct AuthorisationRequest: Sendable {
   /// Clears the value of `facts`. Subsequent reads from it will return its default value.
   public mutating func clearFacts() {self._facts = nil}
 
+  /// 经办人: from version 3 of the rules on
+  public var `operator`: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -167,6 +170,9 @@ public nonisolated struct AuthorisationAccept: Sendable {
 
   /// named instead of those that were asked for
   public var records: [String] = []
+
+  /// 经办人: from version 3 of the rules on
+  public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -245,6 +251,9 @@ public nonisolated struct AuthorisationDecision: Sendable {
 
   public var reason: String = String()
 
+  /// 经办人: from version 3 of the rules on
+  public var `operator`: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -316,6 +325,12 @@ public nonisolated struct AuthorisationState: @unchecked Sendable {
   public var standIn: Bool {
     get {_storage._standIn}
     set {_uniqueStorage()._standIn = newValue}
+  }
+
+  /// 经办人员: who asked a custodian, or approved
+  public var persons: [RecordPerson] {
+    get {_storage._persons}
+    set {_uniqueStorage()._persons = newValue}
   }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -692,7 +707,7 @@ nonisolated extension AuthorisationFacts.Outlet: SwiftProtobuf._ProtoNameProvidi
 
 nonisolated extension AuthorisationRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Request"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}facts\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}facts\0\u{1}operator\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -702,6 +717,7 @@ nonisolated extension AuthorisationRequest: SwiftProtobuf.Message, SwiftProtobuf
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       default: break
       }
     }
@@ -718,12 +734,16 @@ nonisolated extension AuthorisationRequest: SwiftProtobuf.Message, SwiftProtobuf
     try { if let v = self._facts {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: AuthorisationRequest, rhs: AuthorisationRequest) -> Bool {
     if lhs.name != rhs.name {return false}
     if lhs._facts != rhs._facts {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -731,7 +751,7 @@ nonisolated extension AuthorisationRequest: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Accept"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0\u{1}records\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0\u{1}records\0\u{1}operator\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -742,6 +762,7 @@ nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf.
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.account) }()
       case 3: try { try decoder.decodeRepeatedStringField(value: &self.records) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       default: break
       }
     }
@@ -757,6 +778,9 @@ nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.records.isEmpty {
       try visitor.visitRepeatedStringField(value: self.records, fieldNumber: 3)
     }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -764,6 +788,7 @@ nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.name != rhs.name {return false}
     if lhs.account != rhs.account {return false}
     if lhs.records != rhs.records {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -890,7 +915,7 @@ nonisolated extension AuthorisationCodeState: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension AuthorisationDecision: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Decision"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}reason\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}reason\0\u{1}operator\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -900,6 +925,7 @@ nonisolated extension AuthorisationDecision: SwiftProtobuf.Message, SwiftProtobu
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       default: break
       }
     }
@@ -912,12 +938,16 @@ nonisolated extension AuthorisationDecision: SwiftProtobuf.Message, SwiftProtobu
     if !self.reason.isEmpty {
       try visitor.visitSingularStringField(value: self.reason, fieldNumber: 2)
     }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: AuthorisationDecision, rhs: AuthorisationDecision) -> Bool {
     if lhs.name != rhs.name {return false}
     if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -925,7 +955,7 @@ nonisolated extension AuthorisationDecision: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}status\0\u{1}by\0\u{1}registrar\0\u{1}used\0\u{3}granted_ms\0\u{1}approvers\0\u{1}provider\0\u{1}check\0\u{3}stand_in\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}status\0\u{1}by\0\u{1}registrar\0\u{1}used\0\u{3}granted_ms\0\u{1}approvers\0\u{1}provider\0\u{1}check\0\u{3}stand_in\0\u{2}\u{5}persons\0")
 
   fileprivate class _StorageClass {
     var _facts: AuthorisationFacts? = nil
@@ -938,6 +968,7 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
     var _provider: String = String()
     var _check: String = String()
     var _standIn: Bool = false
+    var _persons: [RecordPerson] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -958,6 +989,7 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
       _provider = source._provider
       _check = source._check
       _standIn = source._standIn
+      _persons = source._persons
     }
   }
 
@@ -986,6 +1018,7 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
         case 8: try { try decoder.decodeSingularStringField(value: &_storage._provider) }()
         case 9: try { try decoder.decodeSingularStringField(value: &_storage._check) }()
         case 10: try { try decoder.decodeSingularBoolField(value: &_storage._standIn) }()
+        case 15: try { try decoder.decodeRepeatedMessageField(value: &_storage._persons) }()
         default: break
         }
       }
@@ -1028,6 +1061,9 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
       if _storage._standIn != false {
         try visitor.visitSingularBoolField(value: _storage._standIn, fieldNumber: 10)
       }
+      if !_storage._persons.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._persons, fieldNumber: 15)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1047,6 +1083,7 @@ nonisolated extension AuthorisationState: SwiftProtobuf.Message, SwiftProtobuf._
         if _storage._provider != rhs_storage._provider {return false}
         if _storage._check != rhs_storage._check {return false}
         if _storage._standIn != rhs_storage._standIn {return false}
+        if _storage._persons != rhs_storage._persons {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -111,11 +111,13 @@ extension Schema {
     message yilian.accounts.v1.SetStanding
       1 record string
       2 standing yilian.accounts.v1.Standing
+      3 operator string 经办人: from version 3 of the rules on
     message yilian.accounts.v1.StandingStep
       1 record string
       2 kind yilian.accounts.v1.Standing.Kind
       3 number string of `moveEnrolment`: the new place's proposed enrolment
       4 reason string
+      5 operator string 经办人: from version 3 of the rules on
     message yilian.accounts.v1.ShareStanding
       1 account string
       2 kind yilian.accounts.v1.Standing.Kind
@@ -210,10 +212,12 @@ extension Schema {
     message yilian.authorisations.v1.Request
       1 name string 32 random hexadecimal digits, chosen by the caller
       2 facts yilian.authorisations.v1.Facts
+      3 operator string 经办人: from version 3 of the rules on
     message yilian.authorisations.v1.Accept
       1 name string
       2 account string of who consents; empty for a custodian
       3 records *string named instead of those that were asked for
+      4 operator string 经办人: from version 3 of the rules on
     message yilian.authorisations.v1.Grant
       1 name string
       2 facts yilian.authorisations.v1.Facts
@@ -228,6 +232,7 @@ extension Schema {
     message yilian.authorisations.v1.Decision
       1 name string
       2 reason string
+      3 operator string 经办人: from version 3 of the rules on
     message yilian.authorisations.v1.State
       1 facts yilian.authorisations.v1.Facts
       2 status yilian.authorisations.v1.State.Status
@@ -239,6 +244,7 @@ extension Schema {
       8 provider string 核验机构: it signed the person's check; empty: checked at the counter
       9 check string 核验记录: the key of that check in namespace `account.check`
       10 standIn bool 模拟核验: the provider checks nobody
+      15 persons *yilian.records.v1.Person 经办人员: who asked a custodian, or approved
     enum yilian.authorisations.v1.State.Status
       0 REQUESTED - 待授权
       1 GRANTED - 已授权
@@ -860,6 +866,7 @@ extension Schema {
       4 confirmer string empty until another member has confirmed it
     message yilian.invoices.v1.ConfirmPayer
       1 record string CODE:NUMBER
+      2 operator string 经办人: from version 3 of the rules on
     message yilian.publications.v1.Facts
       1 sort yilian.publications.v1.Facts.Sort 类别
       2 title string 标题
@@ -917,6 +924,7 @@ extension Schema {
     message yilian.publications.v1.SetItems
       1 record string
       2 items *yilian.publications.v1.Item 1 to 64, each code once
+      3 operator string 经办人: from version 3 of the rules on
     message yilian.publications.v1.Item
       1 code string 编码
       2 term yilian.publications.v1.Term replaces one that begins on the same day, and ends the one before it
@@ -943,6 +951,11 @@ extension Schema {
       8 hands *string 经办: who put or updated it last, and who took a step since
       9 after uint32 last version of an earlier record of this name; 0: there was none
       10 destinations *yilian.records.v1.Destination chains to which a record of this name was forwarded
+      11 persons *yilian.records.v1.Person 经办人员: from version 3 of the rules on
+    message yilian.records.v1.Person
+      1 staff string 工号: the operator, in lower case
+      2 organisation string 单位: it gave the number
+      3 matter string 事项: empty for the steps that `hands` counts
     message yilian.records.v1.Destination
       1 chain bytes
       2 recipient string
@@ -1007,6 +1020,7 @@ extension Schema {
     message yilian.records.v1.Attribute
       1 record string
       2 subjects yilian.records.v1.Subjects
+      3 operator string 经办人: from version 3 of the rules on
     message yilian.records.v1.Annul
       1 record string
     message yilian.records.v1.Draft

@@ -23,9 +23,11 @@ extension InvoicePhoneMatch: WireMessage {
 extension InvoiceConfirmPayer: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.record = value }
+    if let value = reader.string(2) { self.operator = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.record)
+    writer.string(2, self.operator)
   }
 }

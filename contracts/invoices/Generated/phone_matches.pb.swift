@@ -70,6 +70,9 @@ public nonisolated struct InvoiceConfirmPayer: Sendable {
   /// CODE:NUMBER
   public var record: String = String()
 
+  /// 经办人: from version 3 of the rules on
+  public var `operator`: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -130,7 +133,7 @@ nonisolated extension InvoicePhoneMatch: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension InvoiceConfirmPayer: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ConfirmPayer"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}operator\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -139,6 +142,7 @@ nonisolated extension InvoiceConfirmPayer: SwiftProtobuf.Message, SwiftProtobuf.
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       default: break
       }
     }
@@ -148,11 +152,15 @@ nonisolated extension InvoiceConfirmPayer: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.record.isEmpty {
       try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
     }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 2)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: InvoiceConfirmPayer, rhs: InvoiceConfirmPayer) -> Bool {
     if lhs.record != rhs.record {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

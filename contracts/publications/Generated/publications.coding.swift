@@ -138,11 +138,13 @@ extension PublicationSetItems: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.record = value }
     while let value = reader.message(2, PublicationItem.self) { self.items.append(value) }
+    if let value = reader.string(3) { self.operator = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.record)
     for value in self.items { writer.message(2, value) }
+    writer.string(3, self.operator)
   }
 }
 

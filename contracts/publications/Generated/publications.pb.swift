@@ -440,6 +440,9 @@ public nonisolated struct PublicationSetItems: Sendable {
   /// 1 to 64, each code once
   public var items: [PublicationItem] = []
 
+  /// 经办人: from version 3 of the rules on
+  public var `operator`: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1019,7 +1022,7 @@ nonisolated extension PublicationThreshold: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension PublicationSetItems: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SetItems"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}items\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}items\0\u{1}operator\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1029,6 +1032,7 @@ nonisolated extension PublicationSetItems: SwiftProtobuf.Message, SwiftProtobuf.
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
       case 2: try { try decoder.decodeRepeatedMessageField(value: &self.items) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       default: break
       }
     }
@@ -1041,12 +1045,16 @@ nonisolated extension PublicationSetItems: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.items.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.items, fieldNumber: 2)
     }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: PublicationSetItems, rhs: PublicationSetItems) -> Bool {
     if lhs.record != rhs.record {return false}
     if lhs.items != rhs.items {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

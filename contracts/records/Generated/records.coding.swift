@@ -16,6 +16,7 @@ extension RecordHead: WireMessage {
     while let value = reader.string(8, evenEmpty: true) { self.hands.append(value) }
     if let value = reader.uint32(9) { self.after = value }
     while let value = reader.message(10, RecordDestination.self) { self.destinations.append(value) }
+    while let value = reader.message(11, RecordPerson.self) { self.persons.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -29,6 +30,21 @@ extension RecordHead: WireMessage {
     for value in self.hands { writer.string(8, value, evenEmpty: true) }
     writer.uint32(9, self.after)
     for value in self.destinations { writer.message(10, value) }
+    for value in self.persons { writer.message(11, value) }
+  }
+}
+
+extension RecordPerson: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.staff = value }
+    if let value = reader.string(2) { self.organisation = value }
+    if let value = reader.string(3) { self.matter = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.staff)
+    writer.string(2, self.organisation)
+    writer.string(3, self.matter)
   }
 }
 
@@ -230,11 +246,13 @@ extension RecordAttribute: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.record = value }
     if let value = reader.message(2, RecordSubjects.self) { self.subjects = value }
+    if let value = reader.string(3) { self.operator = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.record)
     if self.hasSubjects { writer.message(2, self.subjects) }
+    writer.string(3, self.operator)
   }
 }
 

@@ -70,11 +70,34 @@ public nonisolated struct RecordHead: Sendable {
   /// chains to which a record of this name was forwarded
   public var destinations: [RecordDestination] = []
 
+  /// 经办人员: from version 3 of the rules on
+  public var persons: [RecordPerson] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _origin: RecordOrigin? = nil
+}
+
+/// A member of staff who worked on a record, under whichever key.
+public nonisolated struct RecordPerson: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 工号: the operator, in lower case
+  public var staff: String = String()
+
+  /// 单位: it gave the number
+  public var organisation: String = String()
+
+  /// 事项: empty for the steps that `hands` counts
+  public var matter: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 /// A chain that may have a copy: it is told of the record's end, whatever the grounds say then.
@@ -419,6 +442,9 @@ public nonisolated struct RecordAttribute: Sendable {
   /// Clears the value of `subjects`. Subsequent reads from it will return its default value.
   public mutating func clearSubjects() {self._subjects = nil}
 
+  /// 经办人: from version 3 of the rules on
+  public var `operator`: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -599,7 +625,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.records.v1"
 
 nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Head"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}contents\0\u{1}readers\0\u{1}origin\0\u{1}copies\0\u{1}openings\0\u{1}version\0\u{1}hands\0\u{1}after\0\u{1}destinations\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}contents\0\u{1}readers\0\u{1}origin\0\u{1}copies\0\u{1}openings\0\u{1}version\0\u{1}hands\0\u{1}after\0\u{1}destinations\0\u{1}persons\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -617,6 +643,7 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       case 8: try { try decoder.decodeRepeatedStringField(value: &self.hands) }()
       case 9: try { try decoder.decodeSingularUInt32Field(value: &self.after) }()
       case 10: try { try decoder.decodeRepeatedMessageField(value: &self.destinations) }()
+      case 11: try { try decoder.decodeRepeatedMessageField(value: &self.persons) }()
       default: break
       }
     }
@@ -657,6 +684,9 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if !self.destinations.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.destinations, fieldNumber: 10)
     }
+    if !self.persons.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.persons, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -671,6 +701,47 @@ nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if lhs.hands != rhs.hands {return false}
     if lhs.after != rhs.after {return false}
     if lhs.destinations != rhs.destinations {return false}
+    if lhs.persons != rhs.persons {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension RecordPerson: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Person"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}staff\0\u{1}organisation\0\u{1}matter\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.staff) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.organisation) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.matter) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.staff.isEmpty {
+      try visitor.visitSingularStringField(value: self.staff, fieldNumber: 1)
+    }
+    if !self.organisation.isEmpty {
+      try visitor.visitSingularStringField(value: self.organisation, fieldNumber: 2)
+    }
+    if !self.matter.isEmpty {
+      try visitor.visitSingularStringField(value: self.matter, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RecordPerson, rhs: RecordPerson) -> Bool {
+    if lhs.staff != rhs.staff {return false}
+    if lhs.organisation != rhs.organisation {return false}
+    if lhs.matter != rhs.matter {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1249,7 +1320,7 @@ nonisolated extension RecordRemoveReader: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension RecordAttribute: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Attribute"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}subjects\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}subjects\0\u{1}operator\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1259,6 +1330,7 @@ nonisolated extension RecordAttribute: SwiftProtobuf.Message, SwiftProtobuf._Mes
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._subjects) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       default: break
       }
     }
@@ -1275,12 +1347,16 @@ nonisolated extension RecordAttribute: SwiftProtobuf.Message, SwiftProtobuf._Mes
     try { if let v = self._subjects {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: RecordAttribute, rhs: RecordAttribute) -> Bool {
     if lhs.record != rhs.record {return false}
     if lhs._subjects != rhs._subjects {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

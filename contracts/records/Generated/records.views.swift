@@ -176,6 +176,13 @@ enum RecordHeadField {
   static let hands: Int = 8
   static let after: Int = 9
   static let destinations: Int = 10
+  static let persons: Int = 11
+}
+
+enum RecordPersonField {
+  static let staff: Int = 1
+  static let organisation: Int = 2
+  static let matter: Int = 3
 }
 
 enum RecordContentField {

@@ -82,7 +82,9 @@ extension Session {
       separator: ":", maxSplits: max(0, naming.count - 1), omittingEmptySubsequences: false)
     var fields = Dictionary(uniqueKeysWithValues: zip(naming, parts.map(String.init)))
     let names = Schema.fields(of: method.arguments.protoMessageName).map(\.name)
-    if names.contains("operator") { fields["operator"] = decision.person }
+    if names.contains("operator"), !(method.arguments is any LateOperator.Type) {
+      fields["operator"] = decision.person
+    }
     if names.contains("version") {
       var version = decision.basedOn
       if version == nil { version = try await ledger.record(asset).record?.head.version }
