@@ -24,15 +24,26 @@ extension InvoiceState: Recorded {
   /// It cannot overflow: `post` keeps it within the amount, which is bounded.
   public var postedFen: Int64 { postings.reduce(0) { $0 + $1.amountFen } }
 
-  /// What the pooled fund paid when the treatment was settled: nobody reimburses that again. The
-  /// invoice states it, or else the settlement that it was linked to. A reservation or an upload
-  /// with a larger share counts instead.
+  /// What all funds paid when the treatment was settled: nobody reimburses that again. It is the
+  /// largest of the sums that the invoice, its settlement and an upload give. Other funds than the
+  /// pooled one are recorded from version 3 of the rules on.
   public var fundFen: Int64 {
+    let linked = link.reserved ? link.pooledFen + link.otherFundsFen : 0
+    let fen = max(pooledFen, statedFundsFen, linked, upload.pooledFen + upload.otherFundsFen)
+    return min(fen, max(0, facts.amountFen))
+  }
+
+  /// The pooled fund's part of `fundFen`. The invoice states it, or else the settlement that it was
+  /// linked to. A reservation or an upload with a larger share counts instead.
+  package var pooledFen: Int64 {
     let stated = facts.hasSettled && facts.settled.pooledFen != 0
     let fen = stated ? facts.settled.pooledFen : link.pooledFen
     let reserved = max(link.reserved ? link.pooledFen : 0, upload.pooledFen)
     return min(max(0, fen, reserved), max(0, facts.amountFen))
   }
+
+  /// What the invoice itself says that funds paid.
+  package var statedFundsFen: Int64 { max(0, facts.settled.pooledFen) + otherFundsFen }
 
   /// What can still be posted, by all units together.
   public var remainingFen: Int64 { max(0, facts.amountFen - fundFen - postedFen) }

@@ -759,6 +759,8 @@ extension Schema {
       20 copyLink yilian.invoices.v1.Link to the copy of another chain's settlement; it limits nothing
       21 evidence yilian.invoices.v1.Evidence 外链证据: of a copy from a foreign chain
       22 lacksShare bool 待补统筹金额: from a legacy chain, until its owner calls `supply`
+      40 otherFundsFen sint64 其他基金支付: beside the pooled share, as its file states
+      41 originReserves bool of a copy: its channel carried `settlement.reserve` when it came
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
       1 REVERSED - 已冲红: a red invoice ended it
@@ -780,13 +782,19 @@ extension Schema {
       4 ended bool the settlement was revoked, refunded or voided since
       5 reserved bool the larger of both fund's shares limits postings
       6 accepted *string differences that a settler and a reviewer accepted
+      10 otherFundsFen sint64 其他基金支付: as the settlement has it
     message yilian.invoices.v1.Upload
       1 id string
       2 chain bytes
       3 pooledFen sint64
+      4 otherFundsFen sint64 其他基金支付
+    message yilian.invoices.v1.StateFunds
+      1 facts yilian.invoices.v1.Facts of the file
+      2 otherFundsFen sint64 其他基金支付
     message yilian.invoices.v1.SharedName
       1 spelling string the invoice's name, if it is spelt otherwise
       2 settlements *string that named the invoice before it came, one of each institution
+      3 upload yilian.invoices.v1.Upload that another chain reserved before the invoice came
     message yilian.invoices.v1.Turn
       1 unit string organisation
       2 count uint32
@@ -1356,6 +1364,30 @@ extension Schema {
       2 REVOKING -
       3 REVOKED -
       4 UNDELIVERED -
+    message yilian.settlements.v1.Reservation
+      1 record string the settlement
+      2 round uint64 one more with each packet about it
+      3 origin bytes the chain that records its invoice
+      4 institution string
+      5 invoice string in its ten-digit spelling; empty to reserve only the number
+      6 totalFen sint64
+      7 pooledFen sint64
+      8 otherFundsFen sint64
+      9 compared bool the source has compared it with its copy of the invoice
+      10 distinct bool two people accepted that another settlement has its number
+      11 ends bool the share is free again
+    message yilian.settlements.v1.ReservationState
+      1 asked yilian.settlements.v1.Reservation by the newest packet
+      2 granted yilian.settlements.v1.Reservation that the origin holds
+      3 channel string of the newest packet
+      4 sequence uint64
+      5 sentMs uint64
+      6 underWay bool
+      7 failure yilian.relay.v1.Failure
+      8 result bytes the code of a refusal
+    message yilian.settlements.v1.Route
+      1 channel string
+      2 recipient string member of the neighbour
     message yilian.settlements.v1.Facts
       1 carePlace string 就医地
       2 enrolmentPlace string 参保地
@@ -1387,6 +1419,7 @@ extension Schema {
       0 NONE -
       1 ACCEPT - 认可: they are a pair, and the settlement counts
       2 RELEASE - 解除: they are no pair
+      3 WAIVE - 免于预留: it counts although the invoice's origin takes no reservation
     message yilian.settlements.v1.Pair
       1 invoice string that it was compared with last
       2 differing *string why it counts in no month and no claim
@@ -1398,10 +1431,23 @@ extension Schema {
       8 linked bool `link` was called for this comparison
       9 refusedAtOrigin bool the invoice's origin refused its upload
       10 reservedAtOrigin bool the invoice's origin accepted its upload
+      20 needsOrigin bool it was recorded under version 3 of the rules, or a later one
+      21 awaitsOrigin bool 待来源链预留: it counts in no month until its share is reserved
+      22 reservedInvoice string that a reservation was accepted for, in its ten-digit spelling
+      23 reservedFen sint64 of all funds, at the invoice's origin
+      24 numberReserved bool the origin has given its number to this chain
+      25 numberTaken bool another chain has its number
+      26 olderOrigin bool the origin or its hub does not know `settlement.reserve`
+      27 waived bool two people let it count without a reservation
     message yilian.settlements.v1.Number
       1 settlement string that has the number
       2 invoice string that states it
       3 copy string the copy of another chain's settlement that has the number
+      4 chain bytes that has reserved the number here
+    message yilian.settlements.v1.StateFunds
+      1 record string
+      2 otherFen sint64 其他支付: as its facts have it
+      3 otherFundsFen sint64 其他基金支付
     message yilian.settlements.v1.CompareCopy
       1 record string the copy of another chain's settlement
     message yilian.settlements.v1.State
@@ -1411,6 +1457,7 @@ extension Schema {
       4 invoice string that agrees with it
       5 claims *string 已报销申报: an approved claim, once more for each MAKE_UP of it
       6 pair yilian.settlements.v1.Pair absent until it has made its reservation
+      20 unfundedFen sint64 非基金支付: the part of `other_fen` that no fund paid
     enum yilian.settlements.v1.State.Status
       0 SETTLED - 已结算
       1 CONFIRMED - 确认交易

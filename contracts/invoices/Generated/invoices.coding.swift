@@ -232,6 +232,8 @@ extension InvoiceState: WireMessage {
     if let value = reader.message(20, InvoiceLink.self) { self.copyLink = value }
     if let value = reader.message(21, InvoiceEvidence.self) { self.evidence = value }
     if let value = reader.bool(22) { self.lacksShare = value }
+    if let value = reader.sint64(40) { self.otherFundsFen = value }
+    if let value = reader.bool(41) { self.originReserves = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -253,6 +255,8 @@ extension InvoiceState: WireMessage {
     if self.hasCopyLink { writer.message(20, self.copyLink) }
     if self.hasEvidence { writer.message(21, self.evidence) }
     writer.bool(22, self.lacksShare)
+    writer.sint64(40, self.otherFundsFen)
+    writer.bool(41, self.originReserves)
   }
 }
 
@@ -302,6 +306,7 @@ extension InvoiceLink: WireMessage {
     if let value = reader.bool(4) { self.ended = value }
     if let value = reader.bool(5) { self.reserved = value }
     while let value = reader.string(6, evenEmpty: true) { self.accepted.append(value) }
+    if let value = reader.sint64(10) { self.otherFundsFen = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -311,6 +316,7 @@ extension InvoiceLink: WireMessage {
     writer.bool(4, self.ended)
     writer.bool(5, self.reserved)
     for value in self.accepted { writer.string(6, value, evenEmpty: true) }
+    writer.sint64(10, self.otherFundsFen)
   }
 }
 
@@ -319,12 +325,26 @@ extension InvoiceUpload: WireMessage {
     if let value = reader.string(1) { self.id = value }
     if let value = reader.data(2) { self.chain = value }
     if let value = reader.sint64(3) { self.pooledFen = value }
+    if let value = reader.sint64(4) { self.otherFundsFen = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.id)
     writer.data(2, self.chain)
     writer.sint64(3, self.pooledFen)
+    writer.sint64(4, self.otherFundsFen)
+  }
+}
+
+extension InvoiceStateFunds: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, InvoiceFacts.self) { self.facts = value }
+    if let value = reader.sint64(2) { self.otherFundsFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasFacts { writer.message(1, self.facts) }
+    writer.sint64(2, self.otherFundsFen)
   }
 }
 
@@ -332,11 +352,13 @@ extension InvoiceSharedName: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.spelling = value }
     while let value = reader.string(2, evenEmpty: true) { self.settlements.append(value) }
+    if let value = reader.message(3, InvoiceUpload.self) { self.upload = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.spelling)
     for value in self.settlements { writer.string(2, value, evenEmpty: true) }
+    if self.hasUpload { writer.message(3, self.upload) }
   }
 }
 

@@ -556,6 +556,18 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
     set {_uniqueStorage()._lacksShare = newValue}
   }
 
+  /// 其他基金支付: beside the pooled share, as its file states
+  public var otherFundsFen: Int64 {
+    get {_storage._otherFundsFen}
+    set {_uniqueStorage()._otherFundsFen = newValue}
+  }
+
+  /// of a copy: its channel carried `settlement.reserve` when it came
+  public var originReserves: Bool {
+    get {_storage._originReserves}
+    set {_uniqueStorage()._originReserves = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -696,6 +708,9 @@ public nonisolated struct InvoiceLink: Sendable {
   /// differences that a settler and a reviewer accepted
   public var accepted: [String] = []
 
+  /// 其他基金支付: as the settlement has it
+  public var otherFundsFen: Int64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -713,9 +728,38 @@ public nonisolated struct InvoiceUpload: Sendable {
 
   public var pooledFen: Int64 = 0
 
+  /// 其他基金支付
+  public var otherFundsFen: Int64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
+}
+
+/// What an invoice's file states of funds other than the pooled one.
+public nonisolated struct InvoiceStateFunds: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// of the file
+  public var facts: InvoiceFacts {
+    get {_facts ?? InvoiceFacts()}
+    set {_facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {self._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {self._facts = nil}
+
+  /// 其他基金支付
+  public var otherFundsFen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _facts: InvoiceFacts? = nil
 }
 
 /// The value of an asset in namespace `invoice.name`, whose key is the ten-digit spelling.
@@ -730,9 +774,21 @@ public nonisolated struct InvoiceSharedName: Sendable {
   /// that named the invoice before it came, one of each institution
   public var settlements: [String] = []
 
+  /// that another chain reserved before the invoice came
+  public var upload: InvoiceUpload {
+    get {_upload ?? InvoiceUpload()}
+    set {_upload = newValue}
+  }
+  /// Returns true if `upload` has been explicitly set.
+  public var hasUpload: Bool {self._upload != nil}
+  /// Clears the value of `upload`. Subsequent reads from it will return its default value.
+  public mutating func clearUpload() {self._upload = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
+
+  fileprivate var _upload: InvoiceUpload? = nil
 }
 
 /// How often a unit has printed, locked and posted an invoice, and for how long it locked it.
@@ -1878,7 +1934,7 @@ nonisolated extension InvoicePayment: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0\u{4}\u{12}other_funds_fen\0\u{3}origin_reserves\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1899,6 +1955,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _copyLink: InvoiceLink? = nil
     var _evidence: InvoiceEvidence? = nil
     var _lacksShare: Bool = false
+    var _otherFundsFen: Int64 = 0
+    var _originReserves: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1927,6 +1985,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _copyLink = source._copyLink
       _evidence = source._evidence
       _lacksShare = source._lacksShare
+      _otherFundsFen = source._otherFundsFen
+      _originReserves = source._originReserves
     }
   }
 
@@ -1963,6 +2023,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 20: try { try decoder.decodeSingularMessageField(value: &_storage._copyLink) }()
         case 21: try { try decoder.decodeSingularMessageField(value: &_storage._evidence) }()
         case 22: try { try decoder.decodeSingularBoolField(value: &_storage._lacksShare) }()
+        case 40: try { try decoder.decodeSingularSInt64Field(value: &_storage._otherFundsFen) }()
+        case 41: try { try decoder.decodeSingularBoolField(value: &_storage._originReserves) }()
         default: break
         }
       }
@@ -2029,6 +2091,12 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       if _storage._lacksShare != false {
         try visitor.visitSingularBoolField(value: _storage._lacksShare, fieldNumber: 22)
       }
+      if _storage._otherFundsFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._otherFundsFen, fieldNumber: 40)
+      }
+      if _storage._originReserves != false {
+        try visitor.visitSingularBoolField(value: _storage._originReserves, fieldNumber: 41)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2056,6 +2124,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._copyLink != rhs_storage._copyLink {return false}
         if _storage._evidence != rhs_storage._evidence {return false}
         if _storage._lacksShare != rhs_storage._lacksShare {return false}
+        if _storage._otherFundsFen != rhs_storage._otherFundsFen {return false}
+        if _storage._originReserves != rhs_storage._originReserves {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -2185,7 +2255,7 @@ nonisolated extension InvoiceConfirmEvidence: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Link"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}differing\0\u{3}pooled_fen\0\u{1}ended\0\u{1}reserved\0\u{1}accepted\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}differing\0\u{3}pooled_fen\0\u{1}ended\0\u{1}reserved\0\u{1}accepted\0\u{4}\u{4}other_funds_fen\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2199,6 +2269,7 @@ nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._Message
       case 4: try { try decoder.decodeSingularBoolField(value: &self.ended) }()
       case 5: try { try decoder.decodeSingularBoolField(value: &self.reserved) }()
       case 6: try { try decoder.decodeRepeatedStringField(value: &self.accepted) }()
+      case 10: try { try decoder.decodeSingularSInt64Field(value: &self.otherFundsFen) }()
       default: break
       }
     }
@@ -2223,6 +2294,9 @@ nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._Message
     if !self.accepted.isEmpty {
       try visitor.visitRepeatedStringField(value: self.accepted, fieldNumber: 6)
     }
+    if self.otherFundsFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.otherFundsFen, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2233,6 +2307,7 @@ nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.ended != rhs.ended {return false}
     if lhs.reserved != rhs.reserved {return false}
     if lhs.accepted != rhs.accepted {return false}
+    if lhs.otherFundsFen != rhs.otherFundsFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2240,7 +2315,7 @@ nonisolated extension InvoiceLink: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension InvoiceUpload: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Upload"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}chain\0\u{3}pooled_fen\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}chain\0\u{3}pooled_fen\0\u{3}other_funds_fen\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2251,6 +2326,7 @@ nonisolated extension InvoiceUpload: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 1: try { try decoder.decodeSingularStringField(value: &self.id) }()
       case 2: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
       case 3: try { try decoder.decodeSingularSInt64Field(value: &self.pooledFen) }()
+      case 4: try { try decoder.decodeSingularSInt64Field(value: &self.otherFundsFen) }()
       default: break
       }
     }
@@ -2266,6 +2342,9 @@ nonisolated extension InvoiceUpload: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.pooledFen != 0 {
       try visitor.visitSingularSInt64Field(value: self.pooledFen, fieldNumber: 3)
     }
+    if self.otherFundsFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.otherFundsFen, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2273,6 +2352,46 @@ nonisolated extension InvoiceUpload: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.id != rhs.id {return false}
     if lhs.chain != rhs.chain {return false}
     if lhs.pooledFen != rhs.pooledFen {return false}
+    if lhs.otherFundsFen != rhs.otherFundsFen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceStateFunds: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".StateFunds"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{3}other_funds_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.otherFundsFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._facts {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if self.otherFundsFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.otherFundsFen, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceStateFunds, rhs: InvoiceStateFunds) -> Bool {
+    if lhs._facts != rhs._facts {return false}
+    if lhs.otherFundsFen != rhs.otherFundsFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2280,7 +2399,7 @@ nonisolated extension InvoiceUpload: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SharedName"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}spelling\0\u{1}settlements\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}spelling\0\u{1}settlements\0\u{1}upload\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2290,24 +2409,33 @@ nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._M
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.spelling) }()
       case 2: try { try decoder.decodeRepeatedStringField(value: &self.settlements) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._upload) }()
       default: break
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.spelling.isEmpty {
       try visitor.visitSingularStringField(value: self.spelling, fieldNumber: 1)
     }
     if !self.settlements.isEmpty {
       try visitor.visitRepeatedStringField(value: self.settlements, fieldNumber: 2)
     }
+    try { if let v = self._upload {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: InvoiceSharedName, rhs: InvoiceSharedName) -> Bool {
     if lhs.spelling != rhs.spelling {return false}
     if lhs.settlements != rhs.settlements {return false}
+    if lhs._upload != rhs._upload {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -115,9 +115,12 @@ enum InvoiceStateField {
   static let copyLink: Int = 20
   static let evidence: Int = 21
   static let lacksShare: Int = 22
+  static let otherFundsFen: Int = 40
+  static let originReserves: Int = 41
 }
 
 enum InvoiceSharedNameField {
   static let spelling: Int = 1
   static let settlements: Int = 2
+  static let upload: Int = 3
 }

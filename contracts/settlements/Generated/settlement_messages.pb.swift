@@ -134,6 +134,128 @@ public nonisolated struct SettlementUploadState: Sendable {
   fileprivate var _facts: SettlementUpload? = nil
 }
 
+/// The public part of `settlement.reserve`. Rules: docs/spec/27-settlements.md, Z14.
+public nonisolated struct SettlementReservation: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the settlement
+  public var record: String = String()
+
+  /// one more with each packet about it
+  public var round: UInt64 = 0
+
+  /// the chain that records its invoice
+  public var origin: Data = Data()
+
+  public var institution: String = String()
+
+  /// in its ten-digit spelling; empty to reserve only the number
+  public var invoice: String = String()
+
+  public var totalFen: Int64 = 0
+
+  public var pooledFen: Int64 = 0
+
+  public var otherFundsFen: Int64 = 0
+
+  /// the source has compared it with its copy of the invoice
+  public var compared: Bool = false
+
+  /// two people accepted that another settlement has its number
+  public var distinct: Bool = false
+
+  /// the share is free again
+  public var ends: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `settlement.reservation`, whose key is the settlement's name.
+public nonisolated struct SettlementReservationState: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// by the newest packet
+  public var asked: SettlementReservation {
+    get {_storage._asked ?? SettlementReservation()}
+    set {_uniqueStorage()._asked = newValue}
+  }
+  /// Returns true if `asked` has been explicitly set.
+  public var hasAsked: Bool {_storage._asked != nil}
+  /// Clears the value of `asked`. Subsequent reads from it will return its default value.
+  public mutating func clearAsked() {_uniqueStorage()._asked = nil}
+
+  /// that the origin holds
+  public var granted: SettlementReservation {
+    get {_storage._granted ?? SettlementReservation()}
+    set {_uniqueStorage()._granted = newValue}
+  }
+  /// Returns true if `granted` has been explicitly set.
+  public var hasGranted: Bool {_storage._granted != nil}
+  /// Clears the value of `granted`. Subsequent reads from it will return its default value.
+  public mutating func clearGranted() {_uniqueStorage()._granted = nil}
+
+  /// of the newest packet
+  public var channel: String {
+    get {_storage._channel}
+    set {_uniqueStorage()._channel = newValue}
+  }
+
+  public var sequence: UInt64 {
+    get {_storage._sequence}
+    set {_uniqueStorage()._sequence = newValue}
+  }
+
+  public var sentMs: UInt64 {
+    get {_storage._sentMs}
+    set {_uniqueStorage()._sentMs = newValue}
+  }
+
+  public var underWay: Bool {
+    get {_storage._underWay}
+    set {_uniqueStorage()._underWay = newValue}
+  }
+
+  public var failure: RelayFailure {
+    get {_storage._failure}
+    set {_uniqueStorage()._failure = newValue}
+  }
+
+  /// the code of a refusal
+  public var result: Data {
+    get {_storage._result}
+    set {_uniqueStorage()._result = newValue}
+  }
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The way of reservations to a neighbour: the arguments of `route`, and the value of an asset in
+/// namespace `settlement.route`, whose key is the neighbour's chain id.
+public nonisolated struct SettlementRoute: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var channel: String = String()
+
+  /// member of the neighbour
+  public var recipient: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "yilian.settlements.v1"
@@ -254,4 +376,238 @@ nonisolated extension SettlementUploadState: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension SettlementUploadState.Status: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0UNDER_WAY\0\u{1}UPLOADED\0\u{1}REVOKING\0\u{1}REVOKED\0\u{1}UNDELIVERED\0")
+}
+
+nonisolated extension SettlementReservation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Reservation"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}round\0\u{1}origin\0\u{1}institution\0\u{1}invoice\0\u{3}total_fen\0\u{3}pooled_fen\0\u{3}other_funds_fen\0\u{1}compared\0\u{1}distinct\0\u{1}ends\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.round) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.origin) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.institution) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
+      case 6: try { try decoder.decodeSingularSInt64Field(value: &self.totalFen) }()
+      case 7: try { try decoder.decodeSingularSInt64Field(value: &self.pooledFen) }()
+      case 8: try { try decoder.decodeSingularSInt64Field(value: &self.otherFundsFen) }()
+      case 9: try { try decoder.decodeSingularBoolField(value: &self.compared) }()
+      case 10: try { try decoder.decodeSingularBoolField(value: &self.distinct) }()
+      case 11: try { try decoder.decodeSingularBoolField(value: &self.ends) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if self.round != 0 {
+      try visitor.visitSingularUInt64Field(value: self.round, fieldNumber: 2)
+    }
+    if !self.origin.isEmpty {
+      try visitor.visitSingularBytesField(value: self.origin, fieldNumber: 3)
+    }
+    if !self.institution.isEmpty {
+      try visitor.visitSingularStringField(value: self.institution, fieldNumber: 4)
+    }
+    if !self.invoice.isEmpty {
+      try visitor.visitSingularStringField(value: self.invoice, fieldNumber: 5)
+    }
+    if self.totalFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.totalFen, fieldNumber: 6)
+    }
+    if self.pooledFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.pooledFen, fieldNumber: 7)
+    }
+    if self.otherFundsFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.otherFundsFen, fieldNumber: 8)
+    }
+    if self.compared != false {
+      try visitor.visitSingularBoolField(value: self.compared, fieldNumber: 9)
+    }
+    if self.distinct != false {
+      try visitor.visitSingularBoolField(value: self.distinct, fieldNumber: 10)
+    }
+    if self.ends != false {
+      try visitor.visitSingularBoolField(value: self.ends, fieldNumber: 11)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementReservation, rhs: SettlementReservation) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.round != rhs.round {return false}
+    if lhs.origin != rhs.origin {return false}
+    if lhs.institution != rhs.institution {return false}
+    if lhs.invoice != rhs.invoice {return false}
+    if lhs.totalFen != rhs.totalFen {return false}
+    if lhs.pooledFen != rhs.pooledFen {return false}
+    if lhs.otherFundsFen != rhs.otherFundsFen {return false}
+    if lhs.compared != rhs.compared {return false}
+    if lhs.distinct != rhs.distinct {return false}
+    if lhs.ends != rhs.ends {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementReservationState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".ReservationState"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}asked\0\u{1}granted\0\u{1}channel\0\u{1}sequence\0\u{3}sent_ms\0\u{3}under_way\0\u{1}failure\0\u{1}result\0")
+
+  fileprivate class _StorageClass {
+    var _asked: SettlementReservation? = nil
+    var _granted: SettlementReservation? = nil
+    var _channel: String = String()
+    var _sequence: UInt64 = 0
+    var _sentMs: UInt64 = 0
+    var _underWay: Bool = false
+    var _failure: RelayFailure = .none
+    var _result: Data = Data()
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _asked = source._asked
+      _granted = source._granted
+      _channel = source._channel
+      _sequence = source._sequence
+      _sentMs = source._sentMs
+      _underWay = source._underWay
+      _failure = source._failure
+      _result = source._result
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._asked) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._granted) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._channel) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._sequence) }()
+        case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._sentMs) }()
+        case 6: try { try decoder.decodeSingularBoolField(value: &_storage._underWay) }()
+        case 7: try { try decoder.decodeSingularEnumField(value: &_storage._failure) }()
+        case 8: try { try decoder.decodeSingularBytesField(value: &_storage._result) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._asked {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      try { if let v = _storage._granted {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
+      if !_storage._channel.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._channel, fieldNumber: 3)
+      }
+      if _storage._sequence != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._sequence, fieldNumber: 4)
+      }
+      if _storage._sentMs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._sentMs, fieldNumber: 5)
+      }
+      if _storage._underWay != false {
+        try visitor.visitSingularBoolField(value: _storage._underWay, fieldNumber: 6)
+      }
+      if _storage._failure != .none {
+        try visitor.visitSingularEnumField(value: _storage._failure, fieldNumber: 7)
+      }
+      if !_storage._result.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._result, fieldNumber: 8)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementReservationState, rhs: SettlementReservationState) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._asked != rhs_storage._asked {return false}
+        if _storage._granted != rhs_storage._granted {return false}
+        if _storage._channel != rhs_storage._channel {return false}
+        if _storage._sequence != rhs_storage._sequence {return false}
+        if _storage._sentMs != rhs_storage._sentMs {return false}
+        if _storage._underWay != rhs_storage._underWay {return false}
+        if _storage._failure != rhs_storage._failure {return false}
+        if _storage._result != rhs_storage._result {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementRoute: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Route"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}channel\0\u{1}recipient\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.channel) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.recipient) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.channel.isEmpty {
+      try visitor.visitSingularStringField(value: self.channel, fieldNumber: 1)
+    }
+    if !self.recipient.isEmpty {
+      try visitor.visitSingularStringField(value: self.recipient, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementRoute, rhs: SettlementRoute) -> Bool {
+    if lhs.channel != rhs.channel {return false}
+    if lhs.recipient != rhs.recipient {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }

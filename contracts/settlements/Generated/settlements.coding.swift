@@ -94,6 +94,14 @@ extension SettlementPair: WireMessage {
     if let value = reader.bool(8) { self.linked = value }
     if let value = reader.bool(9) { self.refusedAtOrigin = value }
     if let value = reader.bool(10) { self.reservedAtOrigin = value }
+    if let value = reader.bool(20) { self.needsOrigin = value }
+    if let value = reader.bool(21) { self.awaitsOrigin = value }
+    if let value = reader.string(22) { self.reservedInvoice = value }
+    if let value = reader.sint64(23) { self.reservedFen = value }
+    if let value = reader.bool(24) { self.numberReserved = value }
+    if let value = reader.bool(25) { self.numberTaken = value }
+    if let value = reader.bool(26) { self.olderOrigin = value }
+    if let value = reader.bool(27) { self.waived = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -107,6 +115,14 @@ extension SettlementPair: WireMessage {
     writer.bool(8, self.linked)
     writer.bool(9, self.refusedAtOrigin)
     writer.bool(10, self.reservedAtOrigin)
+    writer.bool(20, self.needsOrigin)
+    writer.bool(21, self.awaitsOrigin)
+    writer.string(22, self.reservedInvoice)
+    writer.sint64(23, self.reservedFen)
+    writer.bool(24, self.numberReserved)
+    writer.bool(25, self.numberTaken)
+    writer.bool(26, self.olderOrigin)
+    writer.bool(27, self.waived)
   }
 }
 
@@ -115,12 +131,28 @@ extension SettlementNumber: WireMessage {
     if let value = reader.string(1) { self.settlement = value }
     if let value = reader.string(2) { self.invoice = value }
     if let value = reader.string(3) { self.copy = value }
+    if let value = reader.data(4) { self.chain = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.settlement)
     writer.string(2, self.invoice)
     writer.string(3, self.copy)
+    writer.data(4, self.chain)
+  }
+}
+
+extension SettlementStateFunds: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.sint64(2) { self.otherFen = value }
+    if let value = reader.sint64(3) { self.otherFundsFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.sint64(2, self.otherFen)
+    writer.sint64(3, self.otherFundsFen)
   }
 }
 
@@ -142,6 +174,7 @@ extension SettlementState: WireMessage {
     if let value = reader.string(4) { self.invoice = value }
     while let value = reader.string(5, evenEmpty: true) { self.claims.append(value) }
     if let value = reader.message(6, SettlementPair.self) { self.pair = value }
+    if let value = reader.sint64(20) { self.unfundedFen = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -151,5 +184,6 @@ extension SettlementState: WireMessage {
     writer.string(4, self.invoice)
     for value in self.claims { writer.string(5, value, evenEmpty: true) }
     if self.hasPair { writer.message(6, self.pair) }
+    writer.sint64(20, self.unfundedFen)
   }
 }

@@ -10,6 +10,11 @@
 
 /// Settlements (结算): arguments and values. Rules: docs/spec/27-settlements.md.
 
+#if canImport(FoundationEssentials)
+public import FoundationEssentials
+#else
+public import Foundation
+#endif
 public import SwiftProtobuf
 
 // If the compiler emits an error on this type, it is because this file
@@ -151,6 +156,9 @@ public nonisolated struct SettlementDecide: Sendable {
 
     /// 解除: they are no pair
     case release // = 2
+
+    /// 免于预留: it counts although the invoice's origin takes no reservation
+    case waive // = 3
     case UNRECOGNIZED(Int)
 
     public init() {
@@ -162,6 +170,7 @@ public nonisolated struct SettlementDecide: Sendable {
       case 0: self = .none
       case 1: self = .accept
       case 2: self = .release
+      case 3: self = .waive
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
@@ -171,6 +180,7 @@ public nonisolated struct SettlementDecide: Sendable {
       case .none: return 0
       case .accept: return 1
       case .release: return 2
+      case .waive: return 3
       case .UNRECOGNIZED(let i): return i
       }
     }
@@ -180,6 +190,7 @@ public nonisolated struct SettlementDecide: Sendable {
       .none,
       .accept,
       .release,
+      .waive,
     ]
 
   }
@@ -188,52 +199,127 @@ public nonisolated struct SettlementDecide: Sendable {
 }
 
 /// How a settlement stands with its invoice (票实核对).
-public nonisolated struct SettlementPair: Sendable {
+public nonisolated struct SettlementPair: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// that it was compared with last
-  public var invoice: String = String()
+  public var invoice: String {
+    get {_storage._invoice}
+    set {_uniqueStorage()._invoice = newValue}
+  }
 
   /// why it counts in no month and no claim
-  public var differing: [String] = []
+  public var differing: [String] {
+    get {_storage._differing}
+    set {_uniqueStorage()._differing = newValue}
+  }
 
   /// the invoice that its settler named later, as from a voucher
-  public var named: String = String()
+  public var named: String {
+    get {_storage._named}
+    set {_uniqueStorage()._named = newValue}
+  }
 
   /// invoices that are not its own, in their ten-digit spelling
-  public var released: [String] = []
+  public var released: [String] {
+    get {_storage._released}
+    set {_uniqueStorage()._released = newValue}
+  }
 
   /// it counts although another settlement has its number
-  public var distinct: Bool = false
+  public var distinct: Bool {
+    get {_storage._distinct}
+    set {_uniqueStorage()._distinct = newValue}
+  }
 
   /// that waits for a reviewer
   public var proposal: SettlementDecide {
-    get {_proposal ?? SettlementDecide()}
-    set {_proposal = newValue}
+    get {_storage._proposal ?? SettlementDecide()}
+    set {_uniqueStorage()._proposal = newValue}
   }
   /// Returns true if `proposal` has been explicitly set.
-  public var hasProposal: Bool {self._proposal != nil}
+  public var hasProposal: Bool {_storage._proposal != nil}
   /// Clears the value of `proposal`. Subsequent reads from it will return its default value.
-  public mutating func clearProposal() {self._proposal = nil}
+  public mutating func clearProposal() {_uniqueStorage()._proposal = nil}
 
-  public var proposer: String = String()
+  public var proposer: String {
+    get {_storage._proposer}
+    set {_uniqueStorage()._proposer = newValue}
+  }
 
   /// `link` was called for this comparison
-  public var linked: Bool = false
+  public var linked: Bool {
+    get {_storage._linked}
+    set {_uniqueStorage()._linked = newValue}
+  }
 
   /// the invoice's origin refused its upload
-  public var refusedAtOrigin: Bool = false
+  public var refusedAtOrigin: Bool {
+    get {_storage._refusedAtOrigin}
+    set {_uniqueStorage()._refusedAtOrigin = newValue}
+  }
 
   /// the invoice's origin accepted its upload
-  public var reservedAtOrigin: Bool = false
+  public var reservedAtOrigin: Bool {
+    get {_storage._reservedAtOrigin}
+    set {_uniqueStorage()._reservedAtOrigin = newValue}
+  }
+
+  /// it was recorded under version 3 of the rules, or a later one
+  public var needsOrigin: Bool {
+    get {_storage._needsOrigin}
+    set {_uniqueStorage()._needsOrigin = newValue}
+  }
+
+  /// 待来源链预留: it counts in no month until its share is reserved
+  public var awaitsOrigin: Bool {
+    get {_storage._awaitsOrigin}
+    set {_uniqueStorage()._awaitsOrigin = newValue}
+  }
+
+  /// that a reservation was accepted for, in its ten-digit spelling
+  public var reservedInvoice: String {
+    get {_storage._reservedInvoice}
+    set {_uniqueStorage()._reservedInvoice = newValue}
+  }
+
+  /// of all funds, at the invoice's origin
+  public var reservedFen: Int64 {
+    get {_storage._reservedFen}
+    set {_uniqueStorage()._reservedFen = newValue}
+  }
+
+  /// the origin has given its number to this chain
+  public var numberReserved: Bool {
+    get {_storage._numberReserved}
+    set {_uniqueStorage()._numberReserved = newValue}
+  }
+
+  /// another chain has its number
+  public var numberTaken: Bool {
+    get {_storage._numberTaken}
+    set {_uniqueStorage()._numberTaken = newValue}
+  }
+
+  /// the origin or its hub does not know `settlement.reserve`
+  public var olderOrigin: Bool {
+    get {_storage._olderOrigin}
+    set {_uniqueStorage()._olderOrigin = newValue}
+  }
+
+  /// two people let it count without a reservation
+  public var waived: Bool {
+    get {_storage._waived}
+    set {_uniqueStorage()._waived = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
-  fileprivate var _proposal: SettlementDecide? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// The value of an asset in namespace `settlement.number`, whose key is INSTITUTION:NUMBER.
@@ -250,6 +336,28 @@ public nonisolated struct SettlementNumber: Sendable {
 
   /// the copy of another chain's settlement that has the number
   public var copy: String = String()
+
+  /// that has reserved the number here
+  public var chain: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Which part of a settlement's `other_fen` funds paid.
+public nonisolated struct SettlementStateFunds: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// 其他支付: as its facts have it
+  public var otherFen: Int64 = 0
+
+  /// 其他基金支付
+  public var otherFundsFen: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -319,6 +427,12 @@ public nonisolated struct SettlementState: @unchecked Sendable {
   public var hasPair: Bool {_storage._pair != nil}
   /// Clears the value of `pair`. Subsequent reads from it will return its default value.
   public mutating func clearPair() {_uniqueStorage()._pair = nil}
+
+  /// 非基金支付: the part of `other_fen` that no fund paid
+  public var unfundedFen: Int64 {
+    get {_storage._unfundedFen}
+    set {_uniqueStorage()._unfundedFen = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -651,83 +765,193 @@ nonisolated extension SettlementDecide: SwiftProtobuf.Message, SwiftProtobuf._Me
 }
 
 nonisolated extension SettlementDecide.Verdict: SwiftProtobuf._ProtoNameProviding {
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0NONE\0\u{1}ACCEPT\0\u{1}RELEASE\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0NONE\0\u{1}ACCEPT\0\u{1}RELEASE\0\u{1}WAIVE\0")
 }
 
 nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Pair"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0\u{3}refused_at_origin\0\u{3}reserved_at_origin\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0\u{3}refused_at_origin\0\u{3}reserved_at_origin\0\u{4}\u{a}needs_origin\0\u{3}awaits_origin\0\u{3}reserved_invoice\0\u{3}reserved_fen\0\u{3}number_reserved\0\u{3}number_taken\0\u{3}older_origin\0\u{1}waived\0")
+
+  fileprivate class _StorageClass {
+    var _invoice: String = String()
+    var _differing: [String] = []
+    var _named: String = String()
+    var _released: [String] = []
+    var _distinct: Bool = false
+    var _proposal: SettlementDecide? = nil
+    var _proposer: String = String()
+    var _linked: Bool = false
+    var _refusedAtOrigin: Bool = false
+    var _reservedAtOrigin: Bool = false
+    var _needsOrigin: Bool = false
+    var _awaitsOrigin: Bool = false
+    var _reservedInvoice: String = String()
+    var _reservedFen: Int64 = 0
+    var _numberReserved: Bool = false
+    var _numberTaken: Bool = false
+    var _olderOrigin: Bool = false
+    var _waived: Bool = false
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _invoice = source._invoice
+      _differing = source._differing
+      _named = source._named
+      _released = source._released
+      _distinct = source._distinct
+      _proposal = source._proposal
+      _proposer = source._proposer
+      _linked = source._linked
+      _refusedAtOrigin = source._refusedAtOrigin
+      _reservedAtOrigin = source._reservedAtOrigin
+      _needsOrigin = source._needsOrigin
+      _awaitsOrigin = source._awaitsOrigin
+      _reservedInvoice = source._reservedInvoice
+      _reservedFen = source._reservedFen
+      _numberReserved = source._numberReserved
+      _numberTaken = source._numberTaken
+      _olderOrigin = source._olderOrigin
+      _waived = source._waived
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
-      case 2: try { try decoder.decodeRepeatedStringField(value: &self.differing) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.named) }()
-      case 4: try { try decoder.decodeRepeatedStringField(value: &self.released) }()
-      case 5: try { try decoder.decodeSingularBoolField(value: &self.distinct) }()
-      case 6: try { try decoder.decodeSingularMessageField(value: &self._proposal) }()
-      case 7: try { try decoder.decodeSingularStringField(value: &self.proposer) }()
-      case 8: try { try decoder.decodeSingularBoolField(value: &self.linked) }()
-      case 9: try { try decoder.decodeSingularBoolField(value: &self.refusedAtOrigin) }()
-      case 10: try { try decoder.decodeSingularBoolField(value: &self.reservedAtOrigin) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._invoice) }()
+        case 2: try { try decoder.decodeRepeatedStringField(value: &_storage._differing) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._named) }()
+        case 4: try { try decoder.decodeRepeatedStringField(value: &_storage._released) }()
+        case 5: try { try decoder.decodeSingularBoolField(value: &_storage._distinct) }()
+        case 6: try { try decoder.decodeSingularMessageField(value: &_storage._proposal) }()
+        case 7: try { try decoder.decodeSingularStringField(value: &_storage._proposer) }()
+        case 8: try { try decoder.decodeSingularBoolField(value: &_storage._linked) }()
+        case 9: try { try decoder.decodeSingularBoolField(value: &_storage._refusedAtOrigin) }()
+        case 10: try { try decoder.decodeSingularBoolField(value: &_storage._reservedAtOrigin) }()
+        case 20: try { try decoder.decodeSingularBoolField(value: &_storage._needsOrigin) }()
+        case 21: try { try decoder.decodeSingularBoolField(value: &_storage._awaitsOrigin) }()
+        case 22: try { try decoder.decodeSingularStringField(value: &_storage._reservedInvoice) }()
+        case 23: try { try decoder.decodeSingularSInt64Field(value: &_storage._reservedFen) }()
+        case 24: try { try decoder.decodeSingularBoolField(value: &_storage._numberReserved) }()
+        case 25: try { try decoder.decodeSingularBoolField(value: &_storage._numberTaken) }()
+        case 26: try { try decoder.decodeSingularBoolField(value: &_storage._olderOrigin) }()
+        case 27: try { try decoder.decodeSingularBoolField(value: &_storage._waived) }()
+        default: break
+        }
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.invoice.isEmpty {
-      try visitor.visitSingularStringField(value: self.invoice, fieldNumber: 1)
-    }
-    if !self.differing.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.differing, fieldNumber: 2)
-    }
-    if !self.named.isEmpty {
-      try visitor.visitSingularStringField(value: self.named, fieldNumber: 3)
-    }
-    if !self.released.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.released, fieldNumber: 4)
-    }
-    if self.distinct != false {
-      try visitor.visitSingularBoolField(value: self.distinct, fieldNumber: 5)
-    }
-    try { if let v = self._proposal {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
-    } }()
-    if !self.proposer.isEmpty {
-      try visitor.visitSingularStringField(value: self.proposer, fieldNumber: 7)
-    }
-    if self.linked != false {
-      try visitor.visitSingularBoolField(value: self.linked, fieldNumber: 8)
-    }
-    if self.refusedAtOrigin != false {
-      try visitor.visitSingularBoolField(value: self.refusedAtOrigin, fieldNumber: 9)
-    }
-    if self.reservedAtOrigin != false {
-      try visitor.visitSingularBoolField(value: self.reservedAtOrigin, fieldNumber: 10)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._invoice.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._invoice, fieldNumber: 1)
+      }
+      if !_storage._differing.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._differing, fieldNumber: 2)
+      }
+      if !_storage._named.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._named, fieldNumber: 3)
+      }
+      if !_storage._released.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._released, fieldNumber: 4)
+      }
+      if _storage._distinct != false {
+        try visitor.visitSingularBoolField(value: _storage._distinct, fieldNumber: 5)
+      }
+      try { if let v = _storage._proposal {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+      } }()
+      if !_storage._proposer.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._proposer, fieldNumber: 7)
+      }
+      if _storage._linked != false {
+        try visitor.visitSingularBoolField(value: _storage._linked, fieldNumber: 8)
+      }
+      if _storage._refusedAtOrigin != false {
+        try visitor.visitSingularBoolField(value: _storage._refusedAtOrigin, fieldNumber: 9)
+      }
+      if _storage._reservedAtOrigin != false {
+        try visitor.visitSingularBoolField(value: _storage._reservedAtOrigin, fieldNumber: 10)
+      }
+      if _storage._needsOrigin != false {
+        try visitor.visitSingularBoolField(value: _storage._needsOrigin, fieldNumber: 20)
+      }
+      if _storage._awaitsOrigin != false {
+        try visitor.visitSingularBoolField(value: _storage._awaitsOrigin, fieldNumber: 21)
+      }
+      if !_storage._reservedInvoice.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._reservedInvoice, fieldNumber: 22)
+      }
+      if _storage._reservedFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._reservedFen, fieldNumber: 23)
+      }
+      if _storage._numberReserved != false {
+        try visitor.visitSingularBoolField(value: _storage._numberReserved, fieldNumber: 24)
+      }
+      if _storage._numberTaken != false {
+        try visitor.visitSingularBoolField(value: _storage._numberTaken, fieldNumber: 25)
+      }
+      if _storage._olderOrigin != false {
+        try visitor.visitSingularBoolField(value: _storage._olderOrigin, fieldNumber: 26)
+      }
+      if _storage._waived != false {
+        try visitor.visitSingularBoolField(value: _storage._waived, fieldNumber: 27)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: SettlementPair, rhs: SettlementPair) -> Bool {
-    if lhs.invoice != rhs.invoice {return false}
-    if lhs.differing != rhs.differing {return false}
-    if lhs.named != rhs.named {return false}
-    if lhs.released != rhs.released {return false}
-    if lhs.distinct != rhs.distinct {return false}
-    if lhs._proposal != rhs._proposal {return false}
-    if lhs.proposer != rhs.proposer {return false}
-    if lhs.linked != rhs.linked {return false}
-    if lhs.refusedAtOrigin != rhs.refusedAtOrigin {return false}
-    if lhs.reservedAtOrigin != rhs.reservedAtOrigin {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._invoice != rhs_storage._invoice {return false}
+        if _storage._differing != rhs_storage._differing {return false}
+        if _storage._named != rhs_storage._named {return false}
+        if _storage._released != rhs_storage._released {return false}
+        if _storage._distinct != rhs_storage._distinct {return false}
+        if _storage._proposal != rhs_storage._proposal {return false}
+        if _storage._proposer != rhs_storage._proposer {return false}
+        if _storage._linked != rhs_storage._linked {return false}
+        if _storage._refusedAtOrigin != rhs_storage._refusedAtOrigin {return false}
+        if _storage._reservedAtOrigin != rhs_storage._reservedAtOrigin {return false}
+        if _storage._needsOrigin != rhs_storage._needsOrigin {return false}
+        if _storage._awaitsOrigin != rhs_storage._awaitsOrigin {return false}
+        if _storage._reservedInvoice != rhs_storage._reservedInvoice {return false}
+        if _storage._reservedFen != rhs_storage._reservedFen {return false}
+        if _storage._numberReserved != rhs_storage._numberReserved {return false}
+        if _storage._numberTaken != rhs_storage._numberTaken {return false}
+        if _storage._olderOrigin != rhs_storage._olderOrigin {return false}
+        if _storage._waived != rhs_storage._waived {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -735,7 +959,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Number"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}invoice\0\u{1}copy\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}invoice\0\u{1}copy\0\u{1}chain\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -746,6 +970,7 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 1: try { try decoder.decodeSingularStringField(value: &self.settlement) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.copy) }()
+      case 4: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
       default: break
       }
     }
@@ -761,6 +986,9 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.copy.isEmpty {
       try visitor.visitSingularStringField(value: self.copy, fieldNumber: 3)
     }
+    if !self.chain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -768,6 +996,47 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.settlement != rhs.settlement {return false}
     if lhs.invoice != rhs.invoice {return false}
     if lhs.copy != rhs.copy {return false}
+    if lhs.chain != rhs.chain {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementStateFunds: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".StateFunds"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{3}other_fen\0\u{3}other_funds_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.otherFen) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.otherFundsFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if self.otherFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.otherFen, fieldNumber: 2)
+    }
+    if self.otherFundsFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.otherFundsFen, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementStateFunds, rhs: SettlementStateFunds) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.otherFen != rhs.otherFen {return false}
+    if lhs.otherFundsFen != rhs.otherFundsFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -805,7 +1074,7 @@ nonisolated extension SettlementCompareCopy: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}invoice\0\u{1}claims\0\u{1}pair\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}invoice\0\u{1}claims\0\u{1}pair\0\u{4}\u{e}unfunded_fen\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -814,6 +1083,7 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _invoice: String = String()
     var _claims: [String] = []
     var _pair: SettlementPair? = nil
+    var _unfundedFen: Int64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -830,6 +1100,7 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _invoice = source._invoice
       _claims = source._claims
       _pair = source._pair
+      _unfundedFen = source._unfundedFen
     }
   }
 
@@ -854,6 +1125,7 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 4: try { try decoder.decodeSingularStringField(value: &_storage._invoice) }()
         case 5: try { try decoder.decodeRepeatedStringField(value: &_storage._claims) }()
         case 6: try { try decoder.decodeSingularMessageField(value: &_storage._pair) }()
+        case 20: try { try decoder.decodeSingularSInt64Field(value: &_storage._unfundedFen) }()
         default: break
         }
       }
@@ -884,6 +1156,9 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
       try { if let v = _storage._pair {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
       } }()
+      if _storage._unfundedFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._unfundedFen, fieldNumber: 20)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -899,6 +1174,7 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._invoice != rhs_storage._invoice {return false}
         if _storage._claims != rhs_storage._claims {return false}
         if _storage._pair != rhs_storage._pair {return false}
+        if _storage._unfundedFen != rhs_storage._unfundedFen {return false}
         return true
       }
       if !storagesAreEqual {return false}

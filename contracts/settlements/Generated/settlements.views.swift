@@ -85,6 +85,7 @@ enum SettlementNumberField {
   static let settlement: Int = 1
   static let invoice: Int = 2
   static let copy: Int = 3
+  static let chain: Int = 4
 }
 
 enum SettlementStateField {
@@ -94,4 +95,5 @@ enum SettlementStateField {
   static let invoice: Int = 4
   static let claims: Int = 5
   static let pair: Int = 6
+  static let unfundedFen: Int = 20
 }
