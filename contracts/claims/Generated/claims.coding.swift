@@ -83,6 +83,7 @@ extension ClaimAssess: WireMessage {
     if let value = reader.string(3) { self.reason = value }
     if let value = reader.string(4) { self.operator = value }
     if let value = reader.message(5, ClaimAssessment.self) { self.assessment = value }
+    while let value = reader.message(6, ClaimSetOff.self) { self.setOffs.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -91,6 +92,7 @@ extension ClaimAssess: WireMessage {
     writer.string(3, self.reason)
     writer.string(4, self.operator)
     if self.hasAssessment { writer.message(5, self.assessment) }
+    for value in self.setOffs { writer.message(6, value) }
   }
 }
 
@@ -107,6 +109,8 @@ extension ClaimState: WireMessage {
     while let value = reader.message(9, ClaimWorker.self) { self.workers.append(value) }
     while let value = reader.string(10, evenEmpty: true) { self.overpaid.append(value) }
     if let value = reader.message(11, ClaimDecision.self) { self.decision = value }
+    if let value = reader.message(12, ClaimDebt.self) { self.debt = value }
+    while let value = reader.message(13, ClaimSetOff.self) { self.setOffs.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -121,6 +125,8 @@ extension ClaimState: WireMessage {
     for value in self.workers { writer.message(9, value) }
     for value in self.overpaid { writer.string(10, value, evenEmpty: true) }
     if self.hasDecision { writer.message(11, self.decision) }
+    if self.hasDebt { writer.message(12, self.debt) }
+    for value in self.setOffs { writer.message(13, value) }
   }
 }
 
@@ -153,6 +159,84 @@ extension ClaimRecovery: WireMessage {
     writer.sint64(1, self.approvedFen)
     writer.sint64(2, self.orderedFen)
     writer.sint64(3, self.paidFen)
+  }
+}
+
+extension ClaimDebt: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.string(1, evenEmpty: true) { self.causes.append(value) }
+    if let value = reader.sint64(2) { self.lapsedFen = value }
+    if let value = reader.sint64(3) { self.repaidFen = value }
+    if let value = reader.sint64(4) { self.setOffFen = value }
+    if let value = reader.sint64(5) { self.writtenOffFen = value }
+    if let value = reader.message(6, ClaimWorker.self) { self.proposer = value }
+    if let value = reader.sint64(7) { self.proposedFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.causes { writer.string(1, value, evenEmpty: true) }
+    writer.sint64(2, self.lapsedFen)
+    writer.sint64(3, self.repaidFen)
+    writer.sint64(4, self.setOffFen)
+    writer.sint64(5, self.writtenOffFen)
+    if self.hasProposer { writer.message(6, self.proposer) }
+    writer.sint64(7, self.proposedFen)
+  }
+}
+
+extension ClaimSetOff: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.claim = value }
+    if let value = reader.uint32(2) { self.period = value }
+    if let value = reader.sint64(3) { self.fen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.claim)
+    writer.uint32(2, self.period)
+    writer.sint64(3, self.fen)
+  }
+}
+
+extension ClaimDebtor: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, ClaimSetOff.self) { self.months.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.months { writer.message(1, value) }
+  }
+}
+
+extension ClaimCheckDebt: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.string(2) { self.institution = value }
+    if let value = reader.string(3) { self.insurance = value }
+    if let value = reader.uint32(4) { self.period = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.string(2, self.institution)
+    writer.string(3, self.insurance)
+    writer.uint32(4, self.period)
+  }
+}
+
+extension ClaimWriteOff: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.sint64(2) { self.amountFen = value }
+    if let value = reader.string(3) { self.reason = value }
+    if let value = reader.string(4) { self.operator = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.sint64(2, self.amountFen)
+    writer.string(3, self.reason)
+    writer.string(4, self.operator)
   }
 }
 

@@ -329,6 +329,9 @@ public nonisolated struct ClaimAssess: Sendable {
   /// Clears the value of `assessment`. Subsequent reads from it will return its default value.
   public mutating func clearAssessment() {self._assessment = nil}
 
+  /// 抵扣; from version 3 of the rules on
+  public var setOffs: [ClaimSetOff] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -424,6 +427,22 @@ public nonisolated struct ClaimState: @unchecked Sendable {
   public var hasDecision: Bool {_storage._decision != nil}
   /// Clears the value of `decision`. Subsequent reads from it will return its default value.
   public mutating func clearDecision() {_uniqueStorage()._decision = nil}
+
+  /// From version 3 on.
+  public var debt: ClaimDebt {
+    get {_storage._debt ?? ClaimDebt()}
+    set {_uniqueStorage()._debt = newValue}
+  }
+  /// Returns true if `debt` has been explicitly set.
+  public var hasDebt: Bool {_storage._debt != nil}
+  /// Clears the value of `debt`. Subsequent reads from it will return its default value.
+  public mutating func clearDebt() {_uniqueStorage()._debt = nil}
+
+  /// 抵扣: debts that its approval ends, in place of money
+  public var setOffs: [ClaimSetOff] {
+    get {_storage._setOffs}
+    set {_uniqueStorage()._setOffs = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -564,6 +583,123 @@ public nonisolated struct ClaimRecovery: Sendable {
 
   /// 已收回
   public var paidFen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// What came to light after a claim's approval, and what became of the money paid too much.
+public nonisolated struct ClaimDebt: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 止付原因: KIND/NAME of the records that forbid its payment
+  public var causes: [String] = []
+
+  /// 依据失效金额: its postings on treatments that have ended
+  public var lapsedFen: Int64 = 0
+
+  /// 重复支付已收回
+  public var repaidFen: Int64 = 0
+
+  /// 已抵扣
+  public var setOffFen: Int64 = 0
+
+  /// 已核销
+  public var writtenOffFen: Int64 = 0
+
+  /// 核销申请人
+  public var proposer: ClaimWorker {
+    get {_proposer ?? ClaimWorker()}
+    set {_proposer = newValue}
+  }
+  /// Returns true if `proposer` has been explicitly set.
+  public var hasProposer: Bool {self._proposer != nil}
+  /// Clears the value of `proposer`. Subsequent reads from it will return its default value.
+  public mutating func clearProposer() {self._proposer = nil}
+
+  /// 申请核销金额
+  public var proposedFen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _proposer: ClaimWorker? = nil
+}
+
+/// An amount that a paid claim or an institution's month owes.
+public nonisolated struct ClaimSetOff: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 原申报
+  public var claim: String = String()
+
+  /// 所属期, yyyymm
+  public var period: UInt32 = 0
+
+  /// 金额
+  public var fen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `claim.debtor`: what an institution owes one insurance.
+public nonisolated struct ClaimDebtor: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// claimed above their settlements, the oldest first
+  public var months: [ClaimSetOff] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Names a claim, or else an institution's month.
+public nonisolated struct ClaimCheckDebt: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// 医疗机构
+  public var institution: String = String()
+
+  /// 险种
+  public var insurance: String = String()
+
+  /// 所属期, yyyymm
+  public var period: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+public nonisolated struct ClaimWriteOff: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// 核销金额
+  public var amountFen: Int64 = 0
+
+  /// 原因
+  public var reason: String = String()
+
+  public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1070,7 +1206,7 @@ nonisolated extension ClaimSubmit: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Assess"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0\u{1}assessment\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0\u{1}assessment\0\u{3}set_offs\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1083,6 +1219,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
       case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._assessment) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.setOffs) }()
       default: break
       }
     }
@@ -1108,6 +1245,9 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
     try { if let v = self._assessment {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
     } }()
+    if !self.setOffs.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.setOffs, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1117,6 +1257,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.reason != rhs.reason {return false}
     if lhs.`operator` != rhs.`operator` {return false}
     if lhs._assessment != rhs._assessment {return false}
+    if lhs.setOffs != rhs.setOffs {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1124,7 +1265,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0\u{1}decision\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0\u{1}decision\0\u{1}debt\0\u{3}set_offs\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1138,6 +1279,8 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _workers: [ClaimWorker] = []
     var _overpaid: [String] = []
     var _decision: ClaimDecision? = nil
+    var _debt: ClaimDebt? = nil
+    var _setOffs: [ClaimSetOff] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1159,6 +1302,8 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _workers = source._workers
       _overpaid = source._overpaid
       _decision = source._decision
+      _debt = source._debt
+      _setOffs = source._setOffs
     }
   }
 
@@ -1188,6 +1333,8 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._workers) }()
         case 10: try { try decoder.decodeRepeatedStringField(value: &_storage._overpaid) }()
         case 11: try { try decoder.decodeSingularMessageField(value: &_storage._decision) }()
+        case 12: try { try decoder.decodeSingularMessageField(value: &_storage._debt) }()
+        case 13: try { try decoder.decodeRepeatedMessageField(value: &_storage._setOffs) }()
         default: break
         }
       }
@@ -1233,6 +1380,12 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       try { if let v = _storage._decision {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
       } }()
+      try { if let v = _storage._debt {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
+      } }()
+      if !_storage._setOffs.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._setOffs, fieldNumber: 13)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1253,6 +1406,8 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._workers != rhs_storage._workers {return false}
         if _storage._overpaid != rhs_storage._overpaid {return false}
         if _storage._decision != rhs_storage._decision {return false}
+        if _storage._debt != rhs_storage._debt {return false}
+        if _storage._setOffs != rhs_storage._setOffs {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1351,6 +1506,230 @@ nonisolated extension ClaimRecovery: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.approvedFen != rhs.approvedFen {return false}
     if lhs.orderedFen != rhs.orderedFen {return false}
     if lhs.paidFen != rhs.paidFen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimDebt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Debt"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}causes\0\u{3}lapsed_fen\0\u{3}repaid_fen\0\u{3}set_off_fen\0\u{3}written_off_fen\0\u{1}proposer\0\u{3}proposed_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedStringField(value: &self.causes) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.lapsedFen) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.repaidFen) }()
+      case 4: try { try decoder.decodeSingularSInt64Field(value: &self.setOffFen) }()
+      case 5: try { try decoder.decodeSingularSInt64Field(value: &self.writtenOffFen) }()
+      case 6: try { try decoder.decodeSingularMessageField(value: &self._proposer) }()
+      case 7: try { try decoder.decodeSingularSInt64Field(value: &self.proposedFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.causes.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.causes, fieldNumber: 1)
+    }
+    if self.lapsedFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.lapsedFen, fieldNumber: 2)
+    }
+    if self.repaidFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.repaidFen, fieldNumber: 3)
+    }
+    if self.setOffFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.setOffFen, fieldNumber: 4)
+    }
+    if self.writtenOffFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.writtenOffFen, fieldNumber: 5)
+    }
+    try { if let v = self._proposer {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+    } }()
+    if self.proposedFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.proposedFen, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimDebt, rhs: ClaimDebt) -> Bool {
+    if lhs.causes != rhs.causes {return false}
+    if lhs.lapsedFen != rhs.lapsedFen {return false}
+    if lhs.repaidFen != rhs.repaidFen {return false}
+    if lhs.setOffFen != rhs.setOffFen {return false}
+    if lhs.writtenOffFen != rhs.writtenOffFen {return false}
+    if lhs._proposer != rhs._proposer {return false}
+    if lhs.proposedFen != rhs.proposedFen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimSetOff: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".SetOff"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}claim\0\u{1}period\0\u{1}fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.claim) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.period) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.fen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.claim.isEmpty {
+      try visitor.visitSingularStringField(value: self.claim, fieldNumber: 1)
+    }
+    if self.period != 0 {
+      try visitor.visitSingularUInt32Field(value: self.period, fieldNumber: 2)
+    }
+    if self.fen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.fen, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimSetOff, rhs: ClaimSetOff) -> Bool {
+    if lhs.claim != rhs.claim {return false}
+    if lhs.period != rhs.period {return false}
+    if lhs.fen != rhs.fen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimDebtor: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Debtor"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}months\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.months) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.months.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.months, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimDebtor, rhs: ClaimDebtor) -> Bool {
+    if lhs.months != rhs.months {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".CheckDebt"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}institution\0\u{1}insurance\0\u{1}period\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.institution) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.insurance) }()
+      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.period) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if !self.institution.isEmpty {
+      try visitor.visitSingularStringField(value: self.institution, fieldNumber: 2)
+    }
+    if !self.insurance.isEmpty {
+      try visitor.visitSingularStringField(value: self.insurance, fieldNumber: 3)
+    }
+    if self.period != 0 {
+      try visitor.visitSingularUInt32Field(value: self.period, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimCheckDebt, rhs: ClaimCheckDebt) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.institution != rhs.institution {return false}
+    if lhs.insurance != rhs.insurance {return false}
+    if lhs.period != rhs.period {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimWriteOff: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".WriteOff"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{3}amount_fen\0\u{1}reason\0\u{1}operator\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.amountFen) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if self.amountFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.amountFen, fieldNumber: 2)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 3)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimWriteOff, rhs: ClaimWriteOff) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.amountFen != rhs.amountFen {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

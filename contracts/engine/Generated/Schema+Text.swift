@@ -334,6 +334,7 @@ extension Schema {
       3 reason string 审批意见
       4 operator string
       5 assessment yilian.claims.v1.Assessment 核定
+      6 setOffs *yilian.claims.v1.SetOff 抵扣; from version 3 of the rules on
     message yilian.claims.v1.State
       1 head yilian.records.v1.Head
       2 facts yilian.claims.v1.Facts
@@ -346,6 +347,8 @@ extension Schema {
       9 workers *yilian.claims.v1.Worker who worked on it, also before it was returned
       10 overpaid *string 重复支付: payments that the bank made besides the claim's own
       11 decision yilian.claims.v1.Decision 终审决定: the newest; it holds while the claim has its version
+      12 debt yilian.claims.v1.Debt 欠款
+      13 setOffs *yilian.claims.v1.SetOff 抵扣: debts that its approval ends, in place of money
     enum yilian.claims.v1.State.Status
       0 SUBMITTED - 已申报
       1 ACCEPTED - 已受理
@@ -368,6 +371,30 @@ extension Schema {
       1 approvedFen sint64 已核定追回
       2 orderedFen sint64 已列入进账单
       3 paidFen sint64 已收回
+    message yilian.claims.v1.Debt
+      1 causes *string 止付原因: KIND/NAME of the records that forbid its payment
+      2 lapsedFen sint64 依据失效金额: its postings on treatments that have ended
+      3 repaidFen sint64 重复支付已收回
+      4 setOffFen sint64 已抵扣
+      5 writtenOffFen sint64 已核销
+      6 proposer yilian.claims.v1.Worker 核销申请人
+      7 proposedFen sint64 申请核销金额
+    message yilian.claims.v1.SetOff
+      1 claim string 原申报
+      2 period uint32 所属期, yyyymm
+      3 fen sint64 金额
+    message yilian.claims.v1.Debtor
+      1 months *yilian.claims.v1.SetOff claimed above their settlements, the oldest first
+    message yilian.claims.v1.CheckDebt
+      1 record string
+      2 institution string 医疗机构
+      3 insurance string 险种
+      4 period uint32 所属期, yyyymm
+    message yilian.claims.v1.WriteOff
+      1 record string
+      2 amountFen sint64 核销金额
+      3 reason string 原因
+      4 operator string
     message yilian.claims.v1.Year
       1 claimedFen *sint64 已月结: by approved MONTH claims, for each month
       2 clearings *string 年度清算: the approved ones, the oldest first
@@ -461,6 +488,7 @@ extension Schema {
       3 suspended uint64 待遇暂停: the same
       4 overrides uint64 特批: times that a member let suspended payees be paid
       5 corrections uint64 更正: proposed by treasurers, or made by the bank
+      6 recalled uint64 请银行止付: payments that wait, and that the bank must not make
     message yilian.funds.v1.Payment
       1 batch string 批次
       2 line uint64 序号 within the batch, from 1
@@ -483,6 +511,7 @@ extension Schema {
       9 stopNumber uint64 among the batch's stops, from 1
       10 overrideBy string 特批人: the treasurer who pays although the payee is suspended
       11 overrideReviewer string 特批复核人
+      12 recalled string 请银行止付: KIND/NAME of the record that forbade it after the order
     enum yilian.funds.v1.PaymentState.Status
       0 WAITING - 待支付
       1 PAID - 支付成功

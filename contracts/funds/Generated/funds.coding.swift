@@ -115,6 +115,7 @@ extension FundWarnings: WireMessage {
     if let value = reader.uint64(3) { self.suspended = value }
     if let value = reader.uint64(4) { self.overrides = value }
     if let value = reader.uint64(5) { self.corrections = value }
+    if let value = reader.uint64(6) { self.recalled = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -123,6 +124,7 @@ extension FundWarnings: WireMessage {
     writer.uint64(3, self.suspended)
     writer.uint64(4, self.overrides)
     writer.uint64(5, self.corrections)
+    writer.uint64(6, self.recalled)
   }
 }
 
@@ -165,6 +167,7 @@ extension FundPaymentState: WireMessage {
     if let value = reader.uint64(9) { self.stopNumber = value }
     if let value = reader.string(10) { self.overrideBy = value }
     if let value = reader.string(11) { self.overrideReviewer = value }
+    if let value = reader.string(12) { self.recalled = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -179,6 +182,7 @@ extension FundPaymentState: WireMessage {
     writer.uint64(9, self.stopNumber)
     writer.string(10, self.overrideBy)
     writer.string(11, self.overrideReviewer)
+    writer.string(12, self.recalled)
   }
 }
 

@@ -392,6 +392,9 @@ public nonisolated struct FundWarnings: Sendable {
   /// 更正: proposed by treasurers, or made by the bank
   public var corrections: UInt64 = 0
 
+  /// 请银行止付: payments that wait, and that the bank must not make
+  public var recalled: UInt64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -522,6 +525,12 @@ public nonisolated struct FundPaymentState: @unchecked Sendable {
   public var overrideReviewer: String {
     get {_storage._overrideReviewer}
     set {_uniqueStorage()._overrideReviewer = newValue}
+  }
+
+  /// From version 3 on.
+  public var recalled: String {
+    get {_storage._recalled}
+    set {_uniqueStorage()._recalled = newValue}
   }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1446,7 +1455,7 @@ nonisolated extension FundItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
 
 nonisolated extension FundWarnings: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Warnings"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}over_budget\0\u{3}out_of_range\0\u{1}suspended\0\u{1}overrides\0\u{1}corrections\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}over_budget\0\u{3}out_of_range\0\u{1}suspended\0\u{1}overrides\0\u{1}corrections\0\u{1}recalled\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1459,6 +1468,7 @@ nonisolated extension FundWarnings: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.suspended) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.overrides) }()
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.corrections) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.recalled) }()
       default: break
       }
     }
@@ -1480,6 +1490,9 @@ nonisolated extension FundWarnings: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.corrections != 0 {
       try visitor.visitSingularUInt64Field(value: self.corrections, fieldNumber: 5)
     }
+    if self.recalled != 0 {
+      try visitor.visitSingularUInt64Field(value: self.recalled, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1489,6 +1502,7 @@ nonisolated extension FundWarnings: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.suspended != rhs.suspended {return false}
     if lhs.overrides != rhs.overrides {return false}
     if lhs.corrections != rhs.corrections {return false}
+    if lhs.recalled != rhs.recalled {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1566,7 +1580,7 @@ nonisolated extension FundPayment: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".PaymentState"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}result\0\u{3}out_of_range\0\u{1}suspended\0\u{1}proposed\0\u{1}unapplied\0\u{3}stop_number\0\u{3}override_by\0\u{3}override_reviewer\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}result\0\u{3}out_of_range\0\u{1}suspended\0\u{1}proposed\0\u{1}unapplied\0\u{3}stop_number\0\u{3}override_by\0\u{3}override_reviewer\0\u{1}recalled\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1580,6 +1594,7 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _stopNumber: UInt64 = 0
     var _overrideBy: String = String()
     var _overrideReviewer: String = String()
+    var _recalled: String = String()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1601,6 +1616,7 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
       _stopNumber = source._stopNumber
       _overrideBy = source._overrideBy
       _overrideReviewer = source._overrideReviewer
+      _recalled = source._recalled
     }
   }
 
@@ -1630,6 +1646,7 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._stopNumber) }()
         case 10: try { try decoder.decodeSingularStringField(value: &_storage._overrideBy) }()
         case 11: try { try decoder.decodeSingularStringField(value: &_storage._overrideReviewer) }()
+        case 12: try { try decoder.decodeSingularStringField(value: &_storage._recalled) }()
         default: break
         }
       }
@@ -1675,6 +1692,9 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
       if !_storage._overrideReviewer.isEmpty {
         try visitor.visitSingularStringField(value: _storage._overrideReviewer, fieldNumber: 11)
       }
+      if !_storage._recalled.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._recalled, fieldNumber: 12)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1695,6 +1715,7 @@ nonisolated extension FundPaymentState: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._stopNumber != rhs_storage._stopNumber {return false}
         if _storage._overrideBy != rhs_storage._overrideBy {return false}
         if _storage._overrideReviewer != rhs_storage._overrideReviewer {return false}
+        if _storage._recalled != rhs_storage._recalled {return false}
         return true
       }
       if !storagesAreEqual {return false}
