@@ -5,6 +5,7 @@ import Foundation
 import LedgerClient
 import LedgerModel
 import NetworkLayout
+import SwiftProtobuf
 import TestSupport
 import Wire
 
@@ -17,6 +18,8 @@ import Wire
 /// and no link between routers: the simulators of nodes and of routers cover those.
 final class Nation {
   struct Restless: Error, CustomStringConvertible { let description: String }
+
+  static let chainNames = ["hainan", "beijing", "finance", "national"]
 
   let time = SharedTime()
   let chains: [MemoryChain]
@@ -31,21 +34,32 @@ final class Nation {
   /// Runs after each turn.
   var judge: () throws -> Void = {}
   private var carriers: [Worker] = []
+  private let lifted: [Safeguard]
 
   /// Founds the chains, links them, and starts a desk for each member with flows.
-  init(seed: UInt64 = 1, changing change: (inout ChainsManifest) throws -> Void = { _ in })
-    async throws
-  {
+  /// - Parameters:
+  ///   - rules: The version with which a chain begins, by its name. The default is the newest.
+  ///   - disabled: A change that the contracts of all chains lack. Clients still count on it.
+  ///   - lifted: These safeguards stay off. A chain has all others of its rules.
+  init(
+    seed: UInt64 = 1, rules: [String: UInt64] = [:], without disabled: RuleChange? = nil,
+    lifting lifted: [Safeguard] = [],
+    changing change: (inout ChainsManifest) throws -> Void = { _ in }
+  ) async throws {
     var manifest = try ChainsManifest(file: Checkout.root.appending(path: "network/nation.json"))
     try change(&manifest)
     random = SeededGenerator(seed: seed)
+    self.lifted = lifted
+    let book = disabled.map(BuiltinContracts.rules.without)
     chains = try manifest.chains.map { [time] chain in
-      let participants = chain.participants ?? .province
       // A hub needs version 2.
-      return try MemoryChain(
-        chain.name, of: participants, rules: chain.rulesVersion ?? TestRules.atLeast(2),
-        safeguards: (participants.safeguards ?? []).compactMap(Safeguard.init),
-        providers: [Provider.record()], suite: SuiteID(name: chain.suite) ?? .intl, time: time)
+      let version = rules[chain.name] ?? chain.rulesVersion ?? TestRules.atLeast(2)
+      let founded = try MemoryChain(
+        chain.name, of: chain.participants ?? .province, rules: version,
+        safeguards: Safeguard.all(in: version).filter { !lifted.contains($0) },
+        providers: version > 1 ? [Provider.record()] : [],
+        suite: SuiteID(name: chain.suite) ?? .intl, time: time)
+      return try book.map(founded.copy) ?? founded
     }
     try await link(by: manifest)
     for chain in manifest.chains {
@@ -60,6 +74,20 @@ final class Nation {
       }
     }
     carriers = ways.flatMap(carriers(of:))
+  }
+
+  /// The same version of the rules for all chains.
+  static func everywhere(_ version: UInt64) -> [String: UInt64] {
+    Dictionary(uniqueKeysWithValues: chainNames.map { ($0, version) })
+  }
+
+  /// A chain moves to a later version by joint decision, and then turns on its safeguards.
+  func move(_ chain: String, toRules version: UInt64) throws {
+    let safeguards = Safeguard.all(in: version).filter { !lifted.contains($0) }.map(\.rawValue)
+    try self[chain].decide([.with { $0.setSettings.rulesVersion = version }])
+    try self[chain].decide([.with { $0.setSettings.safeguards = safeguards }])
+    self[chain].backUp()
+    history.append("\(chain) moves to version \(version)")
   }
 
   subscript(chain: String) -> MemoryChain { named(chain, among: chains, \.name) }

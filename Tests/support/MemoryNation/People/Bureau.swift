@@ -29,6 +29,9 @@ final class Bureau {
 
   init(_ chain: MemoryChain) { self.chain = chain }
 
+  /// The staff number of the person who works as a member.
+  static func staff(_ member: String) -> String { ClaimWorker.staffPrefix + member }
+
   func claim(_ name: String) throws -> ClaimState? {
     try chain.value(ClaimState.self, Claims.asset(name))
   }
@@ -37,7 +40,7 @@ final class Bureau {
   func step(_ method: String, _ record: AssetID, as member: String) async throws {
     let session = chain[member]
     let head = try await session.ledger.existingRecord(record).record.head
-    try await session.submit(session.step(method, with: record, head, Decision(reason: "审核")))
+    try await session.submit(session.step(method, with: record, head, .of(member)))
   }
 
   /// The first reviewer reads the payee in the application, and enters it again.
@@ -46,12 +49,12 @@ final class Bureau {
     let use = try await session.open([asset], for: "初审", by: nil)
     let payee = try await Application(json: session.content(of: asset, under: use)).payee
     let entry = try PayeeEntry(claim: claim, name: payee.name, account: payee.account)
-    try await session.submit(session.namePayee(entry, Decision(), replaces: false).plan)
+    try await session.submit(session.namePayee(entry, .of("review-1"), replaces: false).plan)
     try await step("review", asset, as: "review-1")
   }
 
   func decide(_ claim: String) async throws {
-    try await chain["review-2"].submit(chain["review-2"].decide(claim: claim, Decision()))
+    try await chain["review-2"].submit(chain["review-2"].decide(claim: claim, .of("review-2")))
   }
 
   /// The treasurer makes a batch of approved claims.
@@ -59,8 +62,54 @@ final class Bureau {
   func pick(_ claims: [String]) async throws -> String {
     let batch = chain.recordName("B\(chain.names(in: Funds.name).count + 1)")
     try await chain["treasurer"].generate(
-      batch: batch, paying: claims, BatchTerms(bank: "bank", payer: Self.fundAccount))
+      batch: batch, paying: claims,
+      BatchTerms(bank: "bank", payer: Self.fundAccount, person: Self.staff("treasurer")))
     return batch
+  }
+
+  /// Claims a hospital's month, and takes it through both reviews. `pick` then pays it.
+  /// - Returns: The claim's name.
+  @discardableResult
+  func approveMonth(of visit: Visit, _ period: UInt32 = 202_507) async throws -> String {
+    let name = chain.recordName("M\(chain.names(in: Claims.name).count + 1)")
+    try await claimMonth(of: visit, period, as: name)
+    try await assessAsAsked(name)
+    try await reviewMonth(name, of: visit)
+    try await approve(name)
+    return name
+  }
+
+  func claimMonth(of visit: Visit, _ period: UInt32, as name: String) async throws {
+    let handler = chain["insurance"]
+    let month = try await handler.claimMonth(
+      name, institution: visit.hospital, insurance: "310", period: period, updates: false)
+    try await handler.submit(month.plan)
+  }
+
+  /// Two members enter the hospital's account, and the second takes the first review.
+  func reviewMonth(_ claim: String, of visit: Visit) async throws {
+    let entry = try PayeeEntry(
+      claim: claim, name: Visit.hospitalName, account: visit.hospitalAccount)
+    for member in ["insurance", "review-1"] {
+      try await chain[member].submit(
+        chain[member].namePayee(entry, .of(member), replaces: false).plan)
+    }
+    try await step("review", Claims.asset(claim), as: "review-1")
+  }
+
+  /// Approves a claim that needs no postings.
+  func approve(_ claim: String) async throws {
+    try await chain["review-2"].submit(chain["review-2"].approve(claim: claim, .of("review-2")))
+  }
+
+  /// Accepts a claim without invoices, and grants what it asks.
+  func assessAsAsked(_ name: String) async throws {
+    if try claim(name)?.status == .submitted {
+      try await step("accept", Claims.asset(name), as: "insurance")
+    }
+    var assessing = AssessClaim(name)
+    assessing.decision = .of("insurance")
+    try await chain["insurance"].submit(assessing.prepare(in: chain["insurance"]).plan)
   }
 
   /// Takes the next decision on any batch, up to the bank's answer.
@@ -90,24 +139,25 @@ final class Bureau {
     let line = try JSONSerialization.data(
       withJSONObject: ["name": name, "person": person, "facts": facts])
     let submitter = try await RecordSubmitter<Claims>(
-      handler.ledger, as: handler.identity, owner: nil, person: "", updates: false)
+      handler.ledger, as: handler.identity, owner: nil, person: Self.staff("insurance"),
+      updates: false)
     let record = try RecordLine<Claims>(Array(line)).record { _ in [] }
     if case let refused?? = try await submitter.submit([record]).first {
       throw LedgerClientFault(refused)
     }
-    try await step("accept", Claims.asset(name), as: "insurance")
-    try await handler.submit(AssessClaim(name).prepare(in: handler).plan)
+    try await assessAsAsked(name)
     try await step("review", Claims.asset(name), as: "review-1")
     try await decide(name)
   }
 
   private func review(_ batch: String, _ step: String, as member: String) async throws {
-    try await chain[member].submit(chain[member].review(batch: batch, step: step, Decision()))
+    try await chain[member].submit(chain[member].review(batch: batch, step: step, .of(member)))
   }
 
   private func order(_ batch: String) async throws {
     try await chain["treasurer"].order(
-      batch: batch, as: .text, from: Self.fundAccount, over: nil, Decision(), checksPayees: true
+      batch: batch, as: .text, from: Self.fundAccount, over: nil, .of("treasurer"),
+      checksPayees: true
     ) { file, _ in orders[batch] = file }
   }
 
@@ -120,7 +170,7 @@ final class Bureau {
     guard let file = orders[batch],
       case .payments(let order) = try FileReader().read(ByteSource(file)).content
     else { throw Objection("the bank has no order of \(batch)") }
-    try await bank.submit(bank.receive(order: file, of: batch, Decision()))
+    try await bank.submit(bank.receive(order: file, of: batch, .of("bank")))
     // No restore goes behind money that has left.
     chain.backUp()
     let new = order.payments.map { payment in
@@ -139,4 +189,9 @@ final class Bureau {
     }
     answers[batch] = Array((head + results.joined()).utf8)
   }
+}
+
+extension Decision {
+  /// Signed with the staff number of the person who works as this member.
+  static func of(_ member: String) -> Decision { Decision(reason: "审核", by: Bureau.staff(member)) }
 }

@@ -43,12 +43,11 @@ extension Nation {
     if let fault = faults.first { throw LedgerClientFault.foreseen(fault.code, fault.place, "") }
   }
 
-  /// Records a settlement in Hainan.
-  func record(settlement text: String) async throws {
-    let hainan = self["hainan"]["insurance"]
+  func record(settlement text: String, in province: String = "hainan") async throws {
+    let settler = self[province]["insurance"]
     var records = RecordImport(
       try await RecordSubmitter<Settlements>(
-        hainan.ledger, as: hainan.identity, owner: nil, person: "", updates: false))
+        settler.ledger, as: settler.identity, owner: nil, person: "", updates: false))
     try await withFile(text, "json") { list in
       let outcome = try await records.run(list, reading: Settlements.Reading())
       guard outcome.recorded == 1 else { throw Objection("\("\(outcome.refused)")") }
@@ -56,10 +55,11 @@ extension Nation {
   }
 
   /// The application with a provider's check of its applicant.
-  func checked(_ application: Application) throws -> Application {
+  func checked(_ application: Application, by means: String = "sms") throws -> Application {
     var (application, terms) = (application, self["national"]["insurance"].newTerms())
     terms.application = application.digest.hex
-    let check = try Provider.verify(application.applicant.identityNumber, terms, atMs: time.nowMs)
+    let check = try Provider.verify(
+      application.applicant.identityNumber, terms, atMs: time.nowMs, means: means)
     application.check = ApplicationCheck(outcome: check.outcome, salt: check.request.salt)
     return application
   }
@@ -80,6 +80,12 @@ extension Nation {
       self["national"][member], Crossing(over: "beijing-national", to: "insurance")
     )
     try await sender.submit(sender.document(content, Arrival.applicationType, key: key, over: way))
+  }
+
+  /// A member of a province's desk at work on a claim with its papers.
+  func counter(_ claim: String, in province: String, as member: String) -> Counter {
+    let intake = desk("\(province)/insurance").context.intake(at: 0, in: self[province][member])
+    return Counter(intake, claim: claim, by: Bureau.staff(member))
   }
 
   /// The progress that the applicant is shown.

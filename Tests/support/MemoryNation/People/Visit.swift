@@ -1,5 +1,6 @@
 import BuiltinContracts
 import Cryptography
+import Documents
 import Foundation
 import LedgerModel
 import TestSupport
@@ -17,13 +18,21 @@ struct Visit {
   static let shareFen: Int64 = 23_689
   static let regions = ["beijing": "110100", "hainan": "460100"]
   static let patientName = "周伟"
+  static let hospitalName = "海口市人民医院"
 
   let number: Int
   /// Whether the invoice states a settlement.
   var isSettled = false
   var person: String
+  /// The share of serious-illness insurance (大病) and medical aid (救助), at most 314.26 yuan.
+  var otherFundsFen: Int64 = 0
+  /// Counts the invoices that were reversed before this one.
+  private var issue = 0
+  /// Counts the settlements that were revoked before this one.
+  private var resettlement = 0
 
-  init(_ number: Int, isSettled: Bool = false) {
+  init(_ number: Int, isSettled: Bool = false, otherFundsFen: Int64 = 0) {
+    self.otherFundsFen = otherFundsFen
     self.number = number
     self.isSettled = isSettled
     let digits = "11010119700307\(100 + number)"
@@ -33,15 +42,40 @@ struct Visit {
 
   var invoice: AssetID { InvoiceContract.asset(code: "46060125", number: invoiceNumber) }
   var redInvoice: AssetID { InvoiceContract.asset(code: "46060125", number: redNumber) }
-  var settlement: AssetID { Settlements.asset("460000:S\(number)") }
+  var settlement: AssetID { settlement(in: "hainan") }
   var account: String { "6217000010012345\(100 + number)" }
+  /// The institution's code.
+  var hospital = "H46010000034"
+  var hospitalAccount: String { "99000\(hospital.dropFirst())" }
 
-  private var invoiceNumber: String { "\(7_000_000_000 + number)" }
-  private var redNumber: String { "\(8_000_000_000 + number)" }
+  /// The same treatment with an invoice of a new number.
+  var reissued: Visit {
+    var visit = self
+    visit.issue += 1
+    return visit
+  }
 
+  /// The same treatment with a settlement of a new number.
+  var renumbered: Visit {
+    var visit = self
+    visit.resettlement += 1
+    return visit
+  }
+
+  private var invoiceNumber: String { "\(7_000_000_000 + 1_000 * issue + number)" }
+  private var redNumber: String { "\(8_000_000_000 + 1_000 * issue + number)" }
+  private var settlementNumber: String { "S\(1_000 * resettlement + number)" }
+
+  func settlement(in province: String) -> AssetID {
+    Settlements.asset("\(Self.place(of: province)):\(settlementNumber)")
+  }
+
+  /// It is silent on all funds unless `isSettled`.
   func invoiceFile() throws -> String {
     let text = try sample("invoices/0005-blue-46060125-3361672518.xml")
       .replacing(pattern: "<PhoneNumber>.*</PhoneNumber>", with: "")
+      .replacing(
+        pattern: "<OtherPayAmount>0.00", with: "<OtherPayAmount>\(Fen(rawValue: otherFundsFen))")
     return isSettled ? text : text.replacing(pattern: "<SettlementID>.*</OtherPayAmount>", with: "")
   }
 
@@ -55,12 +89,23 @@ struct Visit {
       .replacing(pattern: "<(TotalAmount|ItemAmount|AuxItemAmount|AuxItemQuantity)>", with: "<$1>-")
   }
 
-  func settlementFile(insuredIn province: String) throws -> String {
-    try sample("settlements/0005-4600202502543829035649.json")
+  /// - Parameter recorder: The province whose region code the settlement's name has.
+  func settlementFile(
+    insuredIn province: String, namesInvoice: Bool = true, day: String = "2025-07-07",
+    recordedIn recorder: String = "hainan"
+  ) throws -> String {
+    let funds = [("390200", otherFundsFen - otherFundsFen / 3), ("610100", otherFundsFen / 3)]
+      .filter { $1 > 0 }
+      .map { #"{"fund_pay_type": "\#($0)", "fund_payamt": "\#(Fen(rawValue: $1))"},"# }
+    let text = try sample("settlements/0005-4600202502543829035649.json")
       .replacing(pattern: "\"110100\"", with: "\"\(Self.regions[province] ?? "")\"")
+      .replacing(pattern: "\"460000\"", with: "\"\(Self.place(of: recorder))\"")
+      .replacing(pattern: "2025-07-07", with: day)
+      .replacing(pattern: #""payinfo":\s*\["#, with: "$0" + funds.joined())
+    return namesInvoice ? text : text.replacing(pattern: #""bill_(code|no)":\s*"\d+","#, with: "")
   }
 
-  func applicationNumber(in province: String) -> String { "\(province)-\(number)" }
+  func applicationNumber(in province: String) -> String { "\(province)-\(1_000 * issue + number)" }
 
   /// It has no check yet.
   func application(in province: String, with fields: [String: Any] = [:]) throws -> Application {
@@ -73,11 +118,20 @@ struct Visit {
     return try Application(json: Array(json))
   }
 
+  private static func place(of province: String) -> String {
+    "\((regions[province] ?? "").prefix(2))0000"
+  }
+
   private func sample(_ path: String) throws -> String {
     try String(contentsOf: Checkout.fixtures.appending(path: path), encoding: .utf8)
+      .replacing(pattern: "YW3361672518", with: "YW\(number)")
+      .replacing(pattern: "\"460000000005\"", with: "\"\(460_000_000_000 + number)\"")
+      .replacing(pattern: "H46010000034", with: hospital)
+      .replacing(pattern: #"314\.26"#, with: "\(Fen(rawValue: 31_426 - otherFundsFen))")
+      .replacing(pattern: #"340\.91"#, with: "\(Fen(rawValue: 34_091 - otherFundsFen))")
       .replacing(pattern: "3361672518", with: invoiceNumber)
       .replacing(pattern: "460106201101199865", with: person)
-      .replacing(pattern: "4600202502543829035649", with: "S\(number)")
+      .replacing(pattern: "4600202502543829035649", with: settlementNumber)
   }
 }
 
@@ -90,11 +144,11 @@ enum Provider {
     return record
   }
 
-  /// The person has entered the code of an SMS.
-  static func verify(_ person: String, _ terms: CheckTerms, atMs time: UInt64) throws
-    -> (outcome: CheckOutcome, request: CheckRequest)
-  {
-    let evidence = CheckEvidence(means: "sms", number: person, name: Visit.patientName)
+  /// By default the person has entered the code of an SMS.
+  static func verify(
+    _ person: String, _ terms: CheckTerms, atMs time: UInt64, means: String = "sms"
+  ) throws -> (outcome: CheckOutcome, request: CheckRequest) {
+    let evidence = CheckEvidence(means: means, number: person, name: Visit.patientName)
     let request = CheckRequest(terms: terms, salt: randomBytes(16).hex, evidence: evidence)
     var check = request.outcome(.verified, by: try record().name, standIn: false, atMs: time)
     let text = check.signedText
