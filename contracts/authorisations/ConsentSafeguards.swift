@@ -4,7 +4,7 @@ package import LedgerModel
 
 extension AuthorisationContract {
   static let safeguardCodes: [Refusal.Code] = [
-    fewLevels, unnamed, ownChoice, ownOrganisation, otherPurpose,
+    fewLevels, unnamed, ownChoice, ownOrganisation, otherPurpose, notPatientsAct,
   ]
 
   static let fewLevels: Refusal.Code = Refusal.Code(

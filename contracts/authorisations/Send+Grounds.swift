@@ -36,7 +36,7 @@ extension Method {
 extension RelayPacket {
   /// The consent that the policy names as `authorisation/NUMBER`, and the record that it must
   /// cover; `nil` for another policy, and for a packet that is about no record.
-  fileprivate var consent: (name: String, record: AssetID)? {
+  var consent: (name: String, record: AssetID)? {
     guard let named = AssetID(named: policy), named.namespace == AuthorisationContract.name,
       let record = RelayContract.messageType(messageType)?.delivery(self),
       BuiltinContracts.assets(in: record.namespace)?.value is any Recorded.Type

@@ -8,7 +8,8 @@ internal import Wire
 extension AuthorisationContract {
   /// U1, U2. A member says which records it opens, and why (调阅). Each record's trail has that as
   /// an event.
-  static let use: Method = use(in: 2).since(2, replacing: use(in: 1))
+  static let use: Method = use(in: 3).since(
+    3, replacing: use(in: 2).since(2, replacing: use(in: 1)))
 
   private static func use(in rules: UInt64) -> Method {
     Method(
@@ -25,6 +26,7 @@ extension AuthorisationContract {
         // A custodian consents for what its own members own.
         let owners = records.compactMap { state($0).flatMap { Records.head(of: $0.value) }?.owner }
         return records + Set(owners).sorted().map(Member.asset)
+          + (rules < 3 ? [] : checks(behind: call.authorisation, state))
       },
       perform: { (call, scope) throws(Refusal) in
         try call.check()
@@ -40,6 +42,7 @@ extension AuthorisationContract {
         state.status = call.authorisation.isEmpty ? .answered : .asked
         state.timeMs = scope.timeMs
         let consent = try call.authorisation.isEmpty ? nil : scope.takeConsent(for: call)
+        if consent != nil { try scope.checkPatientsAct(behind: call.authorisation) }
         state.registrar = consent?.registrar ?? ""
         var opened: Set<AssetID> = []
         for (index, name) in call.records.enumerated() {

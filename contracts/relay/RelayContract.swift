@@ -60,7 +60,7 @@ public enum RelayContract {
   public static let contract = Contract(
     name,
     methods: [
-      update, send.withGrounds.askingDeciders.passingDocuments.uploadingShares,
+      update, send.withGrounds.askingDeciders.passingDocuments.uploadingShares.keepingConditions,
       receive.reservingArrivals.passingOn, skip,
       acknowledge.holdingRefusedShares.answeringHeld,
       timeOut.failingHeld, decide, lapse, blame, recognise, revoke, deposit.reservingDeposits,

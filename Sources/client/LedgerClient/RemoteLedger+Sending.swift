@@ -2,13 +2,13 @@ public import BuiltinContracts
 public import Cryptography
 internal import LedgerModel
 internal import LightVerifier
-internal import Wire
+package import Wire
 
 // Packets: what a member sends to another chain, and reads of what came from one.
 
 /// Where packets of one channel go, and who carries them: what a sender needs to seal them.
 public struct PacketWay: Sendable {
-  let terms: WireChannelRecord
+  package let terms: WireChannelRecord
   let carriers: [Member]
 }
 

@@ -92,7 +92,8 @@ extension ForeignChainGateway {
       let packet = record.packet
       // A record has no deadline. The chain's gateway gives its packet one.
       let heading = GatewayDocument.Heading(
-        messageType: rule.type, sender: terms.place, recipient: root.recipient, policy: "default",
+        messageType: rule.type, sender: terms.place, recipient: root.recipient,
+        policy: packet.policy,
         purpose: root.purpose, timeoutMs: .max, businessKey: packet.businessKey)
       return try GatewayDocument(
         id: DocumentID(origin: terms.place, key: "\(event.place)"), heading: heading,

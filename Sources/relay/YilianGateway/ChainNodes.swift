@@ -34,6 +34,10 @@ final class ChainNodes: Sendable {
     }
   }
 
+  func settings() async throws(GatewayFault) -> ChainSettings {
+    try await ask { (ledger) async throws(LedgerClientFault) in try await ledger.settings() }
+  }
+
   /// Contents of packets that were sent from here, by sequence.
   func contents(
     _ channel: String, _ sequences: [UInt64], timeMs: UInt64

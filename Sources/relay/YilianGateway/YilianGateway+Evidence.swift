@@ -37,7 +37,9 @@ extension YilianGateway {
     let known = try await outcomes(of: all, over: terms)
     let settled = known.prefix { $0 != nil }.compactMap(\.self)
     guard settled.isEmpty else { return settled }
-    let documents = Array(all.prefix(known.prefix { $0 == nil }.count))
+    let new = Array(all.prefix(known.prefix { $0 == nil }.count))
+    let documents = try await keepingReversals(new, over: terms)
+    guard !documents.isEmpty else { return [Self.keptReversed] }
     let name = documents[0].heading.recipient
     let member = try await nodes.values(of: [Member.asset(name)]).message(0, WireMemberRecord.self)
     // The chain would record each document as failed, for good.

@@ -51,6 +51,9 @@ public struct YilianGateway: Gateway {
       throw .refusal("relay.unknown_channel")
     }
     guard terms.trustRoot.isEmpty else { return try await deposit([document], over: terms)[0] }
+    guard try await !keepingReversals([document], over: terms).isEmpty else {
+      return try await outcome(of: document.id) ?? Self.keptReversed
+    }
     let recipient = try known.message(1, WireMemberRecord.self)
     let (call, attachments) = try await blocking { [packets] () throws(CryptographyFault) in
       try packets.deposit(document, over: terms, to: recipient)

@@ -83,6 +83,8 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
     /// The region that they are of; all without this.
     public var region: String?
     public var purpose: String
+    /// Whether an invoice leaves only on its payer's application.
+    public var onApplication: Bool?
   }
 
   public struct Channel: Codable, Hashable, Sendable {

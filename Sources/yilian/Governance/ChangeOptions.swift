@@ -42,7 +42,7 @@ struct ChangeOptions: ParsableArguments {
   @Option(
     help: """
       NAME=VALUE of a setting, e.g. heartbeat_ms=5000. The safeguards payees, custodians, \
-      registrars, grounds and listing are on or off, e.g. payees=on.
+      registrars, grounds, listing, patients and staff are on or off, e.g. payees=on.
       """)
   var set: [String] = []
   @Option(
@@ -59,6 +59,8 @@ struct ChangeOptions: ParsableArguments {
       or SUITE:HEX such as sm:04AB….
       """)
   var registerProvider: [String] = []
+  @Flag(help: "With --register-provider: its face checks are live, and count as the patient's act.")
+  var liveFace: Bool = false
   @Option(help: "NAME of a provider whose identity checks stop counting.")
   var withdrawProvider: [String] = []
   @Option(help: "VERSION of the chain's rules: the next after the one in force.")
@@ -125,9 +127,16 @@ struct ChangeOptions: ParsableArguments {
       kinds.append(
         .setSettings(try .changing(set, rulesVersion: rulesVersion, custodian: setCustodian)))
     }
+    guard !liveFace || !registerProvider.isEmpty else {
+      throw Failure.usage("--live-face describes a provider: give --register-provider")
+    }
     let providers =
       try withdrawProvider.map { name in WireProvider.with { $0.name = name } }
-      + Self.pairs(registerProvider, "--register-provider").map(WireProvider.init(_:key:))
+      + Self.pairs(registerProvider, "--register-provider").map { name, key in
+        var provider = try WireProvider(name, key: key)
+        provider.liveFace = liveFace
+        return provider
+      }
     if !providers.isEmpty { kinds.append(.setSettings(.with { $0.providers = providers })) }
     kinds += distrustCertificate.map { .distrustCertificate($0) }
     kinds += try certificates()

@@ -28,6 +28,8 @@ struct ShowSettings: LedgerCommand {
     let custodians: [Custodian]
     /// The key of each, by its name.
     let providers: [String: String]
+    /// The providers whose face checks are live; absent if there is none.
+    let liveFace: [String]?
     let trial: Bool
   }
 
@@ -37,6 +39,7 @@ struct ShowSettings: LedgerCommand {
     let states = Safeguard.allCases.map { ($0.rawValue, settings.safeguards.contains($0)) }
     let custodians = settings.safeguards.custodians
     let providers = settings.providers.records.map { ($0.name, $0.keyText) }
+    let live = settings.providers.records.filter(\.liveFace).map(\.name)
     if json {
       return try Terminal.json(
         View(
@@ -46,7 +49,7 @@ struct ShowSettings: LedgerCommand {
             View.Custodian(
               organisation: $0.organisation, levels: max(1, $0.levels), registrars: $0.registrars)
           }, providers: Dictionary(uniqueKeysWithValues: providers),
-          trial: settings.providers.isTrial))
+          liveFace: live.isEmpty ? nil : live, trial: settings.providers.isTrial))
     }
     var rows: [[Words]] = [["SETTING", "VALUE"]]
     rows += numbers.map { ["\($0)", "\($1)"] }
@@ -56,6 +59,7 @@ struct ShowSettings: LedgerCommand {
     }
     rows += custodians.map { ["custodian \($0.organisation)", $0.words] }
     rows += providers.map { ["provider \($0)", "\($1)"] }
+    rows += live.map { ["provider \($0)", "its face checks are live"] }
     if settings.providers.isTrial { rows.append(["trial", "a stand-in provider counts"]) }
     Terminal.print(table: rows)
   }

@@ -11,6 +11,7 @@ struct ChainsCreation {
   let basePort: Int
   /// The version of the chains for which the manifest names none.
   let rulesVersion: UInt64?
+  let allSafeguards: Bool
 
   func create() throws {
     let networks = try networks()
@@ -51,7 +52,8 @@ struct ChainsCreation {
         folder: folder.chain(chain.name), name: chain.name, suite: chain.suite, nodes: chain.nodes,
         observers: chain.observers ?? 0, basePort: port, participants: participants,
         rules: try StartingRules(
-          version: chain.rulesVersion ?? rulesVersion, participants: [participants]),
+          version: chain.rulesVersion ?? rulesVersion, participants: [participants],
+          allSafeguards: allSafeguards),
         desks: chain.desks ?? [], deskPort: deskPort,
         provider: manifest.standInProvider.map { _ in
           ProviderAccess(url: StandInHome.address(port: standInPort))

@@ -61,13 +61,17 @@ extension NetworkCommand {
         """)
     var rulesVersion: UInt64?
 
+    @Flag(help: "Turns on all safeguards, on every new chain.")
+    var allSafeguards: Bool = false
+
     func validate() throws {
       let isOfOneChain =
         nodes != nil || observers != nil || suite != nil || name != nil || participants != nil
         || desks != nil
       guard manifest == nil || !isOfOneChain else {
         throw ValidationError(
-          "--manifest describes the chains: give only --base-port and --rules-version with it.")
+          "--manifest describes the chains: give only --base-port, --rules-version and "
+            + "--all-safeguards with it.")
       }
     }
 
@@ -84,7 +88,7 @@ extension NetworkCommand {
         if let manifest {
           try ChainsCreation(
             folder: ChainsFolder(dir), manifest: ChainsManifest(file: URL(filePath: manifest)),
-            basePort: basePort, rulesVersion: rulesVersion
+            basePort: basePort, rulesVersion: rulesVersion, allSafeguards: allSafeguards
           ).create()
         } else {
           let participants =
@@ -93,7 +97,8 @@ extension NetworkCommand {
             folder: NetworkFolder(dir), name: name ?? "province", suite: suite ?? "sm",
             nodes: nodes ?? 4, observers: observers ?? 0, basePort: basePort,
             participants: participants,
-            rules: try StartingRules(version: rulesVersion, participants: [participants]),
+            rules: try StartingRules(
+              version: rulesVersion, participants: [participants], allSafeguards: allSafeguards),
             desks: withDesks(of: participants))
           try creation.create()
           creation.showNote()

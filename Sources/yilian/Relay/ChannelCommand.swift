@@ -183,6 +183,11 @@ struct TermsOptions: ParsableArguments {
       """)
   var release: [String] = []
 
+  @Flag(
+    inversion: .prefixedNo,
+    help: "The sharing rules release an invoice only on its payer's application.")
+  var onApplication: Bool?
+
   @Option(
     parsing: .upToNextOption,
     help: """
@@ -204,6 +209,7 @@ struct TermsOptions: ParsableArguments {
     change.gateway = gateway
     change.trustRoot = try trustRoot.map { try TrustRoot(file: URL(filePath: $0)) }
     change.types = types
+    change.onApplication = onApplication
     change.window = window
     change.maxTimeoutHours = maxTimeoutHours
     change.mechanism = mechanism

@@ -1,4 +1,5 @@
 internal import Documents
+internal import Workflows
 
 // The files that the province's systems would write about the sample month.
 extension SampleMonth {
@@ -80,7 +81,7 @@ extension SampleMonth.Visit {
       """
   }
 
-  /// The patient's application, with the evidence for a check by the mobile carrier.
+  /// The patient's application, with the code of the stand-in's SMS.
   var application: String? {
     guard course == .claimed else { return nil }
     return """
@@ -88,7 +89,8 @@ extension SampleMonth.Visit {
        "applicant": {"name": "\(patient.name)", "identityNumber": "\(patient.identityNumber)"},
        "invoices": ["\(code):\(number)"],
        "payee": {"name": "\(patient.name)", "account": "99000\(patient.phone)"},
-       "verify": {"means": "carrier", "phone": "\(patient.phone)"}}
+       "verify": {"means": "sms", "phone": "\(patient.phone)", "code": "\(StandInSMS.code)",
+        "challenge": "\(StandInSMS.challenge(patient.identityNumber, patient.phone))"}}
 
       """
   }

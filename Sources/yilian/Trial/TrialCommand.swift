@@ -27,6 +27,9 @@ struct TrialCommand: AsyncParsableCommand {
   @Option(help: "The month's visits to hospitals: 25 to 5000.")
   var visits: Int = 200
 
+  @Flag(help: "Turns on all safeguards, on every new chain.")
+  var allSafeguards: Bool = false
+
   func validate() throws {
     guard (25...5_000).contains(visits) else {
       throw ValidationError("--visits is \(visits): use 25 to 5000.")
@@ -42,8 +45,9 @@ struct TrialCommand: AsyncParsableCommand {
           "There is no \(manifest): run this in the source folder, or give --manifest.")
       }
       Terminal.print("creating the chains and linking them")
+      let create = allSafeguards ? "network create --all-safeguards" : "network create"
       try await Terminal.quietly {
-        try await perform("network create", "--manifest", manifest, "--base-port", "\(basePort)")
+        try await perform(create, "--manifest", manifest, "--base-port", "\(basePort)")
       }
     }
     try await Terminal.quietly { try await perform("network start") }

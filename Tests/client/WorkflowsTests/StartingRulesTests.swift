@@ -26,7 +26,12 @@ struct StartingRulesTests {
     #expect(settings.rulesVersion == TestRules.newest)
     #expect(settings.safeguards.enabled == Safeguard.all(in: 2))
     #expect(settings.safeguards.registrars(of: "finance-bureau").last == "insurance-bureau")
-    #expect(try StartingRules(version: nil, participants: [province()]).note(chain: "c") == nil)
+    #expect(try StartingRules(version: 2, participants: [province()]).note(chain: "c") == nil)
+    for version in TestRules.all {
+      let all = try StartingRules(version: version, participants: [province()], allSafeguards: true)
+      #expect(try all.settings().safeguards.enabled == Safeguard.all(in: version))
+      #expect((all.note(chain: "c") == nil) == (version > 1))
+    }
 
     let plain = try StartingRules(version: nil, participants: [.province])
     #expect(try plain.settings().safeguards.enabled.isEmpty)
@@ -52,13 +57,13 @@ struct StartingRulesTests {
     #expect(throws: Never.self) { try genesis(wrong) }
     wrong.custodians?[0].levels = 2
     #expect(throws: Objection.self) { try genesis(wrong) }
-    for version: UInt64 in [0, 3] {
+    for version: UInt64 in [0, UInt64(TestRules.newest) + 1] {
       #expect(throws: Objection.self) { try genesis(province(), version: version) }
     }
   }
 
   @Test(
-    "Each manifest of the manual is the released one with all safeguards",
+    "Each manifest of the manual is the released one with the safeguards of version 2",
     arguments: ["bureau", "ministry", "reimbursement", "three-chains", "two-provinces"])
   func manifests(name: String) throws {
     func read(_ folder: String) throws -> ChainsManifest {
@@ -68,7 +73,7 @@ struct StartingRulesTests {
     var manifest = try read("genesis")
     for index in manifest.chains.indices {
       let settings = try genesis(#require(manifest.chains[index].participants)).settings
-      #expect(try ChainSettings(settings).safeguards.enabled == Safeguard.allCases)
+      #expect(try ChainSettings(settings).safeguards.enabled == Safeguard.all(in: 2))
       manifest.chains[index].participants?.safeguards = nil
       manifest.chains[index].participants?.custodians = nil
     }

@@ -117,6 +117,7 @@ enum ShareMessage: PlainMessage {
           isSame ? Records.duplicate : Records.conflict, field: "facts.number", value: name)
       }
       invoice = try before.shared(again: copy, packet, on: path)
+      invoice.follow(packet.toldUse, in: packet, scope)
       if packet.recipient == before.head.owner { invoice.expectEvidence(in: packet, scope) }
       return invoice
     }
@@ -164,7 +165,6 @@ extension InvoiceState {
       }
       invoice.head.copies.append(copy)
     }
-    invoice.follow(packet.toldUse)
     return invoice
   }
 }
@@ -239,7 +239,7 @@ enum StatusMessage: PlainMessage {
     guard invoice.head.origin.chain == packet.sourceChain || isPassed else {
       throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: asset(packet).key)
     }
-    invoice.follow(packet.toldUse)
+    invoice.follow(packet.toldUse, in: packet, scope)
     guard !invoice.isAnnulled else { return invoice }
     // Prints that were made here are on paper as well.
     invoice.prints = max(invoice.prints, status.prints)
@@ -281,6 +281,11 @@ enum StatusMessage: PlainMessage {
     }
     let region = scope.value(of: asset(packet), as: InvoiceState.self)?.facts.region ?? ""
     try scope.checkGround(of: packet, kind: InvoiceContract.name, region: region)
+    if scope.has(.groundConditions),
+      try scope.terms(packet.channel).needsApplication(for: packet.recipient, region: region)
+    {
+      throw Refusal(OnApplication.noRequest, field: "invoice", value: asset(packet).key)
+    }
   }
 
   private static func asset(_ packet: RelayPacket) -> AssetID {

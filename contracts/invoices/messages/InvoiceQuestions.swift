@@ -52,6 +52,11 @@ enum RequestMessage: PlainMessage {
     else {
       throw Refusal(RelayContract.noGround, field: "packet.sender", value: packet.sender)
     }
+    if scope.has(.groundConditions),
+      !terms.standingGrounds.contains(where: { $0.recipient == packet.sender })
+    {
+      throw Refusal(OnApplication.noRequest, field: "packet.sender", value: packet.sender)
+    }
     var requested = InvoiceRequested()
     requested.origin = packet.sourceChain
     requested.sequence = packet.sequence

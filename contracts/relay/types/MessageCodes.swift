@@ -6,6 +6,7 @@ extension RelayContract {
   public static let messageCodes: [Refusal.Code] = [
     noContent, otherFacts, olderVersion, otherOrigin, unknownDocument, otherUnit, notShared,
     notCallable, senderUnknown, outOfScope, versionTooFar, noGround, noDecision, noHub,
+    OnApplication.noRequest,
   ]
 
   static let noContent = Refusal.Code(

@@ -42,15 +42,23 @@ extension BlindIndex {
 
 extension RemoteLedger {
   /// Whether a consent rests on a provider's check of somebody else than its grantor. A member
-  /// without the index key cannot tell, and relies on the registrar.
+  /// without the index key cannot tell. It relies on the registrar, but under the safeguard
+  /// `patients` not on one that gains by the consent.
   func restsOnOtherPerson(
     _ consent: String, as identity: Identity
   ) async throws(LedgerClientFault) -> Bool {
-    guard !consent.isEmpty, try await !member(identity.member).wrappedIndexKey.isEmpty,
+    guard !consent.isEmpty,
       let state = try await message(
         AuthorisationState.self, of: AuthorisationContract.asset(consent)
       ).message, !state.check.isEmpty
     else { return false }
+    guard try await !member(identity.member).wrappedIndexKey.isEmpty else {
+      let standing = try await standing()
+      let (registrar, grantee) = (state.registrar, state.facts.grantee)
+      return standing.settings.safeguards.contains(.patients)
+        && (standing.registers.speaks(registrar, for: grantee)
+          || standing.registers.speaks(grantee, for: registrar))
+    }
     let asset = AccountContract.asset(ofCheck: state.check)
     guard let recorded = try await message(AccountRecordCheck.self, of: asset).message else {
       return true

@@ -25,13 +25,17 @@ package struct ForeignRecord: Sendable {
       // The event's other fields are not signed.
       fields = ForeignValue(json: file) ?? .null
     }
+    let state = try rule.state?.filled(from: fields)
     let document = try StandardDocument(
-      rule.type, body: rule.body?.filled(from: fields), state: rule.state?.filled(from: fields),
+      rule.type, body: rule.body?.filled(from: fields), state: state,
       file: file, version: event.version, suite: suite)
     var packet = document.packet(
       from: route.sourceChain.octets, to: route.destinationChain.octets,
       key: try rule.key?.filled(from: fields).text ?? "\(event.version)")
     packet.recipient = root.recipient
+    packet.policy =
+      rule.type == "invoice.status"
+      ? MappedUse.policy(of: Self.parts(mappedBy: rule.state, to: state)) : "default"
     self.packet = packet
     self.file = document.content?.bytes ?? []
     self.grade = grade
@@ -64,8 +68,27 @@ package struct ForeignRecord: Sendable {
       ("body", packet.body == other.body), ("told", packet.told == other.told),
       ("business key", packet.businessKey == other.businessKey),
       ("schema", packet.schema == other.schema), ("recipient", packet.recipient == other.recipient),
+      (
+        "policy", MappedUse.parts(in: other.policy).isSubset(of: MappedUse.parts(in: packet.policy))
+      ),
     ]
     return parts.first { !$0.1 }?.0
+  }
+
+  /// An optional amount or lock that is absent is none. An absent red number annuls nothing.
+  private static func parts(mappedBy template: ForeignValue?, to state: ForeignValue?)
+    -> [MappedUse]
+  {
+    func has(_ names: String..., in values: ForeignValue?...) -> Bool {
+      names.contains { name in values.contains { ($0?[name] ?? .null) != .null } }
+    }
+    return MappedUse.allCases.filter { part in
+      switch part {
+      case .posted: has("postedFen", "posted_fen", in: template, state)
+      case .locked: has("lockedUntilMs", "locked_until_ms", in: template, state)
+      case .red: has("redNumber", "red_number", in: state)
+      }
+    }
   }
 
   private static func author(of file: [UInt8], in event: ProvenEvent, among authors: [String])

@@ -18,7 +18,7 @@ extension Forwarder {
 
   /// The lane of a subscription; none while the channel is closed or has no ground for invoices.
   package var subscription: [Lane] {
-    let grounds = way.terms.grounds.filter { $0.kind == InvoiceContract.name }
+    let grounds = way.terms.standingGrounds
     guard !way.terms.closed, !grounds.isEmpty, way.terms.messageTypes.contains(Self.shareType)
     else { return [] }
     let name =
@@ -64,9 +64,12 @@ extension Forwarder {
   private func packet(
     sharing invoice: InvoiceState, at position: UInt64, on grounds: [WireGround]
   ) -> RelayPacket? {
+    let region = invoice.facts.region
     guard !invoice.isAnnulled, !invoice.head.hasOrigin,
       !invoice.head.contents(readableBy: identity.member).isEmpty,
-      let ground = grounds.first(where: { $0.covers(region: invoice.facts.region) })
+      let ground = grounds.first(where: {
+        $0.covers(region: region) && !way.terms.needsApplication(for: $0.recipient, region: region)
+      })
     else { return nil }
     var share = InvoiceShare()
     share.facts = invoice.facts

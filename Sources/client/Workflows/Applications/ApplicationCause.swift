@@ -7,7 +7,8 @@ package enum ApplicationCause {
     "application.malformed", "the application is not in the documented format: send it corrected")
   package static let noCheck: Refusal.Code = Refusal.Code(
     "application.no_check",
-    "no valid check of the applicant is bound to it: the sender must send it with a new check")
+    "no valid check of the applicant is bound to it: the sender must send it with a new check "
+      + "by SMS")
   static let otherRegion: Refusal.Code = Refusal.Code(
     "application.other_region",
     "another chain decides the claims of this region: the sender must send it there")

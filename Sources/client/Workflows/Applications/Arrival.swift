@@ -11,8 +11,6 @@ internal import Wire
 /// An application, or a request for one of its invoices, that came for the member.
 package struct Arrival: Sendable {
   static let applicationType: String = "reimbursement.apply"
-  /// The matter of a notice that asks for an invoice. Its key begins with that too.
-  static let requestMatter: String = "application.invoice"
   package static let documents: String = "document.received"
   package static let notices: String = "notice.received"
 
@@ -26,7 +24,7 @@ package struct Arrival: Sendable {
   }
 
   package static func isRequest(_ asset: AssetID) -> Bool {
-    asset.namespace == notices && asset.key.hasPrefix("\(requestMatter):")
+    asset.namespace == notices && OnApplication.namesRequest(asset.key)
   }
 
   /// The sending organisation, named so that those of two chains differ.

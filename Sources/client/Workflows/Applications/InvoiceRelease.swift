@@ -95,7 +95,8 @@ package struct InvoiceRelease: Sendable {
     let content = try await session.content(of: arrival)
     guard content.count <= Application.bytesMax,
       let request = try? JSONDecoder().decode(Request.self, from: Data(content)),
-      request.application.invoices.contains(request.invoice)
+      request.application.invoices.contains(request.invoice),
+      arrival.asset.key.utf8.count <= Limits.nameBytes
     else { throw LedgerClientFault(ApplicationCause.malformed, "body", "") }
     try request.application.checkForm()
     return request
@@ -145,7 +146,7 @@ package struct InvoiceRelease: Sendable {
     }
     // The salt is sealed, so no stranger can use the key up beforehand.
     let digest = Digest(ofLines: [arrival?.packet.commitment.octets.hex ?? "", check.salt, name])
-    let key = "\(Arrival.requestMatter):\(digest.hex.prefix(32))"
+    let key = "\(OnApplication.request):\(digest.hex.prefix(32))"
     let known = try await session.sentNotice(key)
     if let known, known.status != .undelivered {
       guard let sent = try await session.sentPacket(known.channel, known.sequence),
@@ -160,7 +161,7 @@ package struct InvoiceRelease: Sendable {
     }
     let request = try Request(invoice: name, application: summary).sortedJSON()
     try await session.submit(
-      session.notice(request, matter: Arrival.requestMatter, key: key, over: way))
+      session.notice(request, matter: OnApplication.matter(for: name), key: key, over: way))
     if let known, known.failure != .timedOut {
       throw LedgerClientFault(
         ApplicationCause.undelivered, "packet", "\(known.channel):\(known.sequence)")
@@ -194,8 +195,10 @@ package struct InvoiceRelease: Sendable {
     let sent = try await sentShare(of: invoice, to: arrival)
     if sent?.status == .delivered { return }
     if sent?.status != .underWay {
+      var way = arrival.wayBack
+      way.policy = arrival.asset.key
       do {
-        try await session.share([invoice.asset], .file, over: arrival.wayBack, by: nil) {
+        try await session.share([invoice.asset], .file, over: way, by: nil) {
           try await session.submit($1.get())
         }
       } catch let fault as LedgerClientFault where fault.refusalCode == "message.no_ground" {

@@ -36,7 +36,8 @@ extension RemoteLedger {
     _ check: ApplicationCheck, of application: Digest, by number: String,
     madeOn chain: [UInt8]? = nil, atMs time: UInt64? = nil
   ) async throws(LedgerClientFault) {
-    let providers = try await standing().settings.providers
+    let settings = try await standing().settings
+    let providers = settings.providers
     let signed = check.outcome.signed
     do throws(Refusal) {
       try signed.checkSignature(among: providers)
@@ -55,6 +56,9 @@ extension RemoteLedger {
       throw .refused(
         code: "account.check_failed", field: "check.outcome", value: signed.outcomeName,
         remedy: "the provider did not verify the applicant: check the person again")
+    }
+    guard !settings.safeguards.contains(.patients) || signed.isPatientsAct(among: providers) else {
+      throw .foreseen(AuthorisationContract.notPatientsAct.name, "check.means", signed.meansName)
     }
   }
 }

@@ -26,6 +26,8 @@ package struct ChannelChange {
   /// The sharing rules for invoices, and those for other records.
   package var releases: [WireGround]?
   package var forwarded: [WireGround]?
+  /// Whether the rules for invoices hold only on an application.
+  package var onApplication: Bool?
 
   package init() {}
 
@@ -50,12 +52,7 @@ package struct ChannelChange {
       terms.messageTypes = trustRoot.messageTypes
     }
     if !types.isEmpty { terms.messageTypes = types }
-    if let releases {
-      terms.grounds = releases + terms.grounds.filter { $0.kind != RecordKinds.invoice }
-    }
-    if let forwarded {
-      terms.grounds = terms.grounds.filter { $0.kind == RecordKinds.invoice } + forwarded
-    }
+    try setGrounds(&terms)
     if let window { terms.window = window }
     if let maxTimeoutHours {
       guard 1...8_784 ~= maxTimeoutHours else {
@@ -79,6 +76,24 @@ package struct ChannelChange {
       try router.check(mechanism: terms.mechanism)
     }
     return terms
+  }
+
+  private func setGrounds(_ terms: inout WireChannelRecord) throws {
+    if let releases {
+      terms.grounds = releases + terms.grounds.filter { $0.kind != RecordKinds.invoice }
+    }
+    if let forwarded {
+      let kept = [RecordKinds.invoice, OnApplication.kind]
+      terms.grounds = terms.grounds.filter { kept.contains($0.kind) } + forwarded
+    }
+    guard releases != nil || onApplication != nil else { return }
+    let isConditional = onApplication ?? terms.hasConditions
+    terms.grounds = terms.grounds.filter { $0.kind != OnApplication.kind }.flatMap {
+      isConditional && $0.kind == RecordKinds.invoice ? [$0, $0.condition] : [$0]
+    }
+    guard terms.hasConditions == isConditional else {
+      throw Objection.usage("--on-application needs a sharing rule for invoices: give --release")
+    }
   }
 
   /// Terms of a channel to a place without a chain.
@@ -164,5 +179,10 @@ extension WireGround {
     self.recipient = recipient
     self.region = region
     self.purpose = purpose
+  }
+
+  /// The entry that lets this rule hold only on an application.
+  var condition: WireGround {
+    WireGround(OnApplication.kind, to: recipient, region: region, purpose: purpose)
   }
 }

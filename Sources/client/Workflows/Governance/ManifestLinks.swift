@@ -176,12 +176,17 @@ package struct ManifestLinks {
     terms.messageTypes = channel.messageTypes
     terms.window = channel.window
     terms.maxTimeoutMs = channel.maxTimeoutHours * 3_600_000
-    terms.grounds = try (channel.grounds ?? []).filter { $0.chain == chain }.map { ground in
+    terms.grounds = try (channel.grounds ?? []).filter { $0.chain == chain }.flatMap { ground in
       let kind = try choice(
         ground.kind ?? RecordKinds.invoice, "grounds.kind",
         of: [RecordKinds.invoice] + RecordKinds.forwarded)
-      return WireGround(
+      let rule = WireGround(
         kind, to: ground.recipient, region: ground.region ?? "", purpose: ground.purpose)
+      guard ground.onApplication == true else { return [rule] }
+      guard kind == RecordKinds.invoice else {
+        throw Objection.usage("grounds.onApplication is for invoices: leave it out for \(kind)")
+      }
+      return [rule, rule.condition]
     }
     return terms
   }

@@ -44,8 +44,10 @@ extension WireProvider {
 
   /// The change that it stands for in a proposal.
   package var change: Words {
-    signingKey.isEmpty
-      ? "withdraw provider \(name)" : "register provider \(name) with the key \(keyText)"
+    guard !signingKey.isEmpty else { return "withdraw provider \(name)" }
+    return liveFace
+      ? "register provider \(name) with the key \(keyText), and with live face checks"
+      : "register provider \(name) with the key \(keyText)"
   }
 }
 
@@ -70,7 +72,7 @@ extension RemoteLedger {
     guard let standIn else { return [] }
     let record = try WireProvider(keyFile: standIn.key)
     let providers = try await settings().providers
-    guard providers.isTrial, providers[record.name] != record else { return [] }
+    guard providers.isTrial, providers[record.name]?.keyText != record.keyText else { return [] }
     return [WireChange(.setSettings(.with { $0.providers = [record] }))]
   }
 }

@@ -29,6 +29,16 @@ extension RemoteLedger {
         "the chain has version 1 of the rules, which has no safeguards and no custodians: first "
           + "propose --rules-version 2 alone, and propose these when it is in force")
     }
+    let rules = standing.settings.rulesVersion
+    for change in changes.map(\.setSettings) {
+      let named = (change.safeguards + change.lifted).compactMap(Safeguard.init)
+      let needed = named.map(\.since).reduce(change.rulesNeeded, max)
+      guard needed <= rules else {
+        throw Objection(
+          "this setting needs version \(needed) of the rules, and the chain has version \(rules): "
+            + "first propose --rules-version \(rules + 1) alone")
+      }
+    }
     let added = changes.map(\.addOrganisation.id).filter { !$0.isEmpty }
     try changes.flatMap(\.setSettings.custodians)
       .checkOrganisations(among: standing.roster.active + standing.roster.suspended + added)

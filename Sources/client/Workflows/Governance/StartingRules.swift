@@ -16,13 +16,15 @@ package struct StartingRules {
   /// - Parameters:
   ///   - version: The newest without this.
   ///   - participants: Of each founder. A safeguard is on if any of them names it.
-  package init(version: UInt64?, participants: [Participants]) throws {
+  ///   - allSafeguards: Turns on all that the version has.
+  package init(version: UInt64?, participants: [Participants], allSafeguards: Bool = false) throws {
     let newest = BuiltinContracts.rules.newest
     self.version = version ?? newest
     guard 1...newest ~= self.version else {
       throw Objection.usage("the version of the rules is \(self.version): use 1 to \(newest)")
     }
-    safeguards = participants.flatMap { $0.safeguards ?? [] }
+    let all = allSafeguards ? Safeguard.all(in: max(2, self.version)).map(\.rawValue) : []
+    safeguards = participants.flatMap { $0.safeguards ?? [] } + all
     custodians = participants.flatMap { $0.custodians ?? [] }.map(\.wire)
     isTrial = !participants.isEmpty && participants.allSatisfy { $0.trial == true }
     let named = custodians.map(\.organisation)
@@ -41,7 +43,8 @@ package struct StartingRules {
     let off = Safeguard.all(in: version).map(\.rawValue).filter { !safeguards.contains($0) }
     guard !off.isEmpty else { return nil }
     return "note: safeguards that are off on \(chain): \(off.joined(separator: ", ")). Name them "
-      + "in a participants file, as genesis/province.json does, or turn them on by a decision"
+      + "in a participants file, give --all-safeguards to 'network create', or "
+      + "turn them on by a decision"
   }
 
   /// Version 1 writes nothing, so that programs that know no other version read the document.

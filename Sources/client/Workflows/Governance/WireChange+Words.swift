@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 internal import Cryptography
 internal import LedgerModel
 package import Wire
@@ -154,7 +155,9 @@ extension WireChannelRecord {
 
 extension WireGround {
   package var words: Words {
-    "\(kind), \(region.asRegion), to \(recipient) for the purpose \(purpose)"
+    kind == OnApplication.kind
+ ? "invoice, \(region.asRegion), to \(recipient) only on its payer's application"
+ : "\(kind), \(region.asRegion), to \(recipient) for the purpose \(purpose)"
   }
 }
 

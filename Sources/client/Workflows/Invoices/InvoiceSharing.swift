@@ -37,6 +37,7 @@ extension Session {
           }
           var packet = try await address(RemoteLedger.packet(share), crossing)
           let way = try await ledger.way(over: crossing.channel)
+          if share.again == 0 { try await ledger.checkPassing(invoice, in: packet, way.terms) }
           let file = ledger.pack(files, into: &packet, over: way)
           return Plan(try ledger.prepareSend(packet, content: file, over: way, by: identity))
         }

@@ -15,8 +15,6 @@ internal import Workflows
 ///
 /// - Source: docs/provider-openapi.yaml.
 package struct StandInProvider: Service {
-  /// The code of every SMS, none of which is sent.
-  private static let code: String = "123456"
   /// A check of a person with this name fails.
   private static let failingName: String = "fail"
   private static let notice: String = "This stand-in checks nobody. 模拟核验，不核验任何人。"
@@ -70,8 +68,8 @@ package struct StandInProvider: Service {
 
   private func sendCode(_ request: CodeRequest) -> SentCode {
     SentCode(
-      challenge: Self.challenge(request.number, request.phone), standIn: true,
-      notice: "\(Self.notice) No SMS is sent: the code is \(Self.code).")
+      challenge: StandInSMS.challenge(request.number, request.phone), standIn: true,
+      notice: "\(Self.notice) No SMS is sent: the code is \(StandInSMS.code).")
   }
 
   private func check(_ request: CheckRequest) throws -> CheckOutcome {
@@ -79,8 +77,8 @@ package struct StandInProvider: Service {
     try evidence.check()
     let hasCode =
       evidence.knownMeans != .sms
-      || evidence.code == Self.code
-        && evidence.challenge == Self.challenge(evidence.number, evidence.phone ?? "")
+      || evidence.code == StandInSMS.code
+        && evidence.challenge == StandInSMS.challenge(evidence.number, evidence.phone ?? "")
     var check = request.outcome(
       hasCode && evidence.name != Self.failingName ? .verified : .failed, by: name, standIn: true,
       atMs: clock.nowMs())
@@ -90,11 +88,6 @@ package struct StandInProvider: Service {
     let text = check.signedText
     check.signature = try key.publicKey.suite.suite.sign(text.span, with: key).bytes.data
     return CheckOutcome(check, notice: Self.notice)
-  }
-
-  /// A code fits only the person and the phone that it was asked for.
-  private static func challenge(_ number: String, _ phone: String) -> String {
-    String(AccountSignedCheck.person(number, salt: phone).prefix(32))
   }
 
   private static func read<Request: Decodable>(_ body: [UInt8]) throws(Problem) -> Request {

@@ -59,12 +59,27 @@ extension LocalChain {
     return zip(invoices, sent).map { SharingCore.Candidate($0, isShared: $1?.isAnswered == true) }
   }
 
-  /// Sends the share of each invoice, under as few signatures as there is room in one.
+  /// Shares the invoices that need no application. It does not open the others.
   func share(
     _ invoices: [AssetID], _ channel: String, _ view: SharingCore.View, policy: String,
     timeMs: UInt64
   ) async throws -> [SharingCore.Outcome] {
     let way = try await ledger.way(over: channel)
+    let held = try await ledger.needingApplication(invoices, for: view.request.requester, way.terms)
+    let free = invoices.filter { held[$0] == nil }
+    var sent = try await send(free, over: way, view, policy: policy, timeMs: timeMs)[...]
+    return invoices.compactMap {
+      held[$0] == nil ? sent.popFirst() : .skipped(reason: OnApplication.noRequest.name)
+    }
+  }
+
+  /// Sends the share of each invoice, under as few signatures as there is room in one.
+  private func send(
+    _ invoices: [AssetID], over way: PacketWay, _ view: SharingCore.View, policy: String,
+    timeMs: UInt64
+  ) async throws -> [SharingCore.Outcome] {
+    guard !invoices.isEmpty else { return [] }
+    let channel = way.terms.id
     let use: AssetID
     do throws(LedgerClientFault) {
       use = try await ledger.open(
@@ -78,7 +93,7 @@ extension LocalChain {
       // One of them may be in the way of the others.
       var outcomes: [SharingCore.Outcome] = []
       for invoice in invoices {
-        outcomes += try await share([invoice], channel, view, policy: policy, timeMs: timeMs)
+        outcomes += try await send([invoice], over: way, view, policy: policy, timeMs: timeMs)
       }
       return outcomes
     }

@@ -17,8 +17,8 @@ struct ApplicationCommand: AsyncParsableCommand {
       An application is JSON: {"number": "YD-1", "applicant": {"name": …, "identityNumber": …}, \
       "region": "110100", "insurance": "310", "invoices": ["CODE:NUMBER"], "settlements": \
       ["REGION:NUMBER"], "payee": {"name": …, "account": …}, "check": …}. In the place of \
-      "check", "verify": {"means": "carrier", "phone": …} has the desk's provider check the \
-      applicant.
+      "check", "verify": {"means": "sms", "phone": …, "challenge": …, "code": …} has the desk's \
+      provider check the applicant. 'yilian account check --means sms' sends the code.
       """,
     subcommands: [SendApplication.self, ShowApplication.self, DigestApplication.self])
 }

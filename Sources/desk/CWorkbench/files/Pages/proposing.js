@@ -15,6 +15,8 @@ export const safeguards = () => ({
   registrars: t('只接受指定登记单位登记的授权', 'only consents of named registrars count'),
   grounds: t('记录跨链须有依据或授权', 'records leave only on a ground or a consent'),
   listing: t('可查单条不等于可列出全部', 'the right to look up is no right to list'),
+  patients: t('申请和授权须由患者本人核验', 'applications and consents need the patient’s own act'),
+  staff: t('双人环节须记录工号', 'steps of two people need staff numbers'),
 });
 
 /** @param {string} title @param {Record<string, string>} choices Their texts are recorded names. */

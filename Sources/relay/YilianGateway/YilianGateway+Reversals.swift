@@ -1,0 +1,57 @@
+internal import BuiltinContracts
+internal import GatewayKit
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
+
+// Before version 3, a contract reads a status without a red number as the end of a reversal.
+
+extension YilianGateway {
+  /// The outcome of a status that is kept from such a chain.
+  static let keptReversed: GatewayOutcome = .refused(
+    GatewayCode("invoice.red_flushed") ?? .conflict)
+
+  /// The first so many documents, of which none can end a reversal by leaving it out.
+  /// - Returns: None if the first would.
+  func keepingReversals(_ documents: [GatewayDocument], over terms: WireChannelRecord)
+    async throws(GatewayFault) -> [GatewayDocument]
+  {
+    guard documents.contains(where: { $0.updatedInvoice != nil }),
+      try await !nodes.settings().has(.groundConditions)
+    else { return documents }
+    let copies = try await nodes.values(of: documents.compactMap(\.updatedInvoice))
+    var reversing: Set<AssetID> = []
+    var read = 0
+    for (index, document) in documents.enumerated() {
+      if let blue = document.reversedInvoice { reversing.insert(blue) }
+      guard let invoice = document.updatedInvoice else { continue }
+      let bytes = packets.packet(of: document, over: terms).told.octets
+      let told = (try? InvoiceUse(strict: bytes, limit: Limits.valueBytes)) ?? InvoiceUse()
+      guard read < copies.values.count, !reversing.contains(invoice),
+        try copies.message(read, InvoiceState.self)?
+          .losesReversal(by: told, policy: document.heading.policy) != true
+      else { return Array(documents.prefix(index)) }
+      read += 1
+      if !told.redNumber.isEmpty { reversing.insert(invoice) }
+    }
+    return documents
+  }
+}
+
+extension GatewayDocument {
+  fileprivate var updatedInvoice: AssetID? {
+    guard heading.messageType == "invoice.status",
+      let status = try? InvoiceUpdate(strict: body, limit: Limits.valueBytes),
+      [status.code, status.number].allSatisfy({ Records.isNumber($0) })
+    else { return nil }
+    return InvoiceContract.asset(code: status.code, number: status.number)
+  }
+
+  fileprivate var reversedInvoice: AssetID? {
+    guard heading.messageType == "invoice.share",
+      let share = try? InvoiceShare(strict: body, limit: Limits.valueBytes),
+      !share.blueNumber.isEmpty
+    else { return nil }
+    return InvoiceContract.asset(code: share.blueCode, number: share.blueNumber)
+  }
+}
