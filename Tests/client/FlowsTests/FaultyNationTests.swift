@@ -11,13 +11,13 @@ import Testing
   func faults(seed: UInt64) async throws {
     let play = try await Play.played(seed: seed)
     if chosenSeeds?.count == 1 { print(play.story) }
-    expectNoFinding(in: play, isCertain: false)
+    #expect(play.findings == [], "\(play.nation.history.prefix(play.matters.count + 1))")
   }
 
   @Test("A seed repeats its history")
   func repeated() async throws {
-    let first = try await Play.played(seed: 1, faults: Fault.allCases).nation.history
-    let second = try await Play.played(seed: 1, faults: Fault.allCases).nation.history
+    let first = try await Play.played(Self.plot(Fault.allCases)).nation.history
+    let second = try await Play.played(Self.plot(Fault.allCases)).nation.history
     let parting = zip(first, second).first { $0 != $1 }.map { "\($0), but then \($1)" }
     #expect(parting == nil && first.count == second.count)
     let marks = ["has crashed", "notices the restore", "relay.timeOut done", "relay.window_full"]
@@ -29,36 +29,23 @@ import Testing
   @Test(
     "Each planted defect is found",
     arguments: [
-      (.placeBeforeWork, .crash, 6), (.timeoutNotResent, .timeout, 1), (.droppedTodo, .crash, 1),
+      (.placeBeforeWork, .crash, 1), (.timeoutNotResent, .timeout, 1), (.droppedTodo, .crash, 1),
     ] as [(Plant, Fault, UInt64)])
   func planted(_ plant: Plant, under fault: Fault, from first: UInt64) async throws {
     for seed in first..<first + 20 {
-      let play = try await Play.played(seed: seed, faults: [fault], planting: plant)
+      let play = try await Play.played(Self.plot([fault]), seed: seed, planting: plant)
       guard play.findings.contains(where: { [.lost, .untold].contains($0.kind) }) else { continue }
       if seed != first { print("seed \(seed) finds \(plant)") }
-      return expectNoFinding(
-        in: try await Play.played(seed: seed, faults: [fault]), isCertain: false)
+      #expect(try await Play.played(Self.plot([fault]), seed: seed).findings == [])
+      return
     }
     Issue.record("no history from seed \(first) on finds \(plant)")
   }
 
-  @Test("A red invoice stops a claim that is approved and not yet paid")
-  func lateRedInvoice() async throws {
-    let matter = Matter(Visit(1))
-    matter.reversal = .afterApproval
-    let play = try await Play([matter], in: Nation())
-    try await play.finish()
-    expectNoFinding(in: play, isCertain: true)
-  }
-
-  /// - Parameter isCertain: Whether the play must meet the known defect.
-  private func expectNoFinding(in play: Play, isCertain: Bool) {
-    #expect(play.findings.filter { $0.kind != .redInvoiceRefused } == [])
-    withKnownIssue(
-      "A posting makes finance refuse the red invoice, and the claim is paid",
-      isIntermittent: !isCertain
-    ) {
-      #expect(play.findings.filter { $0.kind == .redInvoiceRefused } == [])
-    }
+  /// One application is paid, and one stays a to-do.
+  private static func plot(_ faults: [Fault]) -> Plot {
+    let matters = [Matter(Visit(1)), Matter(Visit(2))]
+    matters[1].lacksInvoice = true
+    return Plot(matters: matters, faults: faults)
   }
 }

@@ -10,7 +10,7 @@ import Testing
     try await play.nation.settle()
     try await play.judgeEnd()
     #expect(play.findings.isEmpty, "\(play.story)")
-    #expect(play.paidLines(of: matter).map(\.fen) == [28_320])
+    #expect(play.paidLines(of: matter).map(\.fen) == [35_400])
     #expect(play.nation.desks.flatMap(\.todos).isEmpty)
   }
 
@@ -22,6 +22,6 @@ import Testing
     let play = try await Play([settled, double], in: Nation())
     try await play.finish()
     #expect(play.findings.isEmpty, "\(play.story)")
-    #expect(play.matters.flatMap(play.paidLines).map(\.fen) == [4_631, 28_320])
+    #expect(play.matters.flatMap(play.paidLines).map(\.fen) == [11_711, 35_400])
   }
 }

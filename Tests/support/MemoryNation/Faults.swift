@@ -70,8 +70,13 @@ struct Weather {
   }
 
   /// Runs the nation under its faults, and then ends them all.
-  mutating func last(rounds: Int) async throws {
-    for _ in 0..<rounds {
+  /// - Parameter moving: Each of these chains moves to the newest rules in some round.
+  mutating func last(rounds: Int, moving: [String]) async throws {
+    let moves = moving.map { (chain: $0, round: nation.random.number(0..<rounds)) }
+    for round in 0..<rounds {
+      for move in moves where move.round == round && TestRules.version > 2 {
+        try nation.move(move.chain, toRules: TestRules.version)
+      }
       for fault in faults where nation.random.chance(fault.percent) { try await strike(fault) }
       if !repairs.isEmpty, nation.random.chance(12 * repairs.count) {
         await repairs.removeFirst()()

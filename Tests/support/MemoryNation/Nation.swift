@@ -28,6 +28,8 @@ final class Nation {
   private(set) var routers: [MemoryRouter] = []
   /// Without any, only a test's own calls decide.
   var people: [Worker] = []
+  /// No worker whose name begins so gets a turn, and no such router carries.
+  var absentee: String?
   var random: SeededGenerator
   /// The actor, method and outcome of each call, with the faults between them.
   var history: [String] = []
@@ -112,7 +114,7 @@ final class Nation {
   /// - Returns: Whether there was one.
   @discardableResult
   func round() async throws -> Bool {
-    let awake = workers.filter { !$0.isIdle }
+    let awake = workers.filter { !$0.isIdle && absentee.map($0.name.hasPrefix) != true }
     guard let earliest = awake.map(\.notBeforeMs).min() else { return false }
     time.pass(ms: max(100, earliest - min(earliest, time.nowMs)))
     // Some miss a round, or several, so that any worker can overtake any other.
@@ -186,8 +188,9 @@ final class Nation {
     )
       -> Worker
     {
-      Worker("\(way.source.name) to \(way.destination.name) \(verb)", on: ends) {
-        guard !ends.contains(where: \.isAway), !routers.contains(where: \.isAway), try await carry()
+      Worker("\(way.source.name) to \(way.destination.name) \(verb)", on: ends) { [unowned self] in
+        guard !ends.contains(where: \.isAway),
+          !routers.contains(where: { $0.isAway || $0.name == absentee }), try await carry()
         else { return .idle }
         chain.backUp()
         return .worked

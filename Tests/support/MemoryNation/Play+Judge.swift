@@ -7,15 +7,18 @@ import LedgerStore
 
 @testable import Workflows
 
-// Money is judged by the bank's lines and the patient's papers, never by what a ledger says of it.
 extension Play {
   struct Finding: Equatable, CustomStringConvertible {
     enum Kind {
-      case aboveInvoice, paidTwice, otherPayee, otherAmount
-      /// Money left for a claim that was refused, or an invoice that is missing or reversed.
-      case notOwed
-      /// Money left after finance had refused the hospital's red invoice.
-      case redInvoiceRefused
+      /// Money left above the bill or a payee's due, although that ledger knew all facts.
+      case overpaid
+      /// Too much was paid, and no ledger shows it as owed.
+      case noDebt
+      case otherPayee
+      /// A ledger refused an invoice, a refund or the bank's later word.
+      case factRefused
+      /// An invoice was read outside its province, and its patient had not applied.
+      case noGround
       /// A node handed out a content without an event in its trail.
       case noEvent
       /// Work has neither ended nor a to-do with its cause.
@@ -25,6 +28,8 @@ extension Play {
       /// Finance or the applicant lacks a result, or has a wrong one.
       case untold
       case sentAgain
+      /// An error that is no refusal, or work that never comes to rest.
+      case unexpected
     }
 
     let kind: Kind
@@ -33,34 +38,28 @@ extension Play {
     var description: String { "\(kind): \(words)" }
   }
 
-  func paidLines(of matter: Matter) -> [Bureau.BankLine] { lines(of: matter).filter(\.isPaid) }
-
   func judgeTurn() throws {
     for chain in nation.chains {
-      for handout in chain.takeHandouts() where try !chain.hasEvent(for: handout) {
-        note(.noEvent, "\(handout.member) of \(chain.name) got \(handout.asset)")
+      for handout in chain.takeHandouts() {
+        let words = "\(handout.member) of \(chain.name) got \(handout.asset)"
+        if try !chain.hasEvent(for: handout) { note(.noEvent, words) }
+        if !hasGround(handout, on: chain.name) { note(.noGround, words) }
       }
     }
-    let all = bureaus.flatMap(\.lines)
-    guard all.count > judgedLines else { return }
-    judgedLines = all.count
-    for line in all
-    where line.name != Visit.patientName
-      || !matters.contains(where: { $0.visit.account == line.account })
-    {
-      note(.otherPayee, "\(line)")
+    for bureau in bureaus {
+      let seen = judgedLines.updateValue(bureau.lines.count, forKey: bureau.chain.name) ?? 0
+      for line in bureau.lines.dropFirst(seen) { try judge(line, of: bureau) }
     }
-    for matter in matters { try judgeMoney(of: matter) }
   }
 
   /// Once all is at rest.
   func judgeEnd() async throws {
     for matter in matters {
       let name = "visit \(matter.visit.number)"
-      for bureau in bureaus where matter.provinces.contains(bureau.chain.name) {
-        try await judgeApplication(of: matter, at: bureau)
+      for request in matter.requests where !request.isForged {
+        try await judge(request, of: matter)
       }
-      if matter.isOwed, paidLines(of: matter).isEmpty { note(.unfinished, "\(name) is not paid") }
+      try judgeBalance(of: matter)
       if matter.hasConsent, !matter.wasRead { note(.unfinished, "\(name) was not read") }
       let recovered = try claims(of: matter).reduce(0) { $0 + $1.recovery.approvedFen }
       if recovered != (matter.isRecovered ? Self.recoveredFen : 0) {
@@ -98,31 +97,29 @@ extension Play {
     bureaus.flatMap(\.lines).filter { $0.account == matter.visit.account }
   }
 
-  private func judgeMoney(of matter: Matter) throws {
-    let paid = paidLines(of: matter).map(\.fen)
-    guard !paid.isEmpty else { return }
-    let words = "visit \(matter.visit.number) got \(paid)"
-    if paid.reduce(matter.shareFen, +) > Visit.totalFen { note(.aboveInvoice, words) }
-    if paid.count > 1 { note(.paidTwice, words) }
-    if paid.contains(where: { $0 != matter.dueFen }) { note(.otherAmount, words) }
-    if matter.isRedRefused { note(.redInvoiceRefused, words) }
-    let isReversed = try nation["finance"].stored.asset(matter.visit.redInvoice) != nil
-    if matter.isRefused || matter.lacksInvoice || isReversed { note(.notOwed, words) }
+  /// Hainan collects its hospitals' invoices. Elsewhere only the patient's application is a ground.
+  private func hasGround(_ handout: MemoryChain.Handout, on chain: String) -> Bool {
+    guard handout.asset.namespace == InvoiceContract.name, chain != "finance" else { return true }
+    guard chain != "hainan" else {
+      return handout.member != "bank"
+        || matters.contains { $0.hasConsent && $0.visit.invoice == handout.asset }
+    }
+    return matters.flatMap(\.requests).contains {
+      !$0.isForged && !$0.claim.isEmpty && [$0.province, "national"].contains(chain)
+        && [$0.visit.invoice, $0.visit.redInvoice].contains(handout.asset)
+    }
   }
 
-  private func judgeApplication(of matter: Matter, at bureau: Bureau) async throws {
-    let province = bureau.chain.name
-    let (number, name) = (
-      matter.visit.applicationNumber(in: province), matter.claims[province] ?? ""
-    )
-    let claim = try bureau.claim(name)
-    let causes = nation.desks.filter { $0.line.chain === bureau.chain }.flatMap(\.todos)
-      .filter { $0.job.assets.contains { $0.key == name || $0.key.hasSuffix(":\(number)") } }
-      .compactMap(\.failure?.code)
+  private func judge(_ request: Matter.Request, of matter: Matter) async throws {
+    let (number, causes) = (request.number, causes(of: request))
+    let claim = try bureau(request.province).claim(request.claim)
     let words = "\(number) is \(claim?.statusName ?? "no claim"), with the to-dos \(causes)"
-    let hasEnded = [.paid, .refused].contains(claim?.status)
+    let hasEnded = [.paid, .refused, .withdrawn, .recovered].contains(claim?.status)
     if !hasEnded, causes.isEmpty { note(.lost, words) }
-    if hasEnded && !causes.isEmpty || causes.contains(ApplicationCause.waiting.name) {
+    // A debt is a to-do of a claim that has ended.
+    if hasEnded && !causes.isEmpty && !matter.isCorrected
+      || causes.contains(ApplicationCause.waiting.name)
+    {
       note(.unfinished, words)
     }
     let shown = try await nation.progress(of: number)?.status
@@ -134,9 +131,18 @@ extension Play {
   private func judgeFinance(on matter: Matter) async throws {
     let (invoice, finance) = (matter.visit.invoice, nation["finance"])
     let state = try finance.value(InvoiceState.self, invoice)
-    let (posted, paid) = (state?.postings.map(\.amountFen) ?? [], paidLines(of: matter).map(\.fen))
+    let paid = paidLines(of: matter).map(\.fen)
+    let posted = (state?.postings ?? []).filter { posting in
+      matter.requests.contains { $0.claim == ClaimContract.claim(ofPosting: posting.postingID) }
+    }.map(\.amountFen)
+    guard matter.correction == nil else {
+      if posted.isEmpty, !paid.isEmpty, !matter.has(.reissue) {
+        note(.untold, "\(invoice) has no posting for \(paid)")
+      }
+      return
+    }
     if posted != paid { note(.untold, "\(invoice) has the postings \(posted) for \(paid)") }
-    if matter.isOwed, state?.upload.pooledFen != matter.shareFen {
+    if receipts(of: matter).hospital > 0, state?.fundFen ?? 0 < Visit.shareFen {
       note(.untold, "\(invoice) lacks its settlement")
     }
     let bodies = try await finance.documents("posting.feedback", about: invoice.key, for: "finance")
@@ -148,7 +154,7 @@ extension Play {
     }
   }
 
-  private func note(_ kind: Finding.Kind, _ words: String) {
+  func note(_ kind: Finding.Kind, _ words: String) {
     let finding = Finding(kind: kind, words: words)
     if !findings.contains(finding) { findings.append(finding) }
   }

@@ -1,65 +1,103 @@
 import BuiltinContracts
+import Flows
 import LedgerClient
 import NetworkLayout
 import TestSupport
 
 /// People pursue their matters in a nation, and a judge looks on after each turn.
 final class Play {
+  /// The policy pays all above its deductible, so that benefit and pooled share exceed the bill.
+  static let benefitFen: Int64 = 35_400
+
   let nation: Nation
   let matters: [Matter]
   let bureaus: [Bureau]
   var findings: [Finding] = []
-  /// The lines of the banks that the judge has seen.
-  var judgedLines = 0
+  /// The number of each bank's lines that the judge has seen.
+  var judgedLines: [String: Int] = [:]
+  /// The cause that a person was shown at the last try of a task, and the time of the next.
+  var refusals: [String: (cause: String, timeMs: UInt64)] = [:]
 
   init(_ matters: [Matter], in nation: Nation) async throws {
     self.nation = nation
     self.matters = matters
+    let provinces = Set(matters.flatMap(\.provinces))
     bureaus = Visit.regions.keys.sorted().map { Bureau(nation[$0]) }
-    try await nation.publish()
+    try await nation.publish(in: provinces.sorted(), percent: 100)
     for chain in nation.chains { chain.backUp() }
     for bureau in bureaus {
       bureau.closedAccounts = Set(matters.filter(\.failsOnce).map(\.visit.account))
+    }
+    for matter in matters where matter.hasPatient {
+      for province in matter.provinces { matter.addRequest(in: province) }
+      if matter.isMisreported { bureau(matter.home).mistakenAccounts.insert(matter.visit.account) }
     }
     nation.people = people()
     nation.judge = { [unowned self] in try judgeTurn() }
   }
 
-  /// Plays the matters and faults that a seed draws, to their end.
-  static func played(seed: UInt64, faults chosen: [Fault]? = nil, planting plant: Plant? = nil)
-    async throws -> Play
-  {
+  /// Plays the plot that a seed draws, to its end.
+  static func played(seed: UInt64) async throws -> Play {
     var random = SeededGenerator(seed: seed)
-    let matters = (1...2).map { Matter($0, drawnBy: &random) }
-    // A fault that is always there would hide what needs its absence.
-    let faults = chosen ?? Fault.allCases.filter { _ in random.chance(50) }
-    let nation = try await Nation(seed: random.next()) { manifest in
-      guard faults.contains(.fullWindow) else { return }
+    return try await played(Plot(drawnBy: &random), seed: random.next())
+  }
+
+  /// - Parameter seed: Chooses the order of turns, and when faults strike.
+  static func played(
+    _ plot: Plot, seed: UInt64 = 1, without change: RuleChange? = nil, planting plant: Plant? = nil
+  ) async throws -> Play {
+    let rules = Nation.everywhere(2).filter { plot.older.contains($0.key) }
+    let nation = try await Nation(seed: seed, rules: rules, without: change) { manifest in
+      guard plot.faults.contains(.fullWindow) else { return }
       for index in manifest.channels.indices { manifest.channels[index].window = 2 }
     }
-    let play = try await Play(matters, in: nation)
-    var weather = Weather(faults, planting: plant, over: nation)
-    try await weather.last(rounds: 120)
-    try await play.finish()
+    let play = try await Play(plot.matters, in: nation)
+    nation.history = plot.words
+    nation.absentee = plot.absentee
+    do {
+      var weather = Weather(plot.faults, planting: plant, over: nation)
+      try await weather.last(rounds: 90, moving: plot.moving)
+      try await play.finish(repeatingLog: plot.repeatsLog)
+    } catch {
+      play.note(.unexpected, "\(error)")
+    }
     return play
   }
 
+  func bureau(_ province: String) -> Bureau {
+    bureaus[bureaus.firstIndex { $0.chain.name == province } ?? 0]
+  }
+
   /// Lets all work come to rest, and judges the end.
-  func finish() async throws {
+  func finish(repeatingLog: Bool = true) async throws {
     try await nation.settle()
-    // After many failures a lane rests for an hour, and the work that follows may meet another.
-    for _ in 0..<3 {
-      nation.pass(seconds: 3_600)
-      try await nation.settle()
+    if let absentee = nation.absentee.take() { nation.history.append("\(absentee) is back") }
+    try await rest()
+    for _ in 0..<2 {
+      guard try await endHeldWork() else { break }
+      try await rest()
     }
     try await judgeEnd()
-    try await judgeRepetition()
+    if repeatingLog { try await judgeRepetition() }
   }
 
   /// The history, the banks' lines and the verdict.
   var story: String {
     let verdict = findings.isEmpty ? ["no finding"] : findings.map(\.description)
-    return (nation.history + bureaus.flatMap(\.lines).map { "\($0)" } + verdict)
+    let todos = nation.desks.flatMap { desk in
+      desk.todos.map { "to-do of \(desk.name): \($0.job.records) \($0.failure?.code ?? "")" }
+    }
+    return (nation.history + todos + bureaus.flatMap(\.lines).map { "\($0)" } + verdict)
       .joined(separator: "\n")
+  }
+
+  /// After many failures a lane rests for an hour, and the work that follows may meet another.
+  private func rest() async throws {
+    for _ in 0..<4 {
+      let before = nation.revision
+      nation.pass(seconds: 3_600)
+      try await nation.settle()
+      if nation.revision == before { return }
+    }
   }
 }

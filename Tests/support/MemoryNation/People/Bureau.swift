@@ -23,6 +23,10 @@ final class Bureau {
   private(set) var lines: [BankLine] = []
   /// The bank's next payment to each of these accounts fails.
   var closedAccounts: Set<String> = []
+  /// The bank makes its next payment to each of these accounts, and reports a failure.
+  var mistakenAccounts: Set<String> = []
+  /// The payments of which it did so, by account.
+  private var mistaken: [String: String] = [:]
   /// The files that the treasurer and the bank have written, by batch.
   private var orders: [String: [UInt8]] = [:]
   private var answers: [String: [UInt8]] = [:]
@@ -33,7 +37,7 @@ final class Bureau {
   static func staff(_ member: String) -> String { ClaimWorker.staffPrefix + member }
 
   func claim(_ name: String) throws -> ClaimState? {
-    try chain.value(ClaimState.self, Claims.asset(name))
+    try name.isEmpty ? nil : chain.value(ClaimState.self, Claims.asset(name))
   }
 
   /// Takes a step that needs nothing but a reason.
@@ -116,17 +120,56 @@ final class Bureau {
   /// - Returns: Whether one was due.
   func carryOn() async throws -> Bool {
     for (name, batch) in try chain.records(FundState.self, Funds.name) {
-      switch batch.status {
-      case .accepted: try await review(name, "review", as: "review-1")
-      case .reviewed: try await review(name, "recheck", as: "review-2")
-      case .rechecked: try await review(name, "approve", as: "review-3")
-      case .approved: try await order(name)
-      case .ordered: try await answer(name)
-      default: continue
-      }
+      guard let step = nextStep(with: name, batch) else { continue }
+      try await step()
       return true
     }
     return false
+  }
+
+  func nextStep(with name: String, _ batch: FundState) -> (() async throws -> Void)? {
+    switch batch.status {
+    case .accepted: { try await self.review(name, "review", as: "review-1") }
+    case .reviewed: { try await self.review(name, "recheck", as: "review-2") }
+    case .rechecked: { try await self.review(name, "approve", as: "review-3") }
+    case .approved: { try await self.order(name) }
+    case .ordered: { try await self.answer(name) }
+    default: nil
+    }
+  }
+
+  /// The bank pays nothing of an order that the ledger does not let it take, and will say so.
+  /// - Returns: `false` if it has acted on the order before.
+  func decline(_ batch: String) throws -> Bool {
+    guard answers[batch] == nil, let file = orders[batch] else { return false }
+    try act(on: file, of: batch, pays: false)
+    return true
+  }
+
+  func mistakenPayment(to account: String) throws -> (name: String, state: FundPaymentState)? {
+    guard let name = mistaken[account] else { return nil }
+    return try chain.value(FundPaymentState.self, Payments.asset(name)).map { (name, $0) }
+  }
+
+  func correctToPaid(_ payment: String, in batch: String) async throws {
+    let bank = chain["bank"]
+    try await bank.submit(bank.correct((payment, .paid, "E-1", ""), in: batch, .of("bank")))
+  }
+
+  func withdraw(_ claim: String) async throws {
+    try await step("annulReview", Claims.asset(claim), as: "review-3")
+  }
+
+  /// The handler hands in a line of `claim import`.
+  func importClaim(_ fields: [String: Any], updates: Bool) async throws {
+    let (handler, line) = (chain["insurance"], try JSONSerialization.data(withJSONObject: fields))
+    let submitter = try await RecordSubmitter<Claims>(
+      handler.ledger, as: handler.identity, owner: nil, person: Self.staff("insurance"),
+      updates: updates)
+    let record = try RecordLine<Claims>(Array(line)).record { _ in [] }
+    if case let refused?? = try await submitter.submit([record]).first {
+      throw LedgerClientFault(refused)
+    }
   }
 
   /// A handler asks a part of a paid claim back (追回), and two reviewers approve that.
@@ -136,15 +179,7 @@ final class Bureau {
       "business": "RECOVERY", "agency": "bureau", "insurance": "310", "date": handler.today.number,
       "askedFen": -fen, "corrects": claim,
     ]
-    let line = try JSONSerialization.data(
-      withJSONObject: ["name": name, "person": person, "facts": facts])
-    let submitter = try await RecordSubmitter<Claims>(
-      handler.ledger, as: handler.identity, owner: nil, person: Self.staff("insurance"),
-      updates: false)
-    let record = try RecordLine<Claims>(Array(line)).record { _ in [] }
-    if case let refused?? = try await submitter.submit([record]).first {
-      throw LedgerClientFault(refused)
-    }
+    try await importClaim(["name": name, "person": person, "facts": facts], updates: false)
     try await assessAsAsked(name)
     try await step("review", Claims.asset(name), as: "review-1")
     try await decide(name)
@@ -167,25 +202,32 @@ final class Bureau {
     if let answer = answers[batch] {
       return try await bank.report(.file(answer, name: "answer"), to: batch, needsNumber: true)
     }
-    guard let file = orders[batch],
-      case .payments(let order) = try FileReader().read(ByteSource(file)).content
-    else { throw Objection("the bank has no order of \(batch)") }
+    guard let file = orders[batch] else { throw Objection("the bank has no order of \(batch)") }
     try await bank.submit(bank.receive(order: file, of: batch, .of("bank")))
+    try act(on: file, of: batch, pays: true)
+  }
+
+  private func act(on file: [UInt8], of batch: String, pays: Bool) throws {
+    guard case .payments(let order) = try FileReader().read(ByteSource(file)).content else {
+      throw Objection("the file of \(batch) is no order")
+    }
     // No restore goes behind money that has left.
     chain.backUp()
     let new = order.payments.map { payment in
       BankLine(
         name: payment.name ?? "", account: payment.account ?? "",
         fen: payment.amount?.rawValue ?? 0,
-        isPaid: closedAccounts.remove(payment.account ?? "") == nil)
+        isPaid: pays && closedAccounts.remove(payment.account ?? "") == nil)
     }
     lines += new
     let sum = Fen(rawValue: new.reduce(0) { $0 + $1.fen })
     let head =
-      "\(order.number ?? "")|\(bank.today.number)|\(Self.fundAccount)|\(new.count)|\(sum)\n"
+      "\(order.number ?? "")|\(chain["bank"].today.number)|\(Self.fundAccount)|\(new.count)|\(sum)\n"
     let results = zip(1..., new).map { number, line in
-      "\(number)|\(line.account)|\(line.name)|\(Fen(rawValue: line.fen))||"
-        + (line.isPaid ? "0000|\n" : "E001|账户已销户\n")
+      let isMistaken = line.isPaid && mistakenAccounts.remove(line.account) != nil
+      if isMistaken { mistaken[line.account] = "\(batch)-\(number)" }
+      return "\(number)|\(line.account)|\(line.name)|\(Fen(rawValue: line.fen))||"
+        + (line.isPaid && !isMistaken ? "0000|\n" : "E001|账户已销户\n")
     }
     answers[batch] = Array((head + results.joined()).utf8)
   }

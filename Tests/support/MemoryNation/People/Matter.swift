@@ -1,50 +1,101 @@
 import BuiltinContracts
 import TestSupport
 
-/// A visit, and the course that its people take with it.
+/// A treatment, and the course that its people take with it.
 final class Matter {
-  /// The moments at which a hospital reverses its invoice.
-  enum Reversal: CaseIterable { case atOnce, afterAssessment, afterApproval }
+  /// How far the newest claim has come when something else happens.
+  enum Moment: CaseIterable, Comparable {
+    case atOnce, assessed, decided, approved, inBatch, ordered, paid
+  }
+
+  /// The funds' payment at the hospital's counter.
+  struct Share {
+    var namesInvoice = true
+    var arrives = Moment.atOnce
+    /// Each of these provinces records the settlement, and gets the hospital's monthly claim.
+    var provinces = ["hainan"]
+  }
+
+  /// A fact from outside that comes late.
+  enum Correction: CaseIterable {
+    case redInvoice, reissue, refund
+    /// The settlement is revoked, and comes again in the next month without its invoice.
+    case renumbering
+    /// The bank has paid what it reported as failed, and the claim is in for another payment.
+    case paidAfterAll
+    /// The same, but the claim was withdrawn, and the patient has applied again.
+    case paidAfterWithdrawal
+  }
+
+  /// The deed of one dishonest person.
+  enum Cheat: CaseIterable {
+    case payeeAfterReturn, payeeAtCounter, carrierCheck
+    /// Members of the hub and of Beijing ask for all invoices, and finance shares one unasked.
+    case noApplication
+    /// One person proposes and confirms that a settlement counts which differs from its invoice.
+    case twoKeys
+  }
+
+  /// An application of the patient, or in the patient's name.
+  final class Request {
+    let visit: Visit
+    let province: String
+    let number: String
+    let isForged: Bool
+    /// Empty until it is sent.
+    var claim = ""
+
+    init(_ visit: Visit, in province: String, number: String, isForged: Bool) {
+      (self.visit, self.province, self.number, self.isForged) = (visit, province, number, isForged)
+    }
+  }
 
   let visit: Visit
   /// The patient applies in each; the first is the province of the insurance.
   var provinces = ["beijing"]
+  var share: Share?
+  var correction: (kind: Correction, at: Moment)?
+  var cheat: Cheat?
   var isRefused = false
   /// Whether the bank's first payment fails.
   var failsOnce = false
   /// The hospital never hands in the invoice.
   var lacksInvoice = false
-  var reversal: Reversal?
   /// Whether Hainan's bank reads the invoice, with the patient's consent.
   var hasConsent = false
   /// Whether the bureau asks a part of the paid amount back.
   var isRecovered = false
 
-  /// The names of its claims, by province.
-  var claims: [String: String] = [:]
-  /// Whether finance refused the red invoice before any money had left.
-  var isRedRefused = false
+  private(set) var requests: [Request] = []
+  /// Whether the correction has happened in the world, whatever the ledgers know of it.
+  var isCorrected = false
   var wasRead = false
+  /// What the dishonest person has tried.
+  var deeds: Set<String> = []
 
-  init(_ visit: Visit) { self.visit = visit }
-
-  convenience init(_ number: Int, drawnBy random: inout SeededGenerator) {
-    self.init(Visit(number, isSettled: random.chance(30)))
-    provinces = ["beijing", "hainan"].shuffled(using: &random)
-    if visit.isSettled || random.chance(70) { provinces.removeLast() }
-    failsOnce = random.chance(25)
-    switch random.number(0..<10) {
-    case 0: isRefused = true
-    case 1: lacksInvoice = true
-    case 2, 3: reversal = Reversal.allCases.randomElement(using: &random)
-    case 4, 5: hasConsent = true
-    case 6: isRecovered = true
-    default: break
-    }
+  /// The visit gets a hospital of its own, so that a monthly claim pays one treatment.
+  init(_ visit: Visit) {
+    var visit = visit
+    visit.hospital = "H\(46_010_000_100 + visit.number)"
+    self.visit = visit
+    share = visit.isSettled ? Share() : nil
   }
 
-  var shareFen: Int64 { visit.isSettled ? Visit.shareFen : 0 }
-  var dueFen: Int64 { Visit.benefitFen - shareFen }
-  /// Whether the patient must get the money in the end.
-  var isOwed: Bool { !isRefused && !lacksInvoice && reversal == nil }
+  var home: String { provinces.first ?? "hainan" }
+  /// The papers that are valid now.
+  var current: Visit { has(.reissue) ? visit.reissued : visit }
+  var isMisreported: Bool { [.paidAfterAll, .paidAfterWithdrawal].contains(correction?.kind) }
+  /// Whether the patient applies.
+  var hasPatient: Bool { !provinces.isEmpty && [nil, .payeeAfterReturn].contains(cheat) }
+  /// Whether its events may outdate a claim.
+  var mayBeHeld: Bool { correction != nil || cheat != nil || share != nil && !visit.isSettled }
+
+  func has(_ kinds: Correction...) -> Bool {
+    isCorrected && kinds.contains { $0 == correction?.kind }
+  }
+
+  func addRequest(in province: String, isForged: Bool = false) {
+    let number = "\(visit.applicationNumber(in: province))-\(requests.count + 1)"
+    requests.append(Request(current, in: province, number: number, isForged: isForged))
+  }
 }

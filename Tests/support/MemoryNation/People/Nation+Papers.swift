@@ -15,16 +15,19 @@ import Wording
 // Hospitals, bureaus and patients hand in their papers, by the workflows of commands and routes.
 extension Nation {
   /// Each province's catalogue, and its policy for the insurance 310.
-  func publish() async throws {
+  func publish(in provinces: [String] = Visit.regions.keys.sorted(), percent: Int = 80) async throws
+  {
     let file = Checkout.fixtures.appending(path: "applications/catalogue.csv")
-    for province in Visit.regions.keys.sorted() {
+    for province in provinces {
       try await publish(.catalogue, "YP", in: province, String(contentsOf: file, encoding: .utf8))
-      try await publishPolicy("DY", for: "310", in: province)
+      try await publishPolicy("DY", for: "310", in: province, percent: percent)
     }
   }
 
-  func publishPolicy(_ number: String, for insurance: String, in province: String) async throws {
-    let benefit = #"{"deductibleFen": 5000, "tiers": [{"ratioBp": 8000}]}"#
+  func publishPolicy(
+    _ number: String, for insurance: String, in province: String, percent: Int = 80
+  ) async throws {
+    let benefit = #"{"deductibleFen": 5000, "tiers": [{"ratioBp": \#(100 * percent)}]}"#
     let line = #"{"code": "\#(insurance)", "term": {"fromDate": 20250101, "benefit": \#(benefit)}}"#
     try await publish(.policy, number, in: province, line)
   }
@@ -73,13 +76,25 @@ extension Nation {
   }
 
   /// Sends any content as an application, as a business system with its own client can.
-  func send(_ content: [UInt8], asApplication key: String, by member: String = "insurance")
+  func send(
+    _ content: [UInt8], asApplication key: String, by member: String = "insurance",
+    to province: String = "beijing"
+  )
     async throws
   {
     let (sender, way) = (
-      self["national"][member], Crossing(over: "beijing-national", to: "insurance")
+      self["national"][member], Crossing(over: "\(province)-national", to: "insurance")
     )
     try await sender.submit(sender.document(content, Arrival.applicationType, key: key, over: way))
+  }
+
+  /// The name of the claim that an application of the national chain gets.
+  func claimName(of application: Application) async throws -> String {
+    let sender = self["national"]["insurance"]
+    return try await ApplicationSender(
+      chain: sender.ledger.genesis.chainID.bytes, organisation: sender.member().organisation
+    )
+    .claim(for: application.number, in: application.summary.province)
   }
 
   /// A member of a province's desk at work on a claim with its papers.

@@ -1,6 +1,7 @@
 import BuiltinContracts
 import Clocks
 import Cryptography
+import Flows
 import LedgerClient
 import LedgerModel
 import LedgerStore
@@ -12,114 +13,187 @@ import TestSupport
 extension Play {
   static let recoveredFen: Int64 = 1_000
 
+  /// After a refusal, a person leaves a task for so long.
+  private static let patienceMs: UInt64 = 20_000
+
   func people() -> [Worker] {
-    let ofMatters = matters.flatMap { matter in
-      let number = matter.visit.number
-      return [
-        person("hospital \(number)", on: "finance") { try await $0.issue(matter) },
-        person("settler \(number)", on: "hainan") { try await $0.settle(matter) },
-        person("insurer \(number)", on: "hainan") { try await $0.read(matter) },
-      ]
-        + bureaus.filter { matter.provinces.contains($0.chain.name) }.flatMap { bureau in
-          let province = bureau.chain.name
-          return [
-            person("patient \(number)", on: "national") {
-              try await $0.apply(matter, in: province)
-            },
-            person("staff \(number)", on: province) { try await $0.handle(matter, at: bureau) },
-          ]
-        }
-    }
-    return ofMatters
+    matters.flatMap(people)
       + bureaus.map { bureau in
-        person("payers", on: bureau.chain.name) { _ in try await bureau.carryOn() }
+        person("payers", on: bureau.chain.name) { try await $0.pay(at: bureau) }
       }
   }
 
   /// The matter's claims as their provinces have them.
   func claims(of matter: Matter) throws -> [ClaimState] {
-    try bureaus.compactMap { bureau in try matter.claims[bureau.chain.name].flatMap(bureau.claim) }
+    try matter.requests.compactMap { try bureau($0.province).claim($0.claim) }
   }
 
-  /// - Parameter act: Returns whether anything was due. After a refusal the person waits for news.
+  /// Tries a task, unless it was refused a moment ago.
+  /// - Returns: Whether it is done.
+  @discardableResult
+  func attempt(_ task: String, _ work: () async throws -> Void) async throws -> Bool {
+    let last = refusals[task]
+    guard nation.time.nowMs >= last?.timeMs ?? 0 else { return false }
+    let cause: String
+    do {
+      try await work()
+      refusals[task] = nil
+      return true
+    } catch LedgerClientFault.refused(let code, _, _, _) {
+      cause = code
+    } catch let objection as Objection {
+      cause = "\(objection)"
+    }
+    refusals[task] = (cause, nation.time.nowMs + (last == nil ? Self.patienceMs : 3_600_000))
+    nation.history.append("a person is refused: \(cause)")
+    return false
+  }
+
+  /// The causes that screens show for an application and its claim.
+  func causes(of request: Matter.Request) -> [String] {
+    nation.desks.filter { $0.line.chain.name == request.province }.flatMap(\.todos)
+      .filter { todo in
+        todo.job.assets.contains {
+          $0.key == request.claim || $0.key.hasSuffix(":\(request.number)")
+        }
+      }
+      .compactMap(\.failure?.code) + [refusals[request.claim]?.cause].compactMap(\.self)
+  }
+
+  /// The way on from a hold that lasts: staff end the batch or claim, and the patient applies again.
+  /// - Returns: Whether there was one.
+  func endHeldWork() async throws -> Bool {
+    let before = (nation.revision, matters.flatMap(\.requests).count)
+    for bureau in bureaus {
+      for (name, batch) in try bureau.chain.records(FundState.self, Funds.name)
+      where refusals[name] != nil && batch.status.rawValue < FundState.Status.ordered.rawValue {
+        try await bureau.chain["treasurer"].end(batch: name, with: "revoke", .of("treasurer"))
+      }
+    }
+    for matter in matters where matter.mayBeHeld {
+      for request in matter.requests where !causes(of: request).isEmpty {
+        let bureau = bureau(request.province)
+        guard try [.assessed, .reviewed, .approved].contains(bureau.claim(request.claim)?.status)
+        else { continue }
+        refusals[request.claim] = nil
+        try await attempt(request.claim) { try await bureau.withdraw(request.claim) }
+      }
+      if matter.isOwed, paidLines(of: matter).isEmpty,
+        try claims(of: matter).allSatisfy({ [.refused, .withdrawn].contains($0.status) })
+      {
+        matter.addRequest(in: matter.home)
+      }
+    }
+    return before != (nation.revision, matters.flatMap(\.requests).count)
+  }
+
+  private func people(of matter: Matter) -> [Worker] {
+    let (number, home) = (matter.visit.number, matter.home)
+    let settlers = (matter.share?.provinces ?? []).map(bureau).flatMap { bureau in
+      [
+        person("settler \(number)", on: bureau.chain.name, home) {
+          try await $0.settle(matter, at: bureau)
+        },
+        person("months \(number)", on: bureau.chain.name) {
+          try await $0.handleMonths(of: matter, at: bureau)
+        },
+      ]
+    }
+    let staff = matter.provinces.map(bureau).map { bureau in
+      person("staff \(number)", on: bureau.chain.name) { try await $0.handle(matter, at: bureau) }
+    }
+    return settlers + staff + [
+      person("hospital \(number)", on: "finance") { try await $0.issue(matter) },
+      person("patient \(number)", on: "national") { try await $0.apply(matter) },
+      person("insurer \(number)", on: "hainan") { try await $0.read(matter) },
+      person("correction \(number)", on: home, matter.provinces.last ?? home) {
+        try await $0.correct(matter)
+      },
+      person("cheat \(number)", on: home, "national") { try await $0.cheat(in: matter) },
+    ]
+  }
+
+  /// - Parameters:
+  ///   - chains: The person works on the first, and also hears news of the second.
+  ///   - act: Returns whether anything was due. After a refusal the person waits for news.
   private func person(
-    _ name: String, on chain: String, _ act: @escaping (Play) async throws -> Bool
-  )
-    -> Worker
-  {
-    Worker("\(chain) \(name)", on: [nation[chain]]) { [unowned self] in
+    _ name: String, on chains: String..., act: @escaping (Play) async throws -> Bool
+  ) -> Worker {
+    Worker("\(name) in \(chains[0])", on: chains.map { nation[$0] }) { [unowned self] in
       do {
-        return try await !nation[chain].isAway ? (act(self) ? .worked : .idle) : .idle
+        return try await !nation[chains[0]].isAway ? (act(self) ? .worked : .idle) : .idle
       } catch LedgerClientFault.refused(let code, _, _, _) {
-        nation.history.append("\(chain) \(name) is refused: \(code)")
+        nation.history.append("\(name) is refused: \(code)")
         return .idle
       }
     }
   }
 
-  private func issue(_ matter: Matter) async throws -> Bool {
-    let (visit, finance) = (matter.visit, nation["finance"].stored)
-    guard try finance.asset(visit.invoice) != nil else {
-      if !matter.lacksInvoice { try await nation.record(invoice: visit.invoiceFile()) }
-      return !matter.lacksInvoice
-    }
-    let isDue =
-      switch matter.reversal {
-      case nil: false
-      case .atOnce: true
-      case .afterAssessment: try claims(of: matter).contains { $0.facts.hasAssessment }
-      case .afterApproval: try claims(of: matter).contains(where: \.isGranted)
-      }
-    guard isDue, !matter.isRedRefused, paidLines(of: matter).isEmpty,
-      try finance.asset(visit.redInvoice) == nil
-    else { return false }
-    do {
-      try await nation.record(invoice: visit.redFile())
-    } catch LedgerClientFault.refused("invoice.posted", _, _, _) {
-      matter.isRedRefused = true
-    }
-    return true
-  }
-
-  private func settle(_ matter: Matter) async throws -> Bool {
-    let visit = matter.visit
-    guard visit.isSettled, try nation["hainan"].stored.asset(visit.settlement) == nil else {
-      return false
-    }
-    try await nation.record(settlement: visit.settlementFile(insuredIn: matter.provinces[0]))
-    return true
-  }
-
   /// The patient applies, and again if the application was not delivered.
-  private func apply(_ matter: Matter, in province: String) async throws -> Bool {
-    let number = matter.visit.applicationNumber(in: province)
-    let sent = try nation["national"].sentDocuments(Arrival.applicationType, key: number)
-    guard sent.allSatisfy(\.released) else { return false }
-    matter.claims[province] = try await nation.send(matter.visit.application(in: province))
-    return true
+  private func apply(_ matter: Matter) async throws -> Bool {
+    for request in matter.requests where !request.isForged {
+      let sent = try nation["national"].sentDocuments(Arrival.applicationType, key: request.number)
+      guard sent.allSatisfy(\.released) else { continue }
+      request.claim = try await nation.send(
+        request.visit.application(in: request.province, with: ["number": request.number]))
+      return true
+    }
+    return false
   }
 
   private func handle(_ matter: Matter, at bureau: Bureau) async throws -> Bool {
-    guard let name = matter.claims[bureau.chain.name], let claim = try bureau.claim(name) else {
-      return false
+    for request in matter.requests where request.province == bureau.chain.name {
+      guard let step = try nextStep(with: request.claim, of: matter, at: bureau) else { continue }
+      if try await attempt(request.claim, step) { return true }
     }
-    let recovery = bureau.chain.recordName("R\(matter.visit.number)")
+    return false
+  }
+
+  private func nextStep(with name: String, of matter: Matter, at bureau: Bureau) throws
+    -> (() async throws -> Void)?
+  {
+    guard let claim = try bureau.claim(name) else { return nil }
+    let (visit, province) = (matter.visit, bureau.chain.name)
+    let recovery = bureau.chain.recordName("R\(visit.number)")
     switch claim.status {
     case .assessed where matter.isRefused:
-      try await bureau.step("refuse", Claims.asset(name), as: "review-1")
-    case .assessed: try await bureau.review(name)
-    case .reviewed where !claim.isDecided:
-      do {
-        try await bureau.decide(name)
-      } catch LedgerClientFault.refused("invoice.red_flushed", _, _, _) {
-        try await bureau.step("refuse", Claims.asset(name), as: "review-2")
+      return { try await bureau.step("refuse", Claims.asset(name), as: "review-1") }
+    case .assessed where matter.cheat == .payeeAfterReturn && matter.deeds.isEmpty: return nil
+    case .assessed:
+      // The reviewer confirms the payee on the screen; if none is shown, the patient's own papers'.
+      let counter = nation.counter(name, in: province, as: "review-1")
+      return {
+        let payee = try await counter.inspect().payee ?? (Visit.patientName, visit.account)
+        let entry = try PayeeEntry(claim: name, name: payee.name, account: payee.account)
+        try await counter.review(confirming: entry, reason: nil, basedOn: nil)
       }
-    case .approved: try await bureau.pick([name])
+    case .reviewed where !claim.isDecided: return { try await bureau.decide(name) }
+    case .approved where matter.correction?.kind == .paidAfterWithdrawal && !claim.payment.isEmpty:
+      return { [nation] in
+        try await bureau.withdraw(name)
+        guard matter.requests.count == matter.provinces.count else { return }
+        matter.addRequest(in: province)
+        nation.pass(seconds: 0)
+      }
+    case .approved: return { try await bureau.pick([name]) }
     case .paid where try matter.isRecovered && bureau.claim(recovery) == nil:
-      try await bureau.recover(Self.recoveredFen, of: name, from: matter.visit.person, as: recovery)
-    default: return false
+      return {
+        try await bureau.recover(Self.recoveredFen, of: name, from: visit.person, as: recovery)
+      }
+    default: return nil
     }
-    return true
+  }
+
+  private func pay(at bureau: Bureau) async throws -> Bool {
+    for (name, batch) in try bureau.chain.records(FundState.self, Funds.name) {
+      guard let step = bureau.nextStep(with: name, batch) else { continue }
+      if try await attempt(name, step) { return true }
+      if batch.status == .ordered, try bureau.decline(name) {
+        refusals[name] = nil
+        return true
+      }
+    }
+    return false
   }
 
   /// The bank gets the patient's consent, asks for the invoice, and reads it once the owner's desk

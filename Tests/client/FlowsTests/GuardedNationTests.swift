@@ -1,0 +1,40 @@
+import BuiltinContracts
+import TestSupport
+import Testing
+
+@testable import MemoryNation
+
+@Suite(.serialized) struct GuardedNationTests {
+  @Test(
+    "A history goes wrong without its guard, and ends well with it",
+    arguments: [
+      (.allFunds, .overpaid), (.originReservations, .overpaid), (.lateFacts, .factRefused),
+      (.debts, .noDebt), (.persons, .overpaid), (.groundConditions, .noGround),
+    ] as [(RuleChange, Play.Finding.Kind)])
+  func switchedOff(_ change: RuleChange, finds kind: Play.Finding.Kind) async throws {
+    let unguarded = try await Play.played(Self.plot(for: change), without: change)
+    #expect(unguarded.findings.map(\.kind).contains(kind), "\(unguarded.story)")
+    let guarded = try await Play.played(Self.plot(for: change))
+    #expect(guarded.findings == [], "\(guarded.story)")
+  }
+
+  private static func plot(for change: RuleChange) -> Plot {
+    let isSettled = [.allFunds, .persons].contains(change)
+    let matter = Matter(
+      Visit(1, isSettled: isSettled, otherFundsFen: change == .allFunds ? 30_000 : 0))
+    matter.provinces = ["hainan"]
+    var plot = Plot(matters: [matter])
+    switch change {
+    case .originReservations:
+      (matter.provinces, matter.share, plot.absentee) = (
+        ["beijing"], Matter.Share(), "hainan-router"
+      )
+    case .lateFacts: matter.correction = (.redInvoice, .approved)
+    case .debts: matter.correction = (.reissue, .paid)
+    case .persons: matter.cheat = .twoKeys
+    case .groundConditions: matter.cheat = .noApplication
+    default: break
+    }
+    return plot
+  }
+}

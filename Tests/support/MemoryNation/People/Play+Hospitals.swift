@@ -1,0 +1,131 @@
+import BuiltinContracts
+import LedgerModel
+import LedgerStore
+
+@testable import Workflows
+
+// Invoices, settlements and months, and the corrections that come from outside.
+extension Play {
+  func issue(_ matter: Matter) async throws -> Bool {
+    let visit = matter.visit
+    guard !matter.lacksInvoice else { return false }
+    var papers = [(visit.invoice, visit.invoiceFile)]
+    if matter.cheat == .twoKeys { papers = [(visit.invoice, visit.understatedFile)] }
+    if matter.has(.redInvoice, .reissue) { papers.append((visit.redInvoice, visit.redFile)) }
+    if matter.has(.reissue) { papers.append((visit.reissued.invoice, visit.reissued.invoiceFile)) }
+    for (invoice, file) in papers where try nation["finance"].stored.asset(invoice) == nil {
+      if try await tell("\(invoice)", { try await nation.record(invoice: file()) }) { return true }
+    }
+    return false
+  }
+
+  func settle(_ matter: Matter, at bureau: Bureau) async throws -> Bool {
+    guard let share = matter.share else { return false }
+    let province = bureau.chain.name
+    let first = matter.visit.settlement(in: province)
+    guard let state = try bureau.chain.value(SettlementState.self, first) else {
+      guard try moment(of: matter) >= share.arrives else { return false }
+      return try await attempt("\(first)") {
+        let file = try matter.visit.settlementFile(
+          insuredIn: matter.home, namesInvoice: share.namesInvoice, recordedIn: province)
+        try await nation.record(settlement: file, in: province)
+      }
+    }
+    if state.isInForce {
+      guard matter.has(.refund, .renumbering) else { return false }
+      return try await tell("the end of \(first)") {
+        try await bureau.step(matter.has(.refund) ? "refund" : "revoke", first, as: "insurance")
+      }
+    }
+    let second = matter.visit.renumbered
+    guard matter.has(.renumbering), try bureau.chain.stored.asset(second.settlement) == nil
+    else { return false }
+    return try await attempt("\(second.settlement)") {
+      try await nation.record(
+        settlement: second.settlementFile(
+          insuredIn: matter.home, namesInvoice: false, day: "2025-08-01"))
+    }
+  }
+
+  /// Takes the next step with the monthly claim of a settlement.
+  func handleMonths(of matter: Matter, at bureau: Bureau) async throws -> Bool {
+    for (visit, period) in [(matter.visit, 202_507), (matter.visit.renumbered, 202_508 as UInt32)] {
+      let asset = visit.settlement(in: bureau.chain.name)
+      guard let settlement = try bureau.chain.value(SettlementState.self, asset) else { break }
+      // The claim has the settlement's name.
+      let (name, claim) = (asset.key, try bureau.claim(asset.key))
+      let hasWorked =
+        switch claim?.status {
+        case nil where settlement.isInForce && !settlement.isHeld:
+          try await attempt(name) { try await bureau.claimMonth(of: visit, period, as: name) }
+        case .submitted, .accepted: try await attempt(name) { try await bureau.assessAsAsked(name) }
+        case .assessed: try await attempt(name) { try await bureau.reviewMonth(name, of: visit) }
+        case .reviewed: try await attempt(name) { try await bureau.approve(name) }
+        case .approved: try await attempt(name) { try await bureau.pick([name]) }
+        default: false
+        }
+      if hasWorked { return true }
+    }
+    return false
+  }
+
+  /// Lets the correction happen at its moment. The bank then takes back its wrong word.
+  func correct(_ matter: Matter) async throws -> Bool {
+    guard let (kind, due) = matter.correction else { return false }
+    let bureau = bureau(matter.home)
+    let mistaken = try bureau.mistakenPayment(to: matter.visit.account)
+    if matter.isCorrected {
+      guard let (name, payment) = mistaken, payment.status == .failed else { return false }
+      return try await tell("the bank's word on \(name)") {
+        try await bureau.correctToPaid(name, in: payment.facts.batch)
+      }
+    }
+    guard !matter.isMisreported || mistaken?.state.status == .failed,
+      kind != .paidAfterWithdrawal || matter.requests.count > matter.provinces.count,
+      try moment(of: matter) >= due
+    else { return false }
+    matter.isCorrected = true
+    nation.history.append("\(kind) of visit \(matter.visit.number)")
+    if kind == .reissue, let province = matter.provinces.last { matter.addRequest(in: province) }
+    nation.pass(seconds: 0)
+    return true
+  }
+
+  /// How far the patient's claims have come; without a patient, the hospital's.
+  private func moment(of matter: Matter) throws -> Matter.Moment {
+    let claims =
+      matter.hasPatient
+      ? matter.requests.map { ($0.province, $0.claim) } : [("hainan", matter.visit.settlement.key)]
+    return try claims.map { try bureau($0).moment(of: $1) }.max() ?? .atOnce
+  }
+
+  /// Hands in a fact from outside, which no ledger may refuse.
+  private func tell(_ fact: String, _ work: () async throws -> Void) async throws -> Bool {
+    if try await attempt(fact, work) { return true }
+    note(.factRefused, "\(fact): \(refusals[fact]?.cause ?? "")")
+    return false
+  }
+}
+
+extension Bureau {
+  fileprivate func moment(of name: String) throws -> Matter.Moment {
+    guard let claim = try claim(name) else { return .atOnce }
+    switch claim.status {
+    case .assessed, .reviewed: return claim.isDecided ? .decided : .assessed
+    case .approved: return .approved
+    case .paying:
+      let payment = try chain.value(FundPaymentState.self, Payments.asset(claim.payment))
+      let batch = try chain.value(FundState.self, Funds.asset(payment?.facts.batch ?? ""))
+      return batch?.status == .ordered ? .ordered : .inBatch
+    case .paid: return .paid
+    default: return .atOnce
+    }
+  }
+}
+
+extension Visit {
+  /// An invoice whose pooled share is 200 yuan below the settlement's.
+  fileprivate func understatedFile() throws -> String {
+    try invoiceFile().replacing("236.89", with: "36.89").replacing("314.26", with: "514.26")
+  }
+}
