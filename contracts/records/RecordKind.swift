@@ -132,6 +132,11 @@ struct RecordKind<State: Recorded>: Sendable {
     if case .number = naming, holds(question.asset.key[...], question) { return true }
     guard let value = question.value, let head = Records.head(of: value) else { return false }
     if head.owner == asker.id || !head.contents(readableBy: asker.id).isEmpty { return true }
+    if head.hasOrigin,
+      (try? State(strict: value, limit: Limits.valueBytes) as? any Deposited)?.isShown(to: asker) == true
+    {
+      return true
+    }
     guard !parties.isEmpty, let record = try? State(strict: value, limit: Limits.valueBytes) else {
       return false
     }
@@ -327,4 +332,9 @@ extension RecordListed {
     self.init()
     self.record = record
   }
+}
+
+/// A record whose copies a gateway must look up for its work.
+protocol Deposited {
+  func isShown(to gateway: Member) -> Bool
 }

@@ -17,7 +17,7 @@ package struct ForeignCall: Sendable {
   private let id: DocumentID
   private let expected: ForeignValue?
 
-  init(_ document: GatewayDocument, by rule: TrustRoot.Submitted, nowMs: UInt64)
+  init(_ document: GatewayDocument, by rule: TrustRoot.Submitted, limitFen: Int64?, nowMs: UInt64)
     throws(ForeignFault)
   {
     let heading = document.heading
@@ -26,6 +26,7 @@ package struct ForeignCall: Sendable {
       "recipient": .text(heading.recipient), "purpose": .text(heading.purpose),
       "businessKey": .text(heading.businessKey), "timeoutMs": .number("\(heading.timeoutMs)"),
       "body": StandardDocument.fields(of: document.body, type: heading.messageType) ?? .null,
+      "limitFen": limitFen.map { .number("\($0)") } ?? .null,
       "file": document.content.map { .bytes($0.bytes) } ?? .null,
     ])
     arguments = try ForeignValue.list(rule.call).filled(from: fields).elements ?? []

@@ -39,14 +39,17 @@ package final class ForeignChainGateway<Chain: ForeignChain>: Gateway {
   let memory: Mutex<Memory> = Mutex(Memory())
   private let journal: Journal
   private let terms: @Sendable () async throws -> WireChannelRecord
+  private let limitFen: @Sendable (GatewayDocument) async throws -> Int64?
   private let (calls, writes): (Turns, Turns) = (Turns(), Turns())
 
   /// - Parameters:
   ///   - suite: That of this project's chain.
   ///   - terms: Gives the channel's terms as they are now, proven.
+  ///   - limitFen: Gives for a posting the amount that all postings of its invoice may reach.
   package init(
     _ name: String, chain: Chain, journal: Journal, suite: any CryptoSuite, clock: ProgramClock,
-    terms: @escaping @Sendable () async throws -> WireChannelRecord
+    terms: @escaping @Sendable () async throws -> WireChannelRecord,
+    limitFen: @escaping @Sendable (GatewayDocument) async throws -> Int64?
   ) {
     self.name = name
     self.chain = chain
@@ -54,6 +57,7 @@ package final class ForeignChainGateway<Chain: ForeignChain>: Gateway {
     self.suite = suite
     self.clock = clock
     self.terms = terms
+    self.limitFen = limitFen
   }
 
   package func close() async { await chain.close() }
@@ -121,7 +125,7 @@ package final class ForeignChainGateway<Chain: ForeignChain>: Gateway {
         return try await conclude(entry, as: .refused(code))
       }
       outcome = try await chain.submit(
-        ForeignCall(document, by: rule, nowMs: clock.nowMs()),
+        ForeignCall(document, by: rule, limitFen: limitFen(document), nowMs: clock.nowMs()),
         after: known.hasAttempt ? known.attempt : nil, under: root
       ) { attempt in
         (entry.outcome.status, entry.document) = (.pending, document.encoded.data)

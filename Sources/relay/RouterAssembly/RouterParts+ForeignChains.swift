@@ -25,8 +25,8 @@ extension RouterParts {
       let foreign = ForeignChainGateway(
         name, chain: chain,
         journal: Journal(try SystemBridge.open(folder, tables: [Journal.table])),
-        suite: genesis.suite, clock: .system
-      ) { try await own.terms() }
+        suite: genesis.suite, clock: .system, terms: { try await own.terms() },
+        limitFen: { try await own.limitFen(of: $0) })
       var limits = LaneLimits()
       (limits.waiting, limits.together, limits.idlePause) = (128, 64, .milliseconds(200))
       return SystemBridge.System(gateway: foreign, url: gateway.url, limits: limits) {

@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 internal import Cryptography
 internal import GatewayKit
 internal import LedgerClient
@@ -31,6 +32,20 @@ final class ChainNodes: Sendable {
   func values(of assets: [AssetID]) async throws(GatewayFault) -> ProvenAnswers {
     try await ask { (ledger) async throws(LedgerClientFault) in
       try await ledger.values(of: assets)
+    }
+  }
+
+  /// `nil` also if the member may not see it: a node does not say which of the two holds.
+  func invoice(_ asset: AssetID) async throws(GatewayFault) -> InvoiceState? {
+    try await ask { (ledger) async throws(LedgerClientFault) in
+      do throws(LedgerClientFault) {
+        return try await ledger.message(InvoiceState.self, of: asset).message
+      } catch {
+        guard case .node(.refused(let report)) = error, report.code == "query.not_permitted" else {
+          throw error
+        }
+        return nil
+      }
     }
   }
 

@@ -19,19 +19,16 @@ extension YilianGateway {
     guard documents.contains(where: { $0.updatedInvoice != nil }),
       try await !nodes.settings().has(.groundConditions)
     else { return documents }
-    let copies = try await nodes.values(of: documents.compactMap(\.updatedInvoice))
     var reversing: Set<AssetID> = []
-    var read = 0
     for (index, document) in documents.enumerated() {
       if let blue = document.reversedInvoice { reversing.insert(blue) }
       guard let invoice = document.updatedInvoice else { continue }
       let bytes = packets.packet(of: document, over: terms).told.octets
       let told = (try? InvoiceUse(strict: bytes, limit: Limits.valueBytes)) ?? InvoiceUse()
-      guard read < copies.values.count, !reversing.contains(invoice),
-        try copies.message(read, InvoiceState.self)?
+      guard !reversing.contains(invoice),
+        try await nodes.invoice(invoice)?
           .losesReversal(by: told, policy: document.heading.policy) != true
       else { return Array(documents.prefix(index)) }
-      read += 1
       if !told.redNumber.isEmpty { reversing.insert(invoice) }
     }
     return documents

@@ -137,6 +137,7 @@ import Testing
 
   @Test("The hub and the origin trust no request")
   func uncheckedRequest() async throws {
+    let nation = try await Nation(lifting: [.patients])
     try await nation.record(invoice: visit.invoiceFile())
     try await nation.shareWithHub(visit)
     #expect(try nation.holds(visit.invoice, on: "national"))

@@ -60,6 +60,16 @@ extension TestChain {
     try given("desk", signedCheck { $0.account = Self.tag(person) })
   }
 
+  /// The chain turns the safeguard `patients` on.
+  fileprivate mutating func givenPatients(liveFace: Bool = false) throws {
+    try givenRules(3)
+    var change = WireChange.providers([try TestProvider().record])
+    change.setSettings.providers[0].liveFace = liveFace
+    change.setSettings.safeguards = ["patients"]
+    try givenDecision("patients", change)
+    try endEpoch()
+  }
+
   fileprivate mutating func givenWithdrawn() throws {
     try givenDecision("withdrawn", .providers([.with { $0.name = "police" }]))
     try endEpoch()
@@ -74,6 +84,7 @@ extension TestChain {
       $0.check.provider = "police"
       $0.check.id = Self.checkID
       $0.check.chain = genesis.chainID.hex
+      $0.check.means = .sms
       $0.check.outcome = .verified
       $0.check.timeMs = timeMs
       $0.check.person = Self.tag(0x77)
@@ -113,6 +124,35 @@ struct ProviderTests {
     let state = try chain.consentState()
     #expect(state.provider == "police" && !state.standIn)
     #expect(chain.asset(AccountContract.asset(ofCheck: state.check)) != nil)
+  }
+
+  @Test(
+    "Under the safeguard, a consent rests on an SMS or on a live face check",
+    arguments: [AccountIdentityCheck.Means.sms, .face, .carrier, .idCard], [false, true])
+  func patientsAct(means: AccountIdentityCheck.Means, liveFace: Bool) throws {
+    var chain = try TestChain()
+    try chain.givenProvider()
+    try chain.givenPatients(liveFace: liveFace)
+    try chain.given("desk", chain.signedCheck { $0.means = means })
+    let counts = means == .sms || means == .face && liveFace
+    #expect(
+      try chain.refusal(of: chain.grant()) == (counts ? nil : "authorisation.not_patients_act"))
+  }
+
+  @Test("A consent on a carrier's check counts until the chain turns the safeguard on")
+  func earlierConsent() throws {
+    var chain = try TestChain(safeguards: [])
+    try chain.givenProvider()
+    try chain.given("desk", chain.signedCheck { $0.means = .carrier })
+    try chain.given("desk", chain.grant())
+    let call = AuthorisationUse.with {
+      ($0.name, $0.authorisation) = (TestChain.checkID, TestChain.consent)
+      ($0.records, $0.reason.purpose, $0.reason.operator) = (["invoice/1:1"], "理赔", "A1")
+    }
+    let use = Request(contract: AuthorisationContract.name, method: "use", arguments: call.encoded)
+    #expect(try chain.refusal(of: use) == "authorisation.outside_scope")
+    try chain.givenPatients()
+    #expect(try chain.refusal(of: use) == "authorisation.not_patients_act")
   }
 
   @Test("A failure is kept, and allows no consent")
@@ -297,6 +337,15 @@ extension RefusalCase {
         try $0.given("desk", $0.openAccount(0x12))
         try $0.givenProvider()
         try $0.given("desk", $0.signedCheck { $0.account = TestChain.tag(0x12) })
+      }, when: { try $0.grant() }),
+    RefusalCase(
+      "A registrar's word is not the patient's act", AuthorisationContract.notPatientsAct,
+      field: "check.means", value: "at the counter", by: "desk",
+      given: {
+        $0 = try TestChain(safeguards: [])
+        try $0.given("desk", $0.openAccount(0x11))
+        try $0.givenPatients()
+        try $0.givenVerified()
       }, when: { try $0.grant() }),
     RefusalCase(
       "The recorded outcome of a withdrawn provider allows no consent",

@@ -82,6 +82,30 @@ struct FabricTests {
     #expect(try await rig.gateway.documents(after: page.cursor, limit: 10).documents == last)
   }
 
+  @Test(
+    "A status names the parts that its rule maps",
+    arguments: [
+      (#""postedFen": "{posted|optional}", "redNumber": "{red|optional}""#, "maps/posted"),
+      (#""locked_until_ms": 0, "redNumber": "{red}""#, "maps/locked/red"), ("", "maps"),
+    ])
+  func mappedParts(state: String, policy: String) async throws {
+    try rig.trust(
+      """
+      \(try MemoryFabric.trust()),
+      "collect": [{"type": "invoice.status", "event": "Recorded", "each": "{ids}",
+        "query": ["Read", "{.}"], "body": {"code": "46", "number": "1"}, "state": {\(state)}}]
+      """)
+    try peer.record("46:1", Array(#"{"red": ""}"#.utf8))
+    #expect(try await rig.all().map(\.heading.policy) == [policy])
+  }
+
+  @Test("A call can take the limit of its invoice's postings")
+  func limit() async throws {
+    try rig.trust(peer.root().replacing("{purpose}", with: "{limitFen}"))
+    _ = try await rig.gateway.deliver(rig.notice(1))
+    #expect(peer.calls().map { $0[3] } == [Array("3226".utf8)])
+  }
+
   @Test("A reader takes neither a write, nor an old answer, nor other facts for evidence")
   func readers() async throws {
     try rig.offer([rig.notice(1)])
@@ -104,7 +128,7 @@ struct FabricTests {
     #expect(cause(packet, document.content?.bytes ?? []) == .malformed)
     let changes: [(inout RelayPacket) -> Void] = [
       { $0.body.append(0x41) }, { $0.businessKey = "key-2" }, { $0.recipient = "clerk" },
-      { $0.told = Data([8, 1]) }, { $0.schema = 3 },
+      { $0.told = Data([8, 1]) }, { $0.schema = 3 }, { $0.policy = "maps/red" },
     ]
     for change in changes {
       var other = packet

@@ -139,8 +139,8 @@ final class ForeignRig<Foreign: RiggedChain>: GatewayRig {
     clock.sleep = { _ in }
     let gateway = ForeignChainGateway(
       "foreign", chain: try foreign.adapter(clock), journal: Journal(state.withLock { $0.store }),
-      suite: SMSuite(), clock: clock
-    ) { [unowned self] in state.withLock { $0.terms } }
+      suite: SMSuite(), clock: clock, terms: { [unowned self] in state.withLock { $0.terms } },
+      limitFen: { _ in 3_226 })
     state.withLock { $0.gateway = gateway }
   }
 

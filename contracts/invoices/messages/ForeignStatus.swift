@@ -54,3 +54,11 @@ extension InvoiceState {
     }
   }
 }
+
+extension InvoiceState: Deposited {
+  /// Routers see the packets of a foreign chain's invoice anyway.
+  func isShown(to gateway: Member) -> Bool {
+    hasEvidence
+      && (gateway.roles.contains(RelayContract.router) || head.contents.first?.sealer == gateway.id)
+  }
+}

@@ -2,6 +2,7 @@ package import BuiltinContracts
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
+internal import Wire
 
 /// An invoice's code (票据代码) and number (票据号码).
 package typealias InvoiceNumber = (code: String, number: String)
@@ -66,6 +67,18 @@ extension Session {
     }
   }
 
+  /// Makes a check of version 3 for chains with older rules.
+  private func checkRoomAtOrigin(for post: InvoiceRemotePost, over channel: String) async throws {
+    guard try await !ledger.standing().settings.has(.lateFacts),
+      try await ledger.terms(channel).terms?.leadsToPlace == true,
+      let invoice = try await ledger.invoice(code: post.code, number: post.number).state,
+      !invoice.postings.contains(where: { ($0.postingID, $0.unit) == (post.postingID, post.unit) })
+    else { return }
+    do throws(Refusal) { try invoice.checkRoomAtOrigin(for: post.amountFen) } catch {
+      throw LedgerClientFault.foreseen(error.code.name, error.field, error.value)
+    }
+  }
+
   private func cross(_ act: InvoiceAct, _ invoice: InvoiceNumber, _ crossing: Crossing) async throws
     -> Plan
   {
@@ -88,6 +101,7 @@ extension Session {
         $0.postingID = posting
         $0.unit = unit
       }
+      try await checkRoomAtOrigin(for: body, over: crossing.channel)
       return try await packet("invoice.post", body, over: crossing)
     case .unpost(let posting):
       let body = InvoiceRemoteUnpost(invoice) {

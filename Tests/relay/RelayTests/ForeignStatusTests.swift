@@ -1,0 +1,112 @@
+import BuiltinContracts
+import Cryptography
+import Foundation
+import LedgerModel
+import SwiftProtobuf
+import Testing
+import Wire
+
+/// The status of an invoice of 100.00 yuan on a foreign chain, of which the fund paid 60.00.
+struct ForeignStatusTests {
+  private final class Origin {
+    let chain: RelayChain
+    let place: Place
+    private var version: UInt64 = 0
+
+    init(rules: UInt64) throws {
+      chain = try RelayChain(
+        "province", .intl, number: 1, validators: 1, registers: [], rules: rules)
+      place = try Place(on: chain)
+      var terms = Place.terms(on: chain)
+      terms.trustRoot = Array("{}".utf8).data
+      terms.messageTypes = ["invoice.share", "invoice.status", "invoice.post"]
+      let range = WireRegister.with { ($0.kind, $0.chain) = ("invoice", terms.remoteChain) }
+      try chain.decide([WireChange(.setChannel(terms)), WireChange(.setRegister(range))])
+      var share = InvoiceShare.with { $0.facts = Exchange.facts("1") }
+      (share.facts.settled.id, share.facts.settled.pooledFen) = ("S1", 6_000)
+      try chain.given(Place.gateway, place.deposit("invoice.share", share, id: "blue"))
+    }
+
+    func copy() throws -> InvoiceState { try #require(try chain.invoice("1")) }
+
+    func reverse() throws {
+      var red = InvoiceShare.with { $0.facts = Exchange.facts("2", -10_000) }
+      (red.blueCode, red.blueNumber) = (Exchange.code, "1")
+      try chain.given(Place.gateway, place.deposit("invoice.share", red, id: "red"))
+    }
+
+    @discardableResult
+    func tell(_ parts: MappedUse..., set: (inout InvoiceUse) -> Void = { _ in }) throws
+      -> InvoiceState
+    {
+      version += 1
+      var use = InvoiceUse.with(set)
+      use.events = version
+      let status = InvoiceUpdate.with {
+        ($0.code, $0.number, $0.version) = (Exchange.code, "1", version)
+      }
+      let call = place.deposit("", id: "status-\(version)") {
+        ($0.packet.messageType, $0.packet.policy) = ("invoice.status", MappedUse.policy(of: parts))
+        ($0.packet.body, $0.packet.told) = (status.encoded.data, use.encoded.data)
+        $0.packet.businessKey = RelayContract.businessKey(of: $0.packet) ?? ""
+      }
+      try chain.given(Place.gateway, call)
+      #expect(try copy().use.events == version)
+      return try copy()
+    }
+
+    /// - Returns: The code of its refusal.
+    func post(_ id: String, _ fen: Int64) throws -> String? {
+      let post = InvoiceRemotePost.with {
+        ($0.code, $0.number, $0.unit) = (Exchange.code, "1", "office")
+        ($0.postingID, $0.amountFen) = (id, fen)
+      }
+      var call = RelaySend.with { $0.packet = place.packet(id) }
+      Crossing.empty(&call.packet)
+      (call.packet.messageType, call.packet.body) = ("invoice.post", post.encoded.data)
+      call.packet.sender = "clerk"
+      call.packet.businessKey = RelayContract.businessKey(of: call.packet) ?? ""
+      return Expected(try chain.submit("clerk", Exchange.call("send", call, of: "relay")))?.code
+    }
+  }
+
+  @Test("A print undoes no reversal", arguments: [UInt64(2), 3], [MappedUse.posted, .red])
+  func print(rules: UInt64, mapped: MappedUse) throws {
+    let origin = try Origin(rules: rules)
+    let policy = MappedUse.policy(of: [mapped])
+    #expect(try !origin.copy().losesReversal(by: InvoiceUse(), policy: policy))
+    try origin.reverse()
+    // By this the gateway keeps the status from a chain with older rules.
+    #expect(try origin.copy().losesReversal(by: InvoiceUse(), policy: policy))
+    #expect(try origin.tell(mapped).status == (rules == 2 ? .recorded : .reversed))
+  }
+
+  @Test("A status changes only the parts that its rule maps")
+  func parts() throws {
+    let origin = try Origin(rules: 3)
+    try origin.tell(.posted) { $0.postedFen = 500 }
+    try origin.tell(.locked) { $0.lockedUntilMs = 7 }
+    try origin.tell(.red) { ($0.redCode, $0.redNumber) = (Exchange.code, "2") }
+    var copy = try origin.tell()
+    #expect(copy.status == .reversed && copy.use.postedFen == 500 && copy.use.lockedUntilMs == 7)
+    copy = try origin.tell(.posted, .locked)
+    #expect(copy.status == .reversed && copy.use.postedFen == 0 && copy.use.lockedUntilMs == 0)
+    #expect(try origin.tell(.red).status == .recorded)
+    try origin.tell { $0.annulled = true }
+    #expect(try origin.tell(.red) { $0.redNumber = "2" }.status == .annulled)
+  }
+
+  @Test("Other units' postings count beside the fund's share", arguments: [UInt64(2), 3])
+  func postings(rules: UInt64) throws {
+    let origin = try Origin(rules: rules)
+    let confirm = InvoiceConfirmEvidence.with {
+      ($0.code, $0.number, $0.sequence) = (Exchange.code, "1", 1)
+    }
+    try origin.chain.given("clerk", Exchange.call("confirmEvidence", confirm))
+    #expect(try origin.post("V1", 1_000) == nil)
+    try origin.chain.given(Place.gateway, Place.settle(1))
+    #expect(try origin.tell(.posted) { $0.postedFen = 3_000 }.postingLimitFen == 4_000)
+    #expect(try origin.post("V2", 1_000) == nil)
+    #expect(try origin.post("V3", 1) == (rules == 2 ? nil : "invoice.exceeds_remaining"))
+  }
+}
