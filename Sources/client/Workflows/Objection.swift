@@ -34,7 +34,9 @@ package func choice<Value>(_ word: String, _ option: String, of values: [Value])
 
 extension LedgerClientFault {
   /// A contract's refusal that is found before anything is submitted.
-  static func foreseen(_ code: String, _ field: String, _ found: String) -> LedgerClientFault {
+  package static func foreseen(_ code: String, _ field: String, _ found: String)
+    -> LedgerClientFault
+  {
     .refused(
       code: code, field: field, value: found, remedy: BuiltinContracts.code(code)?.remedy ?? "")
   }

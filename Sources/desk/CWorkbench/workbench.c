@@ -90,6 +90,9 @@ static const unsigned char file_static_Money_counter_js[] = {
 static const unsigned char file_static_Money_payable_js[] = {
 #embed "files/Money/payable.js"
 };
+static const unsigned char file_static_Money_payee_js[] = {
+#embed "files/Money/payee.js"
+};
 static const unsigned char file_static_Money_refusals_js[] = {
 #embed "files/Money/refusals.js"
 };
@@ -376,6 +379,7 @@ static const struct {
     {"/static/Money/claim.js", file_static_Money_claim_js, sizeof file_static_Money_claim_js},
     {"/static/Money/counter.js", file_static_Money_counter_js, sizeof file_static_Money_counter_js},
     {"/static/Money/payable.js", file_static_Money_payable_js, sizeof file_static_Money_payable_js},
+    {"/static/Money/payee.js", file_static_Money_payee_js, sizeof file_static_Money_payee_js},
     {"/static/Money/refusals.js", file_static_Money_refusals_js, sizeof file_static_Money_refusals_js},
     {"/static/Money/stages.js", file_static_Money_stages_js, sizeof file_static_Money_stages_js},
     {"/static/Money/work.js", file_static_Money_work_js, sizeof file_static_Money_work_js},

@@ -15,6 +15,18 @@ extension DeskOperator {
     return user
   }
 
+  /// The numbers under which the login acts or has acted, in lower case.
+  package var allNumbers: Set<String> { Set((numbers ?? []) + [(staff ?? name).lowercased()]) }
+
+  /// The operator with another staff number, who is still known by the earlier ones.
+  /// - Parameter number: Empty for none.
+  package func renumbered(_ number: String) -> DeskOperator {
+    var user = self
+    user.staff = number.isEmpty ? nil : number
+    user.numbers = allNumbers.union(user.allNumbers).sorted()
+    return user
+  }
+
   /// The file of a person who has left stays, because trails have only the staff number.
   public var hasLeft: Bool { roles.isEmpty }
 

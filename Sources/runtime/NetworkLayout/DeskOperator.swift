@@ -27,6 +27,8 @@ public struct DeskOperator: Codable, Hashable, Sendable {
   public internal(set) var digest: String
   /// The number that a manager assigned to the person behind this login, who may have several.
   public internal(set) var staff: String?
+  /// Every number that managers gave this login or took from it, in lower case.
+  var numbers: [String]?
   /// The person's name, which only the desk knows.
   public var fullName: String?
   /// The members as which the operator acts at a desk with posts; without them the desk's own.

@@ -34,9 +34,10 @@ struct DeskProcess {
 
   /// Makes its home, with a person and a program who may do all that the member may. Only the
   /// person changes rules, and votes with the key of `governor`.
+  /// - Parameter needsStaff: The chain needs staff numbers, and the member's name serves as one.
   func create(
     for member: Participants.Member, posts: [Participants.Member], governor: String?,
-    nodes: [String], validators: [String: String], port: Int, provider: ProviderAccess?
+    nodes: [String], validators: [String: String], port: Int, provider: ProviderAccess?, needsStaff: Bool
   ) throws {
     func configuration(of member: Participants.Member) -> DeskConfiguration {
       var configuration = DeskConfiguration(
@@ -59,9 +60,11 @@ struct DeskProcess {
     let (clerk, manager) = ([DeskOperator.Role.clerk, .opener], DeskOperator.Role.manager.rawValue)
     let daily = member.roles + (clerk + [.keeper]).map(\.rawValue)
     let all = daily + [manager] + (governor == nil ? [] : ["governor"])
+    let number = DeskOperator.isStaffNumber(member.id) ? member.id : nil
     for (user, isProgram) in [("admin", false), ("system", true)] {
+      let staff = needsStaff && posts.isEmpty && !isProgram ? number : nil
       let secret = try DeskOperator.add(
-        user, roles: isProgram ? daily : all, isProgram: isProgram, home: process.home)
+        user, roles: isProgram ? daily : all, isProgram: isProgram, staff: staff, home: process.home)
       try keep(secret, in: isProgram ? "first-token" : "first-password")
     }
     guard !posts.isEmpty else { return }

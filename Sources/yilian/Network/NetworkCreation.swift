@@ -127,7 +127,8 @@ struct NetworkCreation {
             let owners = participants.organisations
             return (configuration(of: $0).name, owners[$0 % owners.count].id)
           }),
-        port: (deskPort ?? basePort + DeskProcess.portOffset) + index, provider: provider)
+        port: (deskPort ?? basePort + DeskProcess.portOffset) + index, provider: provider,
+        needsStaff: genesis.settings.safeguards.contains(Safeguard.staff.rawValue))
     }
     let document = Genesis.document(genesis)
     _ = try Genesis(document: document)

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Clocks
 internal import Cryptography
 internal import Documents
 internal import ForeignChains
@@ -78,6 +79,10 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
       of: name.asset, under: use, by: identity, timeMs: nowMs())
     let opened = record.files.map(\.bytes)
     try save(opened)
+    let session = Session(ledger, as: identity, clock: .system)
+    if let caution = try await session.caution(on: name.asset, opened.first ?? []) {
+      Terminal.error("note: \(caution)")
+    }
     let outlines = opened.compactMap { Outline(of: $0, in: name.asset, reader: FileReader()) }
     return (outlines, record.foreign?.grade)
   }

@@ -4,6 +4,14 @@ internal import LedgerModel
 internal import Wording
 internal import Workflows
 
+/// The person who takes a step that has no reason.
+struct StaffOption: ParsableArguments {
+  @Option(
+    name: .customLong("operator"),
+    help: "The user, as staff:NUMBER. Steps that need different people need different numbers.")
+  var person: String?
+}
+
 /// Why something is done, and by whom at the member.
 struct ReasonOptions: ParsableArguments {
   @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
@@ -162,12 +170,13 @@ struct AttributeRecord<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Kind>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var owner: OwnerOptions
+  @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions
 
   func run() async throws {
     let done: Words = "linked \(name.record) to its payer"
     try await options.run(connection, as: Kind.recorder, done: done) {
-      try await $0.attribute(name.asset, to: owner.value)
+      try await $0.naming(staff.person, in: $0.attribute(name.asset, to: owner.value))
     }
   }
 }

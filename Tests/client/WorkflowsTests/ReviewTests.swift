@@ -40,6 +40,7 @@ import Wording
         "P2  N2  6222000000000666  102.00  [payee not confirmed]  [account of several persons]",
         "P3  N3  6222000000000666  103.00  [payee not confirmed]  [account of several persons]",
         "P1  N1  9900000000000101  101.00  [payee not confirmed]",
+        "3 claims were reviewed without a staff number",
       ])
   }
 

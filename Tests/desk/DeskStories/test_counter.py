@@ -73,7 +73,9 @@ class Counter(unittest.TestCase):
         eventually(lambda: self.handler.done("/v1/reports")["stopped"]["count"] == 1)
 
         first = self.reviewer("review-1")
-        self.assertEqual(first.done(claim + "/papers", {})["payee"]["account"], PAYEE["account"])
+        self.assertNotIn("payee", first.done(claim + "/papers", {}))
+        self.assertEqual(first.ask(claim + "/pass", PAYEE | {"relation": "aunt"}).status, 400)
+        self.assertEqual(first.ask(claim + "/pass", PAYEE | {"relation": "proxy"}).status, 422)
         first.done(claim + "/namePayee", PAYEE)
         self.assertEqual(first.ask(claim + "/pass", {"holder": "周伟"}).status, 400)
         self.assertEqual(first.ask(claim + "/pass", PAYEE | {"holder": "别人"}).status, 422)

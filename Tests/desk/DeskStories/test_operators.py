@@ -30,6 +30,43 @@ class Operators(unittest.TestCase):
         line = json.dumps({"name": f"460000:{number}", "person": f"X{number}", "facts": facts})
         desk.done("/v1/claim", line.encode(), content_type="application/jsonl")
 
+    def manager(self, name, *options):
+        add = ["operator", "add", name, "--home", self.desk.home, "--program", "--roles", "manager"]
+        desk = Desk(self.desk.home, run("yilian-desk", *add, *options))
+        eventually(lambda: desk.ask("/v1/staff").status == 200)
+        return desk
+
+    def propose(self, manager, login):
+        person = {"name": "示例员工", "posts": ["insurance"], "manager": True}
+        half = manager.done(f"/v1/staff/{login}", person)["password"]
+        (change,) = [x for x in manager.done("/v1/staff")["changes"] if x["operator"] == login]
+        return half, (f"/v1/staff/{login}/confirm", {"id": change["id"]})
+
+    def test_no_renaming_lets_a_manager_confirm_his_own_change(self):
+        same, other = (409, "desk.same_manager"), self.desk.admin()
+        chief = self.manager("chief")
+        _, confirm = self.propose(chief, "N1")
+        chief.done("/v1/staff", {"operator": "chief", "staff": "Z9"})
+        self.assertEqual(chief.refusal(*confirm), same)
+
+        # His second login has the same number, in another case.
+        twin = self.manager("twin", "--staff", "z9")
+        self.assertEqual(twin.refusal(*confirm), same)
+        renumber = {"operator": "twin", "staff": "Y8"}
+        self.assertEqual(chief.refusal("/v1/staff", renumber), (400, "request.invalid"))
+        other.done("/v1/staff", renumber)
+        self.assertEqual(twin.refusal(*confirm), same)
+        self.assertEqual(chief.refusal(*self.propose(twin, "N2")[1]), same)
+        self.assertTrue(other.done(*confirm)["password"])
+
+    def test_a_login_that_gets_power_gets_a_password_in_halves(self):
+        add = ["operator", "add", "plain", "--home", self.desk.home, "--roles", "reader"]
+        login = {"operator": "plain", "password": run("yilian-desk", *add)}
+        half, confirm = self.propose(self.manager("deputy"), "plain")
+        password = half + self.desk.admin().done(*confirm)["password"]
+        self.assertEqual(self.desk.ask("/v1/sessions", login).status, 401)
+        self.desk.done("/v1/sessions", login | {"password": password})
+
     def test_the_ledger_names_the_staff_number_that_a_manager_assigned(self):
         self.add("window", "--staff", "A7")
         window = self.add("window")

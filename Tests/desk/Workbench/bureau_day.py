@@ -149,8 +149,8 @@ class Bureau(Story):
         handler.inspect("queue-empty")
         return handler
 
-    def fill_in(self, clerk):
-        """Six actions. The seventh sends the claim for review."""
+    def fill_in(self, clerk, fetches=False):
+        """Nine actions. The tenth sends the claim for review."""
         clerk.presses("新建报销")
         clerk.sees("先扫票据")
         clerk.inspect("counter-empty")
@@ -160,11 +160,15 @@ class Bureau(Story):
         clerk.front.locator('[name="insurance"]').select_option("310")
         clerk.fills(account="6217 0000 1001 2345 678")
         clerk.fills(phone="13800000000")
+        if fetches:
+            clerk.presses("发送验证码")
+            clerk.fills(code="123456")
+            clerk.presses("核验")
         clerk.sees("受理并送审 46.31 元", "统筹基金已在医院支付")
 
     def take_in(self, handler):
         rival = self.first("admin", "desk-insurance/first-password")
-        self.fill_in(handler)
+        self.fill_in(handler, fetches=True)
         handler.was_answered(404)  # The chain proved that it lacked the invoice.
         self.fill_in(rival)
         rival.errors[:] = [line for line in rival.errors if "404" not in line]  # Or an account.
@@ -217,14 +221,22 @@ class Bureau(Story):
         first, stale = self.post("review-1"), self.post("review-3", language="en", width=PHONE)
         for one, task in [(first, "初审"), (stale, "Review")]:
             self.opens(one, task)
-            one.sees(
-                "46.31 元，等您初审|¥46.31; waits for your first review", "6217 0000 1001 2345 678"
-            )
+            one.sees("46.31 元，等您初审|¥46.31; waits for your first review")
+            expect(one.page.get_by_text("6217")).to_have_count(0)
             one.sees("医疗门诊收费票据")
             one.inspect("claim")
         first.presses("初审通过")
+        first.fills(holder="周伟", account=NEW_ACCOUNT)
+        first.inspect("payee")
+        first.presses("确认")
+        expect(first.front.get_by_role("alert")).to_be_visible()
+        first.was_answered(422)
+        first.fills(account="6217 0000 1001 2345 678")
+        first.presses("确认")
         first.sees("等终审")
         stale.presses("Pass the first review")
+        stale.fills(holder="周伟", account=ACCOUNT)
+        stale.presses("Confirm")
         stale.sees("Somebody changed it just now")
         stale.was_answered(409)
         stale.page.close()
@@ -252,6 +264,8 @@ class Bureau(Story):
             reviewer.sees("周伟", f"尾号 {account[-4:]}|ending in {account[-4:]}")
             if is_first:
                 reviewer.inspect("batch")
+            else:
+                reviewer.sees("收款账户改过|Payee changed")
             reviewer.presses(f"{task}通过|{task}")
             expect(reviewer.page.locator(".yours")).to_have_count(0)
         self.opens(treasurer, "下达")
@@ -284,14 +298,14 @@ class Bureau(Story):
             handler.page.get_by_label("当前岗位").select_option("insurance")
         self.opens(handler, "核对收款账户")
         handler.sees("上次没有付出")
-        self.enters_payee(handler)
+        self.enters_payee(handler, "收款账户")
         handler.sees("等确认收款账户")
         self.opens(reviewer, "收款账户")
         self.assertEqual(reviewer.page.url, claim)
-        self.enters_payee(reviewer)
+        self.enters_payee(reviewer, "确认")
         reviewer.sees("两人已核对")
 
-    def enters_payee(self, clerk):
+    def enters_payee(self, clerk, action):
         clerk.presses("收款账户")
         clerk.fills(holder="周伟", account=NEW_ACCOUNT)
-        clerk.presses("收款账户")
+        clerk.presses(action)

@@ -17,7 +17,10 @@ package struct Counter: Sendable {
     package var facts: ClaimFacts
     /// The payers as the invoices' own files name them.
     package var payers: [String] = []
+    /// Only of a checked application from another chain. Otherwise the reviewer types the payee.
     package var payee: (name: String, account: String)?
+    /// Whether that application's check needed nothing from the patient, as a carrier's does.
+    package var isWithoutPatient: Bool = false
     package var calculation: ClaimCalculation?
     /// The reason why there is no calculation.
     package var obstacle: LedgerClientFault?
@@ -85,7 +88,7 @@ package struct Counter: Sendable {
     if !isResumed {
       let papers = try await calculate(application)
       _ = try papers.own(grant)
-      try await intake.submit(application, application.sortedJSON(), as: name, papers.facts)
+      try await intake.submit(application, application.jsonWithoutPayee(), as: name, papers.facts)
       (state, digest) = try await intake.claim(name)
     }
     guard let state, digest == application.digest.bytes else {
@@ -169,16 +172,19 @@ package struct Counter: Sendable {
     guard !(readable + files).isEmpty else { return result }
     let use = try await open(readable + files)
     let content = readable.isEmpty ? [] : try await session.content(of: own, under: use)
-    let application = try? Application(json: content)
     if !files.isEmpty {
-      let region = application?.region ?? String(name.prefix(6))
+      let region = Application.region(in: content) ?? String(name.prefix(6))
       result = try await papers(claim.facts, in: region, under: use)
     }
-    guard let payee = application?.payee else { return result }
+    guard let application = try await session.arrivedApplication(in: content, of: name) else {
+      return result
+    }
+    let payee = application.payee
     // After a correction, the papers have another account than the one that is paid.
     let entry = try PayeeEntry(claim: name, name: payee.name, account: payee.account)
     if (try? await session.namePayee(entry, Decision(), replaces: false)) != nil {
       result.papers.payee = (payee.name, payee.account)
+      result.papers.isWithoutPatient = try await !session.isPatientsAct(application)
     }
     return result
   }

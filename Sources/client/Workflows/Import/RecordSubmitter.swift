@@ -63,8 +63,9 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     _ records: [NewRecord], updating known: [ProvenValue?]
   ) async throws -> [Receipt.Refused?] {
     var (calls, attachments) = ([Transaction.Call](), [[UInt8]]())
+    let staff = try await ledger.lateOperator(records.allSatisfy(\.further.isEmpty) ? nil : person)
     for (record, prepared) in zip(records, try await prepare(records, updating: known)) {
-      calls += [prepared.call] + record.further
+      calls += [prepared.call] + record.further.map { $0.naming(staff) }
       attachments += prepared.attachments
     }
     if let index {

@@ -24,7 +24,7 @@ extension Session {
     let use = try await open([invoice], for: purpose, by: opener)
     var subjects = index.subjects(of: try await self.invoice(invoice, under: use, readBy: parser))
     if let person { subjects.subjects = RecordSubjects(index.person(person)).subjects }
-    return attribute(invoice, subjects)
+    return try await naming(opener, in: attribute(invoice, subjects))
   }
 }
 

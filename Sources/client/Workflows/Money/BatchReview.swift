@@ -15,6 +15,7 @@ package struct BatchReview: Sendable {
   /// Why a payment needs a second look.
   package enum Mark: String, Sendable {
     case unconfirmed, sharedAccount, overridden, suspended, outOfRange, overclaimed
+    case changedPayee, otherHolder
   }
 
   package struct Line: Sendable {
@@ -26,6 +27,8 @@ package struct BatchReview: Sendable {
   package let state: FundState
   /// The payments that are not stopped, the marked ones first.
   package let lines: [Line]
+  /// Claims that somebody reviewed without a staff number, so that only the keys are known to differ.
+  package let unnumbered: Int
 }
 
 extension Session {
@@ -79,7 +82,8 @@ extension Session {
       claims[value.asset.key] = try ClaimState(strict: value.value, limit: Limits.valueBytes)
     }
     for (row, _) in live { try row.check(of: name, claims: claims, suite: ledger.suite) }
-    try await checkNames(of: live.map(\.0), in: name, values, claims, for: purpose, by: person)
+    let others = try await checkNames(
+      of: live.map(\.0), in: name, values, claims, for: purpose, by: person)
 
     // A member without the index key tells persons apart by their names.
     var holders: [String: Set<String>] = [:]
@@ -88,6 +92,7 @@ extension Session {
       holders[row.account, default: []].insert(tag + payment.state.facts.institution + row.name)
     }
     let overclaimed = try await ledger.overclaimed(among: claims)
+    let changed = try await ledger.withChangedPayee(among: claims)
     let lines = live.map { row, payment in
       let state = payment.state
       let marks: KeyValuePairs<BatchReview.Mark, Bool> = [
@@ -96,26 +101,31 @@ extension Session {
         .overridden: !state.overrideBy.isEmpty || !state.overrideReviewer.isEmpty,
         .suspended: state.suspended, .outOfRange: state.outOfRange,
         .overclaimed: state.facts.claims.contains(where: overclaimed.contains),
+        .changedPayee: state.facts.claims.contains(where: changed.contains),
+        .otherHolder: state.facts.claims.contains(where: others.contains),
       ]
       return BatchReview.Line(payee: row, marks: marks.filter(\.value).map(\.key))
     }
     return BatchReview(
-      name: name, state: batch.state, lines: lines.sorted { $0.marks.count > $1.marks.count })
+      name: name, state: batch.state, lines: lines.sorted { $0.marks.count > $1.marks.count },
+      unnumbered: claims.values.count { $0.workers.contains { $0.reviews && $0.staff.isEmpty } })
   }
 
   /// Compares each row's name with the invoices and settlements of its claims that the member can
-  /// open, unless the claim names somebody else as its payee or applicant.
+  /// open. It may differ if the claim names a payee or applicant, or its second person a relation.
+  /// - Returns: The claims that are paid to somebody else than their patient.
   private func checkNames(
     of rows: [Payee], in batch: String, _ values: [ProvenValue], _ claims: [String: ClaimState],
     for purpose: String, by person: String?
-  ) async throws {
+  ) async throws -> Set<String> {
+    var others = Set(values.filter { $0.subjects?.paysAnother == true }.map(\.asset.key))
     let own = Set(values.filter { $0.subjects?.subjects.map(\.part) == [.person] }.map(\.asset.key))
-    var payees: [AssetID: Payee] = [:]
+    var payees: [AssetID: (row: Payee, claim: String)] = [:]
     var records: [AssetID] = []
     for row in rows {
-      for name in row.claims.map({ $0.inPlace(of: batch) }) where own.contains(name) {
+      for name in row.claims.map({ $0.inPlace(of: batch) }) where !others.contains(name) {
         for record in claims[name]?.facts.records ?? []
-        where payees.updateValue(row, forKey: record) == nil { records.append(record) }
+        where payees.updateValue((row, name), forKey: record) == nil { records.append(record) }
       }
     }
     let readable = try await ledger.allValues(of: records).compactMap(\.self).filter {
@@ -126,13 +136,17 @@ extension Session {
       for record in records {
         let file = try await content(of: record, under: use)
         guard let holder = (try? FileReader().read(ByteSource(file)))?.content.personName,
-          let row = payees[record], !holder.isSameName(as: row.name)
+          let (row, name) = payees[record], !holder.isSameName(as: row.name)
+        else { continue }
+        guard others.insert(name).inserted, own.contains(name), let claim = claims[name],
+          try await ledger.relation(ofPayee: claim, named: name) == nil
         else { continue }
         throw Objection(
           "fund.other_payee: \(row.payment) pays \(row.name), and \(record) is of \(holder): "
             + "return the batch, or have this payment stopped")
       }
     }
+    return others
   }
 
   /// Shows what a review of a claim decides on.
@@ -164,6 +178,9 @@ extension Session {
     let rest = review.lines.count - marked - Self.linesShown
     if rest > 0 { notify("\(rest) more confirmed payees: 'fund show' lists all") }
     showBanks(of: review.lines.dropFirst(marked + Self.linesShown).map(\.payee))
+    if review.unnumbered > 0 {
+      notify("\(review.unnumbered) claims were reviewed without a staff number")
+    }
   }
 
   /// A claim commits to a name and an account. Only the reviewers see to which bank they go.
@@ -194,7 +211,20 @@ extension BatchReview.Mark {
     case .suspended: "payee suspended"
     case .outOfRange: "amount out of range"
     case .overclaimed: "settlements revoked or held back since the approval"
+    case .changedPayee: "payee changed"
+    case .otherHolder: "holder is not the patient"
     }
+  }
+}
+
+extension RecordSubjects {
+  /// Whether a claim names another payee, or else applicant, than its patient.
+  fileprivate var paysAnother: Bool {
+    let tag = { (part: RecordSubject.Part) in subjects.first { $0.part == part }?.tag }
+    guard let patient = tag(.person), let payee = tag(.payee) ?? tag(.applicant) else {
+      return false
+    }
+    return patient != payee
   }
 }
 

@@ -17,6 +17,8 @@ package struct PayeeEntry: Sendable {
   package let claim: String
   let name: String
   let account: String
+  /// Counts only in a confirmation.
+  package var relation: PayeeRelation?
 
   /// - Throws: If no bank's file can hold the name or the account.
   package init(claim: String, name: String, account: String) throws {
@@ -97,7 +99,9 @@ extension Session {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(entry.claim))
     let clerk = try await PayeeClerk(self, decision, replaces: replaces)
     switch try clerk.plan(entry, claim) {
-    case (let plan?, .confirmed): return (plan, true)
+    case (let plan?, .confirmed):
+      if entry.relation == .proxy { try await checkProxy(entry, by: decision.person) }
+      return (plan, true)
     case (let plan?, _): return (plan, false)
     case (nil, _): throw Objection(PayeeClerk.differs(entry, claim))
     }
@@ -201,6 +205,9 @@ private struct PayeeClerk: Sendable {
     decision.fill(&call, entry.claim, claim.head)
     if claim.details(entry.claim, entry.name, entry.account, indexes, ledger.suite) != nil {
       call.commitment = claim.payee.commitment
+      if let relation = entry.relation {
+        call.reason = relation.statement + (call.reason.isEmpty ? "" : " " + call.reason)
+      }
       let isAlone = claim.payee.confirmedBy.isEmpty && claim.payee.enteredBy == member.id
       return (ClaimMethods.namePayee { $0 = call }, isAlone ? .entered : .confirmed)
     }

@@ -16,6 +16,8 @@ package struct CatalogueImport {
   package var noted: (Words) -> Void = { _ in }
   /// The class of entries that state none, as catalogues write it.
   package var grade: String?
+  /// The operator, who then does not approve the publication.
+  package var person: String?
 
   private let publication: String
   private let first: CalendarDate
@@ -144,11 +146,12 @@ package struct CatalogueImport {
       try await sent.removeFirst().done.value
     }
     progress(count)
-    let done = Task { [items, publication, ledger, identity] in
+    let done = Task { [items, publication, ledger, identity, person] in
+      let staff = try await ledger.lateOperator(person)
       let calls = Self.groups(of: items).flatMap { items in
         PublicationMethods.setItems { ($0.record, $0.items) = (publication, items) }.calls
       }
-      let receipts = try await ledger.submit(calls, by: identity)
+      let receipts = try await ledger.submit(calls.map { $0.naming(staff) }, by: identity)
       for outcome in receipts.map({ ReceiptOutcome($0) }) where !outcome.done {
         throw Objection(outcome.sentence)
       }

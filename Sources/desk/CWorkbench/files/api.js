@@ -78,7 +78,10 @@ function forClerks({ code, value, remedy }) {
     case 'record.same_member':
       return [t('本岗位已经办过这一件。', 'Your post handled this already.'),
         t('请另一个岗位办理这一步。', 'Another post must take this step.')];
-    case 'desk.same_person': case 'claim.same_staff':
+    case 'record.no_staff':
+      return [t('这一步需要工号，您还没有。', 'This step needs a staff number, and you have none.'),
+        t('请管理员给您分配工号。', 'Ask a manager to assign you one.')];
+    case 'desk.same_person': case 'claim.same_staff': case 'record.same_staff':
       return [t('您经手过这一件。', 'You handled this already.'),
         t('请另一位同事办理这一步，换岗位也不行。', 'A colleague must take this step, whatever your posts.')];
     case 'record.newer_version':

@@ -43,12 +43,12 @@ extension Step {
     var step = running(Claims.self)
     guard method.name == "namePayee" else { return step }
     step.fields.removeAll { !["version", "reason"].contains($0.name) }
-    step.fields += [("holder", .string), ("account", .string), ("replace", .boolean)]
-    step.workflow = { desk, call, asset in
-      let entry = try PayeeEntry(
-        claim: asset.key, name: call.text("holder"), account: call.text("account"))
-      return try await desk.session.namePayee(
-        entry, call.decision(), replaces: call.fields["replace"] == true
+    step.fields += [
+      ("holder", .string), ("account", .string), ("replace", .boolean), ("relation", Call.relation),
+    ]
+    step.workflow = { desk, call, _ in
+      try await desk.session(for: call).namePayee(
+        call.payee(), call.decision(), replaces: call.fields["replace"] == true
       ).plan
     }
     return step
@@ -76,7 +76,9 @@ extension Desk {
     method: "POST", path: "/v1/fund/{key}/payees", name: "fundPayees",
     summary: "Opens a batch's payee table, checks it against the ledger, and lists the payees.",
     roles: [[AccountContract.reviewer, FundContract.treasurer]], body: .fields([:]),
-    answer: .shape(["version": .whole, "account": .string, "payees": .array(payee)])
+    answer: .shape([
+      "version": .whole, "account": .string, "payees": .array(payee), "unnumbered": .whole,
+    ])
   ) { desk, call in
     try await desk.readers.use(by: call.user) {
       // It parses the claims' records, which may be pictures.
@@ -102,7 +104,7 @@ extension Desk {
     }
     return WebResponse([
       "version": .number(review.state.head.version), "account": .text(review.state.account),
-      "payees": .list(payees),
+      "payees": .list(payees), "unnumbered": .number(review.unnumbered),
     ])
   }
 

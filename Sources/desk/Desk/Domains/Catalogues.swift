@@ -67,6 +67,7 @@ extension Desk {
     let (count, receipts) = try await importing(call) { list, ledger, folder in
       var catalogue = CatalogueImport(
         into: call.key, from: first, classBPercent: classB, on: ledger, by: identity)
+      catalogue.person = call.user.person
       catalogue.grade = call.query["class"]?.text
       catalogue.noted = { notes.append("\($0)".replacing(folder.path + "/", with: "")) }
       return try await offThePool { try await catalogue.run(list) }

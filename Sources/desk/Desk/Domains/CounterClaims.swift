@@ -27,7 +27,7 @@ extension Desk {
     ) { try await $0.makeClaim($1) },
     Route(
       method: "POST", path: "/v1/claim/{key}/papers", name: "claimPapers",
-      summary: "Opens a claim and its invoices, and gives the payee and today's calculation.",
+      summary: "Opens a claim's papers: a checked application's payee, and today's calculation.",
       roles: [["handler", AccountContract.reviewer]] + .only(.opener),
       body: .fields([:]), answer: .shape(papersFields)
     ) { desk, call in
@@ -49,11 +49,14 @@ extension Desk {
       method: "POST", path: "/v1/claim/{key}/pass", name: "claimPass",
       summary: "Confirms the payee that the reviewer read in the papers, and reviews the claim.",
       roles: [[AccountContract.reviewer]],
-      body: .fields(["holder": .string, "account": .string, "version": .whole, "reason": .string]),
+      body: .fields([
+        "holder": .string, "account": .string, "relation": Call.relation, "version": .whole,
+        "reason": .string,
+      ]),
       answer: changeFields, once: .answer
     ) { desk, call in
       let payee = try (call.fields["account"] ?? call.fields["holder"]).map { _ in
-        try PayeeEntry(claim: call.key, name: call.text("holder"), account: call.text("account"))
+        try call.payee()
       }
       return try await desk.changeClaim(call) {
         try await $0.review(
@@ -104,7 +107,7 @@ extension Desk {
           "code": .string, "name": .string, "grade": .string, "yuan": .string,
           "eligibleYuan": .string,
         ])),
-    ]), "problem": .problem,
+    ]), "problem": .problem, "withoutPatient": .boolean,
   ]
 
   private func counter(_ call: Call, on ledger: RemoteLedger) -> Counter {
@@ -161,6 +164,19 @@ extension Desk {
 }
 
 extension Call {
+  static let relation: JSON = .choice(PayeeRelation.allCases.map(\.rawValue))
+
+  /// The payee that the operator typed for the claim in the path.
+  func payee() throws -> PayeeEntry {
+    var entry = try PayeeEntry(claim: key, name: text("holder"), account: text("account"))
+    guard let given = fields["relation"] else { return entry }
+    entry.relation = given.text.flatMap(PayeeRelation.init)
+    guard entry.relation != nil else {
+      throw Problem.invalid("relation", given, oneOf: PayeeRelation.allCases.map(\.rawValue))
+    }
+    return entry
+  }
+
   /// The claim's number is the application's.
   fileprivate func order() throws -> ApplicationOrder {
     var json = JSON.object(fields.fields.filter { Desk.applicationFields[$0.key] != nil })
@@ -192,6 +208,7 @@ extension Counter.Papers {
   fileprivate var json: JSON {
     var json: JSON = ["payers": .texts(payers)]
     json["payee"] = payee.map { ["name": .text($0.name), "account": .text($0.account)] }
+    if isWithoutPatient { json["withoutPatient"] = true }
     json["problem"] = obstacle.map { Problem(fault: $0).json }
     json["calculation"] = calculation.map { result in
       let parts = result.assessment

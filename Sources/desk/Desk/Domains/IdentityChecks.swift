@@ -16,7 +16,7 @@ extension Desk {
   private static let smsRoute: Route = Route(
     method: "POST", path: "/v1/identity/codes", name: "sendSmsCode",
     summary: "Has the provider send a code to a person's phone, for a check by SMS.",
-    roles: [["registrar", "sender"]],
+    roles: [["registrar", "sender", "handler"]],
     body: .fields(["person": .string, "name": .string, "phone": .string]),
     answer: .shape(["challenge": .string, "standIn": .boolean, "notice": .string]), once: .answer
   ) { desk, call in

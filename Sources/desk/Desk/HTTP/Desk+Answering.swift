@@ -105,6 +105,7 @@ extension Desk {
       let call = try Call(request, to: route, by: user, key: key, body: body)
       let post = try route.isOfBureau ? self : post(of: user, for: request)
       func answer(_ call: Call) async throws -> WebResponse {
+        try await post.checkNumbered(user, for: route)
         try await checkOnePost(call, of: route, at: post)
         return try await route.handler(post, call)
       }

@@ -23,6 +23,7 @@ extension Kind {
       roles: assets.isPublic ? [] : .only(.opener), body: .fields(ground),
       answer: .shape([
         "use": .string, "files": .array(file), "proof": .file, "provenBy": .foreignGrade,
+        "caution": .string,
       ]), once: .use
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.open(self, call) }
     }
@@ -72,6 +73,8 @@ extension Desk {
       files = opened.files
       answer = ["use": .text(use.key), "proof": proof(opened.bundle, for: call)]
       answer["provenBy"] = opened.foreign.map { JSON($0.grade) }
+      answer["caution"] = try await session.caution(on: asset, files.first?.bytes ?? [])
+        .map { .text("\($0)") }
     }
     answer["files"] = try await describe(files, of: asset)
     return WebResponse(answer)

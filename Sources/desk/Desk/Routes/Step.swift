@@ -105,7 +105,7 @@ struct Step: Sendable {
       throw Problem.invalid(
         "body", .number(bytes), remedy: "send at most \(Limits.argumentBytes) bytes")
     }
-    return plan
+    return try await desk.session.naming(call.user.person, in: plan)
   }
 }
 

@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 internal import Cryptography
 internal import Foundation
 internal import HTTPServer
@@ -30,8 +31,19 @@ extension Desk {
     return post
   }
 
-  /// Refuses a person who has taken a step with the request's record at another post. Contracts
-  /// compare staff numbers only on claims and batches, and only from version 2 of the rules on.
+  /// Under the safeguard `staff`, a person needs a number for work that a second person checks.
+  /// Contracts cannot require that, because programs do such work too.
+  func checkNumbered(_ user: DeskOperator, for route: Route) async throws {
+    let makers = ["handler", "settler", "treasurer", "publisher", "archivist"]
+    guard user.staff == nil, !user.isProgram, route.isStep,
+      route.roles.joined().contains(where: makers.contains),
+      try await ledger.standing().settings.safeguards.contains(.staff)
+    else { return }
+    throw LedgerClientFault.foreseen(Records.noStaff.name, "operator", user.name)
+  }
+
+  /// Refuses a person who has taken a step with the request's record at another post. Before
+  /// version 3 of the rules, contracts compare staff numbers at most on claims and batches.
   func checkOnePost(_ call: Call, of route: Route, at post: Desk) async throws {
     guard !posts.isEmpty, route.isStep, !call.key.isEmpty,
       let kind = Kind.all.first(where: { route.path.hasPrefix("/v1/\($0.name)/") })
@@ -48,7 +60,9 @@ extension Desk {
     // A staff number that was typed in another case is the same person's.
     let person = [UInt8(call.user.person.utf8.count)] + call.user.person.lowercased().utf8
     let other = events.first { event in
-      event.actor != post.identity.member && !event.isAccess
+      // The contract compares these by their matter: an account has many, over many years.
+      let isCompared = kind.contract.method(event.operation)?.arguments is any LateOperator.Type
+      return event.actor != post.identity.member && !event.isAccess && !isCompared
         && event.details.map { 0x41...0x5a ~= $0 ? $0 | 0x20 : $0 }.contains(person)
     }
     guard let other else { return }

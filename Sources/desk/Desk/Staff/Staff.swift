@@ -9,6 +9,8 @@ internal import Workflows
 // The people of a desk and their posts. Logins of programs are made on the desk's machine only.
 extension Desk {
   private static let operatorsMax: Int = 2_000
+  /// Staff numbers that managers can give one login, one after the other.
+  private static let numbersMax: Int = 64
   private static let staffFields: JSON = ["operator": .string, "staff": .string]
   private static let personFields: JSON = [
     "name": .string, "posts": .array(.string), "manager": .boolean,
@@ -102,11 +104,21 @@ extension Desk {
         "staff", .text(staff),
         remedy: "at a desk with posts, use 'yilian-desk operator add --staff' on its machine")
     }
+    let isFinal = try await ledger.standing().settings.safeguards.contains(.staff)
     try await changeLogins { home, all in
       guard let user = all.first(where: { $0.name == name }) else {
         throw Problem.invalid("operator", .text(name), remedy: "name one that GET /v1/staff lists")
       }
-      try user.write(staff: staff, home: home)
+      let isOwn = !user.allNumbers.isDisjoint(with: call.user.allNumbers)
+      let changed = user.renumbered(staff)
+      guard user.staff == nil || user.staff == staff || !(isFinal || isOwn),
+        changed.allNumbers.count <= Self.numbersMax
+      else {
+        throw Problem.invalid(
+          "staff", .text(staff),
+          remedy: "only 'yilian-desk operator add --staff' changes the number of this login")
+      }
+      try changed.write(home: home)
     }
     logger.notice(
       "staff number assigned",
@@ -133,7 +145,9 @@ extension Desk {
       else { throw Problem.invalid("key", .text(call.key), remedy: "choose another login") }
       // The page has no word for these, so a change of posts keeps them.
       let kept = (former?.roles ?? []).filter { ["governor", "auditor"].contains($0) }
-      let drawn = resets || former?.hasLeft != false ? StaffChange.Password.draw() : nil
+      // One manager alone may have made the login, and know its password.
+      let isRaised = StaffChange.isGuarded(roles) && !StaffChange.isGuarded(former?.roles ?? [])
+      let drawn = resets || isRaised || former?.hasLeft != false ? StaffChange.Password.draw() : nil
       let change = StaffChange(
         login: call.key, fullName: name, staff: former.map { $0.staff ?? "" } ?? call.key,
         posts: held.isEmpty ? nil : held, roles: Set(roles + kept).sorted(),
@@ -151,7 +165,7 @@ extension Desk {
 
   private func confirmAppointment(_ call: Call) async throws -> WebResponse {
     let (id, drops) = (try call.text("id"), try call.fields.truth("drop"))
-    let password = try await changeLogins { home, _ -> String? in
+    let password = try await changeLogins { home, all -> String? in
       guard
         let change = StaffChange.waiting(in: home).first(where: {
           $0.login == call.key && $0.id == id
@@ -165,7 +179,7 @@ extension Desk {
         StaffChange.drop(of: change.login, in: home)
         return nil
       }
-      guard change.by != call.user.numbered.person else {
+      guard !change.isBy(call.user.name, among: all) else {
         throw Problem(
           "desk.same_manager", status: 409, field: "operator", value: call.user.name,
           remedy: "you proposed this change: another manager must confirm it")
@@ -187,7 +201,7 @@ extension Desk {
       try user.with(roles: []).write(home: home)
       // Neither the person's changes nor changes of the person outlive the login.
       for change in StaffChange.waiting(in: home)
-      where change.login == user.name || change.by == user.numbered.person {
+      where change.login == user.name || change.isBy(user.name, among: all) {
         StaffChange.drop(of: change.login, in: home)
       }
     }

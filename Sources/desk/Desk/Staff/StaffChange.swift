@@ -44,8 +44,18 @@ struct StaffChange: Codable, Hashable, Sendable {
     return String(DeskOperator.digest(of: "\(parts) \(password?.digest ?? "")").prefix(16))
   }
 
+  static func isGuarded(_ roles: [String]) -> Bool { !guarded.isDisjoint(with: roles) }
+
   func needsSecondManager(replacing former: DeskOperator?) -> Bool {
-    !Self.guarded.isDisjoint(with: roles + (former?.roles ?? []))
+    Self.isGuarded(roles + (former?.roles ?? []))
+  }
+
+  /// Whether a login is that of the person who made it. Logins that ever had the same staff number
+  /// are one person's, so no new number makes a second manager.
+  func isBy(_ login: String, among all: [DeskOperator]) -> Bool {
+    let number = String(by.drop { $0 != ":" }.dropFirst()).lowercased()
+    let own = all.map(\.allNumbers).filter { $0.contains(number) }.joined()
+    return all.contains { $0.name == login && !$0.allNumbers.isDisjoint(with: own) }
   }
 
   /// Blocks.
@@ -72,7 +82,9 @@ struct StaffChange: Codable, Hashable, Sendable {
     var user = (former ?? DeskOperator(staff: login)).with(roles: roles)
     user.fullName = fullName
     user.posts = posts
-    try user.with(digest: password?.digest ?? user.digest).write(staff: staff, home: home)
+    // A number that was assigned while the change waited stays.
+    let number = former?.staff ?? staff
+    try user.with(digest: password?.digest ?? user.digest).write(staff: number, home: home)
     Self.drop(of: login, in: home)
   }
 

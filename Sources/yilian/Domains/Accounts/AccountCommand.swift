@@ -52,9 +52,9 @@ struct AccountOptions: ParsableArguments {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var options: CallOptions
 
-  func run(_ change: AccountChange, done: Words) async throws {
+  func run(_ change: AccountChange, by person: String? = nil, done: Words) async throws {
     try await options.run(connection, as: Accounts.recorder, done: done) {
-      try await $0.change(accountOf: owner.value, change)
+      try await $0.naming(person, in: $0.change(accountOf: owner.value, change))
     }
   }
 }

@@ -32,6 +32,7 @@ struct SetStanding: AsyncParsableCommand {
       """)
 
   @OptionGroup var standing: StandingName
+  @OptionGroup var staff: StaffOption
   @OptionGroup var account: AccountOptions
   @Option(help: "The region code of the registering authority: six digits.")
   var place: String
@@ -52,7 +53,7 @@ struct SetStanding: AsyncParsableCommand {
       .set(
         entry, region: place, from: from, until: to, scope: scope, institution: institution,
         isChosen: chosen),
-      done: "set \(standing.kind) \(standing.number)")
+      by: staff.person, done: "set \(standing.kind) \(standing.number)")
     if entry.kind.needsAnother {
       Terminal.error("it counts once another member runs 'account confirm'")
     }
@@ -65,6 +66,7 @@ struct ConfirmStanding: AsyncParsableCommand {
     abstract: "Confirms an entry or a change that another member proposed (复核).")
 
   @OptionGroup var standing: StandingName
+  @OptionGroup var staff: StaffOption
   @OptionGroup var account: AccountOptions
   @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason = ""
@@ -72,7 +74,7 @@ struct ConfirmStanding: AsyncParsableCommand {
   func run() async throws {
     try await account.run(
       .confirm(standing.entry(), reason: reason),
-      done: "confirmed \(standing.kind) \(standing.number)")
+      by: staff.person, done: "confirmed \(standing.kind) \(standing.number)")
   }
 }
 
@@ -82,13 +84,14 @@ struct EndStanding: AsyncParsableCommand {
     abstract: "Ends a status entry: a prescription is dispensed, an entry is lifted.")
 
   @OptionGroup var standing: StandingName
+  @OptionGroup var staff: StaffOption
   @OptionGroup var account: AccountOptions
   @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason = ""
 
   func run() async throws {
     try await account.run(
-      .end(standing.entry(), reason: reason), done: "ended \(standing.kind) \(standing.number)")
+      .end(standing.entry(), reason: reason), by: staff.person, done: "ended \(standing.kind) \(standing.number)")
   }
 }
 
@@ -98,11 +101,12 @@ struct MoveEnrolment: AsyncParsableCommand {
     abstract: "Ends an enrolment and begins the one that the new region proposed (转移).")
 
   @OptionGroup var account: AccountOptions
+  @OptionGroup var staff: StaffOption
   @Option(help: "The number of the proposed enrolment.")
   var to: String
 
   func run() async throws {
-    try await account.run(.move(toEnrolment: to), done: "moved to enrolment \(to)")
+    try await account.run(.move(toEnrolment: to), by: staff.person, done: "moved to enrolment \(to)")
   }
 }
 

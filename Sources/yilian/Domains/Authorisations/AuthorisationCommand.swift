@@ -59,13 +59,14 @@ struct ConsentDecision: ParsableArguments {
   @Argument(help: "The authorisation's number.")
   var number: String
   @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var staff: StaffOption
   @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason = ""
   @OptionGroup var options: CallOptions
 
   func run(_ method: MethodHandle<AuthorisationDecision>, done: Words) async throws {
     try await options.run(connection, as: Accounts.recorder, done: done) {
-      $0.decideConsent(number, method, reason: reason)
+      try await $0.naming(staff.person, in: $0.decideConsent(number, method, reason: reason))
     }
   }
 }

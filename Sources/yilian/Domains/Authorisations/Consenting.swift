@@ -61,6 +61,7 @@ struct RequestAuthorisation: SessionCommand {
       """)
 
   @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var staff: StaffOption
   @OptionGroup var scope: ScopeOptions
   @Option(help: "The one-time code that the person showed.")
   var code: String?
@@ -80,7 +81,7 @@ struct RequestAuthorisation: SessionCommand {
     let plan = try await session.requestConsent(
       number, scope.facts(custodian: custodian, levels: levels), code: digest,
       namesOutlet: scope.outlet != nil, namesLevels: levels > 0)
-    try await begin(number, plan, in: session, done: "asked: authorisation \(number)", json: json)
+    try await begin(number, session.naming(staff.person, in: plan), in: session, done: "asked: authorisation \(number)", json: json)
   }
 }
 
@@ -103,6 +104,7 @@ struct AcceptAuthorisation: RegistrarCommand {
   @Option(help: "Only this record, as KIND/NAME. Repeat it for others.")
   var record: [String] = []
   @OptionGroup var naming: NamingOption
+  @OptionGroup var staff: StaffOption
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var options: CallOptions
 
@@ -118,7 +120,7 @@ struct AcceptAuthorisation: RegistrarCommand {
         return person.map(AccountOwner.person) ?? .unit(unit ?? "")
       }
     }
-    try await options.run(plan, in: session, done: "granted \(number)")
+    try await options.run(session.naming(staff.person, in: plan), in: session, done: "granted \(number)")
     if !options.json { for record in records { Terminal.print("\(record)") } }
   }
 }

@@ -13,6 +13,7 @@ struct ConfirmPayer: SessionCommand {
       """)
 
   @OptionGroup var invoice: InvoiceName
+  @OptionGroup var staff: StaffOption
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The person's identity number.")
   var person: String
@@ -20,7 +21,8 @@ struct ConfirmPayer: SessionCommand {
 
   func run(in session: Session) async throws {
     try await options.run(
-      session.confirmPayer(of: invoice.asset, person: person), in: session,
+      session.naming(staff.person, in: session.confirmPayer(of: invoice.asset, person: person)),
+      in: session,
       done: "linked \(invoice.text) to its payer")
   }
 }

@@ -23,13 +23,20 @@ struct NamePayee: AsyncParsableCommand {
   var name: String
   @Option(help: "The account's digits (收款账号).")
   var account: String
+  @Option(
+    help: """
+      For the second member, if the holder is not the patient: proxy (named by the patient), or \
+      guardian, heir or carer (who show you their originals).
+      """)
+  var relation: String?
   @Flag(help: "Replace another payee that the claim has.")
   var replace: Bool = false
   @OptionGroup var decision: StepOptions
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    let entry = try PayeeEntry(claim: claim.record, name: name, account: account)
+    var entry = try PayeeEntry(claim: claim.record, name: name, account: account)
+    entry.relation = try relation.map { try choice($0, "--relation", of: PayeeRelation.allCases) }
     try await connection.act(as: Claims.recorder) { session in
       let (plan, isConfirmed) = try await session.namePayee(
         entry, decision.value, replaces: replace)

@@ -41,6 +41,7 @@ struct Publish: AsyncParsableCommand {
   var to: UInt32 = 0
   @Option(help: "The document itself; everybody can read it.")
   var file: [String] = []
+  @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions
 
   func run() async throws {
@@ -50,7 +51,7 @@ struct Publish: AsyncParsableCommand {
     try await options.run(connection, as: Publications.recorder, done: "published \(name.record)") {
       try await $0.publish(
         name.record, .init(sort, title: title, document: document, from: from, until: to),
-        documents: documents)
+        documents: documents, by: staff.person ?? "")
     }
   }
 }
@@ -78,6 +79,7 @@ struct SetPublicationItems: LedgerCommand {
   var classB: UInt32 = 0
   @Option(name: .customLong("class"), help: "The class of entries that give none: A, B or C.")
   var grade: String?
+  @OptionGroup var staff: StaffOption
 
   func validate() throws {
     guard classB <= 100 else { throw ValidationError("--class-b is \(classB): use 0 to 100.") }
@@ -95,6 +97,7 @@ struct SetPublicationItems: LedgerCommand {
     catalogue.progress = { Terminal.progress("\($0) codes") }
     catalogue.noted = { Terminal.error("note: \($0)") }
     catalogue.grade = grade
+    catalogue.person = staff.person
     let count = try await catalogue.run(FileList(paths))
     Terminal.progress("")
     Terminal.print("\(name.record) holds the \(count) imported entries")

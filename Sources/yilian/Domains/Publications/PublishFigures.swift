@@ -19,6 +19,7 @@ struct SetThreshold: RecordCommand {
   var from: UInt32
   @Option(help: "The upper limit, in yuan.")
   var most: Yuan
+  @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions
 
   func run(in session: Session) async throws {
@@ -26,7 +27,7 @@ struct SetThreshold: RecordCommand {
     term.fromDate = from
     term.threshold.most = most.fen
     try await options.run(
-      session.set(term, for: code, in: name.record), in: session,
+      session.naming(staff.person, in: session.set(term, for: code, in: name.record)), in: session,
       done: "set \(code) of \(name.record)")
   }
 }
@@ -48,6 +49,7 @@ struct SetBenefit: RecordCommand {
   var ratio: Percent
   @Option(help: "The most that it pays (封顶线), in yuan. (default: no limit)")
   var cap: Yuan?
+  @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions
 
   func run(in session: Session) async throws {
@@ -59,7 +61,7 @@ struct SetBenefit: RecordCommand {
     term.benefit.tiers = [tier]
     term.benefit.capFen = cap?.fen ?? 0
     try await options.run(
-      session.set(term, for: code, in: name.record), in: session,
+      session.naming(staff.person, in: session.set(term, for: code, in: name.record)), in: session,
       done: "set \(code) of \(name.record)")
   }
 }
@@ -80,6 +82,7 @@ struct PublishShares: RecordCommand {
   var from: UInt32
   @Option(help: "The last day, yyyymmdd. (default: no end)")
   var to: UInt32 = 0
+  @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions
 
   func run(in session: Session) async throws {

@@ -58,7 +58,7 @@ export const claim = {
   proposes: (step, record) => {
     // A reviewer who confirms a payee must not replace it by a slip of the hand.
     const corrects = record.value.payee && !claims.dueStep(record);
-    return step === 'namePayee' ? { replace: corrects ? true : null } : {};
+    return step === 'namePayee' ? { replace: corrects ? true : null, relation: null } : {};
   },
   listActions: () => worksAs('handler')
     && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),

@@ -31,6 +31,8 @@ const MARKS = {
   unconfirmed: ['收款账户未确认', 'Payee not confirmed'], suspended: ['待遇暂停', 'Payee suspended'],
   sharedAccount: ['多人共用账户', 'Account of several persons'],
   overridden: ['已特批', 'Suspension overridden'], outOfRange: ['金额超限', 'Amount out of range'],
+  changedPayee: ['收款账户改过', 'Payee changed'],
+  otherHolder: ['户名不是本人', 'Holder is not the patient'],
   overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
 };
 
@@ -202,6 +204,8 @@ function paymentSection(payments, opened) {
     (worksAs('bank') ? recorded(key) : linkTo({ kind: kindNamed('claim'), key }))));
   return section(t('付给谁', 'Who is paid'), listBadge(payments),
     marked > 0 && payNothing('wait', t(`${marked} 笔有提示，排在最前。`, `${marked} have a warning, and stand first.`)),
+    opened?.unnumbered > 0 && note(t(`${opened.unnumbered} 件报销的审核没有工号。`,
+      `${opened.unnumbered} claims were reviewed without a staff number.`)),
     opened instanceof Error && failure(opened),
     table([word('claim'), ...payees.size > 0 ? [t('收款人', 'Payee')] : [], word('status'),
       { right: t('金额（元）', 'Amount (¥)') }],

@@ -20,9 +20,10 @@ import { button, heading, us } from '../typed.js';
 import { day, t, word, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
 import { counterPage } from './counter.js';
+import { askForPayee, checkedPayee, payeeSection } from './payee.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
-import { ask, goOn, hasHandled, mainButton, run } from './work.js';
+import { ask, goOn, hasHandled, mainButton, run, staffNote } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 
@@ -129,16 +130,23 @@ function dueButton(record, papers) {
     return mainButton(word('claim.refuse'), () => stepDialog(record, named('refuse')));
   }
   if (step === 'review') {
-    // The reviewer confirms the payee that the page shows, and no other.
-    const shownPayee = lacksSecondPayee(record) && papers.payee
-      && { holder: papers.payee.name, account: papers.payee.account };
-    if (lacksSecondPayee(record) && !shownPayee && papers.payers) {
-      return mainButton(word('claim.namePayee'), () => stepDialog(record, named('namePayee')));
-    }
-    return mainButton(t('初审通过', 'Pass the first review'), async (say) => {
-      await run(record, 'pass', { version, ...shownPayee }, 'review', say);
+    const title = t('初审通过', 'Pass the first review');
+    /** @type {(payee: object, say: import('./work.js').Say) => Promise<void>} */
+    const pass = async (payee, say) => {
+      await run(record, 'pass', { version, ...payee }, 'review', say);
+      document.querySelector('dialog')?.close();
       await goOn(record);
-    });
+    };
+    const payee = lacksSecondPayee(record) ? checkedPayee(papers) : {};
+    return mainButton(title, (say) => (payee ? pass(payee, say) : askForPayee(title, papers, pass)));
+  }
+  if (step === 'namePayee') {
+    const title = word('claim.namePayee');
+    return mainButton(title, () => askForPayee(title, papers, async (payee, say) => {
+      await take(record, step, { version, ...payee }, say);
+      document.querySelector('dialog')?.close();
+      await redraw();
+    }));
   }
   if (step === 'decide' || step === 'approve') {
     const title = t('终审通过', 'Approve');
@@ -192,28 +200,6 @@ function calculationSection(record, { calculation, problem }) {
     problem && refusal(problem));
 }
 
-/** @type {(record: Proven, papers: any) => unknown} */
-function payeeSection(record, { payee, payers = [] }) {
-  const known = record.value.payee;
-  if (!known?.enteredBy) return null;
-  const isOthers = payee && payers.some((/** @type {string} */ name) => name !== payee.name);
-  return section(t('付给谁', 'Who is paid'),
-    known.confirmedBy ? badge('proven', t('两人已核对', 'Two have checked it'))
-      : h('small.wait', t('等第二人核对', 'A second person must check it')),
-    isOthers && payNothing('bad', t('户名与票据上的交款人不同。请查明原因再通过。',
-      "The holder is not the invoice's payer. Find out why before you approve.")),
-    pairs([
-      [t('票据上的交款人', 'Payer on the invoice'),
-        payers.length > 0 && joined([...new Set(payers)].map(recorded))],
-      payee && [t('户名', 'Holder'), recorded(payee.name)],
-      payee && [t('收款账号', 'Account'), payee.account.replace(/\d{4}(?=\d)/g, '$& ')],
-    ]),
-    !payee && note(known.late || payers.length > 0
-      ? t('收款账户不是申请材料里的那一个。请按本人的新材料核对。',
-        "It is not the application's account. Check it against the person's new papers.")
-      : t('户名和账号在密封的材料里。', 'Holder and account are in the sealed papers.')));
-}
-
 /** @type {(invoice: Proven, claim: Proven, state: any, isShown: boolean) => unknown} */
 function invoiceSection(invoice, claim, state, isShown) {
   const { facts } = invoice.value;
@@ -258,7 +244,7 @@ export async function claimPage(kind, visit) {
   const step = dueStep(record);
   const mayOpen = hasRole('opener') && (worksAs('handler') || worksAs('reviewer'));
   const opens = mayOpen && facts.invoices.length > 0
-    && (state.opens || ['grant', 'review', 'decide', 'approve'].includes(step ?? ''));
+    && (state.opens || ['grant', 'review', 'decide', 'approve', 'namePayee'].includes(step ?? ''));
   /** @type {(name: string, keys: string[]) => Promise<any[]>} */
   const readAll = async (name, keys) => (await Promise.all(keys.map((one) =>
     read(kindNamed(name), one).catch((error) => {
@@ -292,6 +278,7 @@ export async function claimPage(kind, visit) {
     }),
     state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',
       'Accepted and sent for review. The receipt is for the person.')),
+    ['review', 'decide', 'approve'].includes(step ?? '') && staffNote(record),
     returnNote(record), strip(record),
     h('div.halves.papers', h('div', calculationSection(record, papers), payeeSection(record, papers)),
       h('div', invoices.map((one) => invoiceSection(one, record, state, opens)))),

@@ -39,8 +39,8 @@ function controlsOf(typed) {
     region: field('region', t('参保地区划代码', 'Region code of the insurance'), {}, digits('\\d{6}')),
     account: field('account', t('收款账号', 'Account'), {}, digits('[\\d ]{10,39}')),
     holder: field('holder', t('户名（是本人的不用填）', "Holder, unless it is the person's"), optional),
-    phone: field('phone', t('本人实名手机号（调取外省票据时用于核验）',
-      "The person's phone, to check them for another province's invoice"), optional,
+    phone: field('phone', t('本人实名手机号（调取外省票据或他人代领时，接收验证码）',
+      "The person's phone, for a code: another province's invoice or a proxy needs it"), optional,
     digits('\\d{11}')),
   };
 }
@@ -163,15 +163,9 @@ export function counterPage(kind, { state }) {
     const text = JSON.stringify(body);
     const proof = { check: checked.text === text ? checked.check : undefined };
     const path = `${pathOf(kind, claim.key)}/calculate`;
-    const post = (/** @type {object} */ more) =>
-      call('POST', path, { ...body, ...more }).catch((problem) => ({ problem }));
-    let answer = await post(proof);
+    let answer = await call('POST', path, { ...body, ...proof }).catch((problem) => ({ problem }));
     const needsCheck = answer.problem?.code === 'application.no_check'
       && answer.problem.field === 'invoices';
-    if (needsCheck && phone && mine === round) {
-      answer = await post({ verify: { means: 'carrier', phone } });
-    }
-    if (answer.check) checked = { text, check: answer.check };
     await readInvoices(answer.payers ? keys.filter((key) => !known.get(key)?.value) : [])
       .catch((problem) => { answer = { problem }; });
     if (mine !== round) return;
@@ -184,11 +178,41 @@ export function counterPage(kind, { state }) {
     } else if (needsCheck && !phone) {
       fill(result, message('wait', t('票据在其他链上。请填本人实名的手机号，核验通过后才能调取。',
         "The invoice is on another chain. Give the person's phone: it is released after a check.")));
+    } else if (needsCheck) {
+      fill(result, message('wait', t('票据在其他链上，本人报出短信验证码后才能调取。',
+        'The invoice is on another chain. It is released once the person gives a code from an SMS.')),
+      smsCheck(body, path));
     } else if (answer.problem) {
       fill(result, refusal(answer.problem), button(t('再试一次', 'Try again'), changed));
     } else {
-      fill(result, decision(answer, { ...body, check: answer.check }));
+      const mayBeProxy = us.hasProvider && !answer.check && body.payee.name !== body.applicant.name;
+      fill(result, mayBeProxy && [note(t('代领须本人用短信验证码同意；监护人、继承人向审核岗出示原件。',
+        "A proxy needs the person's code from an SMS. A guardian or heir shows the reviewer originals.")),
+      phone && smsCheck(body, path)], decision(answer, { ...body, check: answer.check }));
     }
+  }
+
+  /**
+   * Has a code sent to the person, and the provider check them for exactly this application.
+   * @type {(body: any, path: string) => Element}
+   */
+  function smsCheck(body, path) {
+    const { phone } = state.typed;
+    const { name, identityNumber: person } = body.applicant;
+    const box = h('div');
+    async function send() {
+      const { challenge } = await call('POST', '/identity/codes', { person, name, phone });
+      const code = control({ name: 'code', type: 'string', title: t('验证码', 'Code'), required: true },
+        undefined);
+      fill(box, form([code], t('核验', 'Check'), async (/** @type {object} */ typed) => {
+        const verify = { means: 'sms', phone, challenge, ...typed };
+        const { check } = await call('POST', path, { ...body, verify });
+        checked = { text: JSON.stringify(body), check };
+        changed();
+      }), button(t('重新发送', 'Send again'), () => attempt(send), { look: 'plain' }));
+    }
+    fill(box, button(t('发送验证码', 'Send a code'), () => attempt(send)));
+    return box;
   }
 
   /** @type {(answer: any, body: any) => unknown} */

@@ -1,0 +1,107 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Foundation
+internal import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import Wire
+package import Wording
+
+// A handler seals a claim's content, so the content alone proves nothing about the payee. Only a
+// provider's check of the claim's own patient does.
+
+extension Application {
+  /// The application as a claim at the counter keeps it: without the payee that the handler typed.
+  func jsonWithoutPayee() throws -> [UInt8] {
+    var fields = try Self.fields(in: sortedJSON())
+    fields["payee"] = nil
+    return Array(try JSONSerialization.data(withJSONObject: fields, options: .sortedKeys))
+  }
+
+  /// The region of the insurance in a claim's content, with or without a payee.
+  static func region(in content: [UInt8]) -> String? {
+    // Any payee of the right form serves.
+    Application(content, paying: "holder", String(repeating: "0", count: 16))?.region
+  }
+
+  fileprivate init?(_ content: [UInt8], paying name: String, _ account: String) {
+    var fields = Self.fields(in: content)
+    fields["payee"] = ["name": name, "account": account]
+    guard let json = try? JSONSerialization.data(withJSONObject: fields),
+      let application = try? Application(json: Array(json))
+    else { return nil }
+    self = application
+  }
+
+  private static func fields(in json: [UInt8]) -> [String: Any] {
+    guard json.count <= bytesMax else { return [:] }
+    return (try? JSONSerialization.jsonObject(with: Data(json))) as? [String: Any] ?? [:]
+  }
+}
+
+extension Session {
+  /// The application in a claim's content, if it came from another chain and is unchanged.
+  func arrivedApplication(in content: [UInt8], of name: String) async throws -> Application? {
+    guard let application = try? Application(json: content), let check = application.check,
+      ![ledger.genesis.lineageID.hex, ledger.genesis.chainID.hex]
+        .contains(check.outcome.signed.chain),
+      try await claim(name, madeFrom: application)?.facts.application.isEmpty == false
+    else { return nil }
+    return application
+  }
+
+  /// Whether the patient took part in an application's check.
+  func isPatientsAct(_ application: Application) async throws -> Bool {
+    let providers = try await ledger.standing().settings.providers
+    return application.check?.outcome.signed.isPatientsAct(among: providers) ?? false
+  }
+
+  /// Refuses a proxy unless the patient's own act names this holder and account.
+  func checkProxy(_ entry: PayeeEntry, by person: String?) async throws {
+    let asset = Claims.asset(entry.claim)
+    let file = try await content(of: asset, under: open([asset], for: "claim payee", by: person))
+    guard let application = Application(file, paying: entry.name, entry.account),
+      try await claim(entry.claim, madeFrom: application) != nil,
+      try await isPatientsAct(application)
+    else {
+      throw Objection(
+        "claim.no_proxy: the patient of \(entry.claim) has not named this holder and account with "
+          + "a code by SMS: refuse the claim, and have it made again with the patient")
+    }
+  }
+
+  /// A warning for the reader of a claim whose main content could pass for a checked application.
+  package func caution(on record: AssetID, _ content: [UInt8]) async throws -> Words? {
+    guard record.namespace == Claims.name, try await !member().wrappedIndexKey.isEmpty,
+      let claim = try await ledger.record(record).record as? ClaimState, !claim.head.hasOrigin,
+      !claim.facts.application.isEmpty || (try? Application(json: content)) != nil
+    else { return nil }
+    guard let application = try await arrivedApplication(in: content, of: record.key) else {
+      return "this content is not a checked application from another chain: read the payee in "
+        + "the patient's original papers"
+    }
+    if try await isPatientsAct(application) { return nil }
+    return "the patient took no part in this application's check: ask the patient about the payee"
+  }
+
+  /// The claim, if it was made from this application, and a provider checked its patient for that.
+  private func claim(_ name: String, madeFrom application: Application) async throws -> ClaimState?
+  {
+    let (claim, answer) = try await ledger.message(ClaimState.self, of: Claims.asset(name))
+    guard let claim, let check = application.check, let subjects = answer.fact?.subjects,
+      subjects.elements.octets == application.digest.bytes, !claim.facts.invoices.isEmpty,
+      claim.facts.invoices.allSatisfy(application.invoices.contains)
+    else { return nil }
+    let patient = subjects.subjects.first { $0.part == .person }?.tag.octets
+    let tags = try await ledger.blindIndexes(for: identity).map {
+      $0.person(application.applicant.identityNumber).bytes
+    }
+    guard let patient, tags.contains(patient) else { return nil }
+    do {
+      try await ledger.verifyCheck(of: application.summary, sentAtMs: check.outcome.timeMs)
+      return claim
+    } catch let fault as LedgerClientFault where fault.refusalCode != nil {
+      return nil
+    }
+  }
+}

@@ -1,0 +1,83 @@
+// The second person's check of a payee. The handler's entry is never shown: it is no evidence.
+
+import { h, joined } from '../dom.js';
+import { control } from '../forms.js';
+import { badge, note, pairs, payNothing, recorded, section } from '../parts.js';
+import { t } from '../words.js';
+import { ask } from './work.js';
+
+/** @typedef {import('./work.js').Proven} Proven */
+
+const relations = () => [
+  { name: 'proxy', title: t('代领人：本人已用短信验证码指定', 'Proxy: the patient named them, by SMS code') },
+  { name: 'guardian', title: t('监护人：已验原件', 'Guardian: I saw the originals') },
+  { name: 'heir', title: t('继承人：已验原件', 'Heir: I saw the originals') },
+  { name: 'carer', title: t('本人无法办理的代办人：已验原件', 'Acts for a patient who cannot: I saw the originals') },
+];
+
+/**
+ * Whether an invoice names another payer. A masked name fits any holder.
+ * @type {(holder: string, payers?: string[]) => boolean}
+ */
+function isOthers(holder, payers = []) {
+  const letters = (/** @type {string} */ name) => name.toLowerCase().replace(/\P{L}/gu, '');
+  return payers.some((name) => !/[*＊]/.test(name) && letters(name) !== letters(holder));
+}
+
+/**
+ * The payee that one click confirms: that of a checked application. Otherwise it is typed.
+ * @param {any} papers
+ */
+export function checkedPayee({ payee, payers, withoutPatient }) {
+  if (!payee) return null;
+  const entry = { holder: payee.name, account: payee.account };
+  if (!isOthers(payee.name, payers)) return entry;
+  return withoutPatient ? null : { ...entry, relation: 'proxy' };
+}
+
+/**
+ * Has the reviewer type the payee from the patient's papers.
+ * @param {string} title
+ * @param {{ payers?: string[] }} papers
+ * @param {(payee: object, say: import('./work.js').Say) => Promise<unknown>} confirm
+ */
+export function askForPayee(title, { payers }, confirm) {
+  /** @type {(name: string, title: string, more: object) => any} */
+  const field = (name, title, more) => control({ name, title, type: 'string', ...more }, undefined);
+  const holder = field('holder', t('户名', 'Holder'), { required: true });
+  const account = field('account', t('收款账号', 'Account'),
+    { required: true, attributes: { inputmode: 'numeric', pattern: '[\\d ]{10,39}' } });
+  const relation = field('relation', t('户名不是本人的，其身份', 'Unless the holder is the patient'),
+    { choices: relations() });
+  holder.element.addEventListener('input', () => relation.element.querySelector('select')
+    .toggleAttribute('required', isOthers(holder.read() ?? '', payers)));
+  return ask(title,
+    t('请照本人的银行卡或材料原件录入，不要用受理岗给的抄件、扫描件或表格。',
+      "Type it from the patient's bank card or original papers, not from the handler's copy."),
+    (values, say) => confirm({ ...values, account: values.account.replaceAll(' ', '') }, say),
+    { controls: [holder, account, relation] });
+}
+
+/** @type {(record: Proven, papers: any) => unknown} */
+export function payeeSection(record, { payee, payers = [], withoutPatient }) {
+  const known = record.value.payee;
+  if (!known?.enteredBy) return null;
+  return section(t('付给谁', 'Who is paid'),
+    known.confirmedBy ? badge('proven', t('两人已核对', 'Two have checked it'))
+      : h('small.wait', t('等第二人核对', 'A second person must check it')),
+    payee && isOthers(payee.name, payers) && payNothing('bad',
+      t('户名与票据上的交款人不同。请查明原因再通过。',
+        "The holder is not the invoice's payer. Find out why before you approve.")),
+    withoutPatient && payNothing('wait', t('本人没有参与这次核验。请向本人核实收款账户。',
+      'The patient took no part in the check. Ask the patient about the account.')),
+    pairs([
+      [t('票据上的交款人', 'Payer on the invoice'),
+        payers.length > 0 && joined([...new Set(payers)].map(recorded))],
+      payee && [t('户名', 'Holder'), recorded(payee.name)],
+      payee && [t('收款账号', 'Account'), payee.account.replace(/\d{4}(?=\d)/g, '$& ')],
+    ]),
+    !payee && note(!known.confirmedBy && (known.late || payers.length > 0)
+      ? t('这个账户不出自经过核验的申请。第二人照本人的材料原件录入。',
+        "No checked application gives this account. The second person types it from the patient's papers.")
+      : t('户名和账号已密封，批次审核时显示。', "Holder and account are sealed; the batch's review shows them.")));
+}
