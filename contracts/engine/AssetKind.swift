@@ -60,7 +60,7 @@ public struct AssetKind: Sendable {
   public let sums: [String]
   /// The first version of the rules that has these assets. Earlier ones do not know the namespace.
   var since: UInt64 = 1
-  private let permits: @Sendable (Question) -> Bool
+  private var permits: @Sendable (Question) -> Bool
   private let contents: (@Sendable (_ value: [UInt8], _ member: String) -> [Digest]?)?
   private let opens: @Sendable (_ value: [UInt8], Opening) -> Bool
   private let ground: @Sendable (_ value: [UInt8]) -> AssetID?
@@ -112,6 +112,20 @@ public struct AssetKind: Sendable {
     AssetKind(
       namespace, isPublic: false, value: value, sums: sums, permits: permits, contents: contents,
       opens: opens, ground: ground, date: date)
+  }
+
+  /// The same kind, which the rules know from a version on.
+  func known(since version: UInt64) -> AssetKind {
+    var kind = self
+    kind.since = version
+    return kind
+  }
+
+  /// The same kind, which answers further questions.
+  func answering(_ further: @escaping @Sendable (Question) -> Bool) -> AssetKind {
+    var kind = self
+    kind.permits = { [permits] in permits($0) || further($0) }
+    return kind
   }
 
   /// Whether the asker may see the asset's value and trail.

@@ -1,5 +1,5 @@
 package import Cryptography
-internal import LedgerModel
+package import LedgerModel
 internal import Wire
 
 // FU12. Each copy of the bank's file is recorded, and the bank takes a batch once.
@@ -85,7 +85,7 @@ extension FundState {
     }
   }
 
-  fileprivate var packetAsset: AssetID? {
+  package var packetAsset: AssetID? {
     custody.packetKey.isEmpty ? nil : RelayContract.sentKey(PaymentOrder.name, custody.packetKey)
   }
 }

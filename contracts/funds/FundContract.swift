@@ -65,8 +65,8 @@ public enum FundContract {
       ).tyingTable
         .worked(on: batches, .makes) { (call: FundGenerate) in
           (call.draft.name, call.draft.operator)
-        },
-      add.checkingPayees,
+        }.notingRegion.notingRound,
+      add.checkingPayees.addingCompared,
       batches.step(
         "accept", by: .role(treasurer), [.generated], to: .accepted, besides: batchAssets,
         effect: accept
@@ -81,23 +81,26 @@ public enum FundContract {
       batches.step(
         "order", by: .role(treasurer), [.approved], to: .ordered, besides: orderAssets,
         effect: order
-      ).needingTeller,
-      report, correctByBank,
+      ).needingTeller.orderingCompared,
+      report.seeingOrder { (call: FundReport) in call.record },
+      correctByBank.seeingOrder { (call: FundCorrect) in call.record },
       batches.step(
         "reconcile", FundReconcile.self, by: .role(treasurer), [.answered], to: .reconciled,
         effect: reconcile, isTaken: { call, batch in (try? batch.check(call)) != nil }),
       batches.step("return", by: reviewer, open, to: .returned, besides: batchAssets, effect: end),
       batches.step(
         "revoke", by: .role(treasurer), open, to: .revoked, besides: batchAssets, effect: end),
-      release, setBudget, batches.annul(effect: annul),
-    ] + batches.common.filter { $0.name != "attribute" } + [setTerms, overrule, write, receive],
+      release, setBudget, batches.annul(effect: annul).endingHolds,
+    ] + batches.common.filter { $0.name != "attribute" }
+      + [setTerms, overrule, write.filingCompared, receive.filingCompared, hold, compare],
     codes: [
       unknownBank, sumsDiffer, notApproved, otherAmount, otherPayee, otherInsurance, otherBatch,
       otherBank, contradicts, corrected, siblingReturned, siblingOrdered, unconfirmed, noTerms,
-      noTeller, otherAccount, delivered,
+      noTeller, otherAccount, delivered, underWay, notCompared, olderBatch,
     ],
-    assets: batches.assets + payments.assets + budgets.assets + [
-      .restricted(summaries, value: FundSummary.self, permits: { $0.asker.isKeeper })
+    assets: batches.assets.showingOrders + payments.assets + budgets.assets + [
+      .restricted(summaries, value: FundSummary.self, permits: { $0.asker.isKeeper }),
+      regionsKind, comparisonKind,
     ],
     registers: [(name, treasurer)],
     messages: [DocumentMessage<PaymentOrder>.self, DocumentMessage<PaymentResult>.self])
@@ -203,4 +206,6 @@ package enum FundMethods {
   package static let override = MethodHandle<FundStop>(contract, "override")
   package static let write = MethodHandle<FundFile>(contract, "write")
   package static let receive = MethodHandle<FundFile>(contract, "receive")
+  package static let hold = MethodHandle<FundHold>(contract, "hold")
+  package static let compare = MethodHandle<FundCompare>(contract, "compare")
 }

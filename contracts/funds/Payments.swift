@@ -50,6 +50,8 @@ extension FundContract {
           var payment = try scope.payment(of: result, in: call.record)
           guard payment.status != result.status else { continue }
           guard payment.status == .waiting else { throw payment.contradicts(result) }
+          if try scope.defers(result, of: payment, in: &batch) { continue }
+          payment.clearUnapplied()
           payment.result = result
           try scope.move(
             payment, named: result.payment, to: result.status, in: &batch, "report", details: result
@@ -184,6 +186,7 @@ extension CallScope {
     _ before: FundPaymentState, named name: String, to status: FundPaymentState.Status,
     in batch: inout FundState, _ operation: String, details: some WireMessage
   ) throws(Refusal) {
+    try checkOrderSettled(before: status, of: before, in: batch)
     var payment = before
     payment.status = status
     payment.head.version += 1

@@ -47,7 +47,8 @@ public enum InvoiceContract {
   public static let contract = Contract(
     name,
     methods: [
-      reservingPutBlue, namingPutRed, putDetail, print, exchangePaper, lock, unlock, post, unpost,
+      reservingPutBlue, namingPutRed, putDetail, print, exchangePaper, lock, unlock,
+      post.postingCompared, unpost,
       annul, ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply,
     ] + invoices.common, codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown],
     assets: invoices.assets + messageAssets + [questions, names] + matchAssets,

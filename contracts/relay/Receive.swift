@@ -142,6 +142,7 @@ extension CallScope {
     }
     let use = value(of: RelayContract.receivedKey(packet), as: RelayBusinessKeyUse.self)
     guard use?.released ?? true else { return (.businessKey, []) }
+    do { try checkCompared(packet) } catch { return (.effect, Array(error.code.name.utf8)) }
     let outcome = type.receive(packet, sealed, &self)
     guard outcome.failure == .none else { return outcome }
     try check(sealed, of: packet, to: [packet.recipient])

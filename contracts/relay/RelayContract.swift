@@ -60,13 +60,18 @@ public enum RelayContract {
   public static let contract = Contract(
     name,
     methods: [
-      update, send.withGrounds.askingDeciders.passingDocuments.uploadingShares.keepingConditions,
-      receive.reservingArrivals.passingOn, skip,
+      update,
+      send.withGrounds.askingDeciders.passingDocuments.uploadingShares.keepingConditions
+        .sendingCompared,
+      receive.reservingArrivals.passingOn
+        .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) },
+      skip,
       acknowledge.holdingRefusedShares.answeringHeld,
-      timeOut.failingHeld, decide, lapse, blame, recognise, revoke, deposit.reservingDeposits,
+      timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
+      deposit.reservingDeposits.arrivingCompared { (call: RelayDeposit) in [call.packet] },
       settle, giveUp, open, dispute,
     ], codes: codes + messageCodes,
-    assets: assets,
+    assets: assets.showingOrders,
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)
 
   /// The types of messages that the contracts of this version declare.

@@ -33,6 +33,8 @@ package struct Successor {
   package let uncommittedRecords: UInt64
   /// `nil` unless the predecessor is a legacy chain.
   package let legacy: LegacyGaps?
+  /// Whether it must compare with a bank or a neighbour before money moves.
+  package let holdsMoney: Bool
 
   /// - Parameter scratch: An empty store with the tables of a ledger.
   init(
@@ -50,6 +52,7 @@ package struct Successor {
     }
     let trails = Trails(draft: draft, end: end.header)
     var conversion = ledger.isLegacy ? LegacyConversion(of: ledger, into: trails) : nil
+    var comparison = FirstComparison()
     try History(ledger: ledger, end: end).read { record in
       switch record {
       case .receipt(let receipt): try trails.append(receipt)
@@ -57,11 +60,13 @@ package struct Successor {
         var step = try trails.step(for: event, value: value)
         try conversion?.convert(&step)
         try step.forgetHeightsAndEpochs()
+        if !ledger.isLegacy { try comparison.note(step) }
         try trails.append(step)
       }
       progress(.records, draft.logSize, end.newest.logSize)
     }
     legacy = try conversion?.finish()
+    holdsMoney = try comparison.finish(in: trails)
     try trails.found(Registry.validators, with: nodes)
     let state = try file.write { try draft.finish($0) }
     genesis = try Self.genesis(after: ledger, end: end, nodes: nodes, firstState: state)

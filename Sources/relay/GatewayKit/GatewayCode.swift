@@ -22,6 +22,8 @@ public struct GatewayCode: Hashable, Sendable, CustomStringConvertible {
   public static let tooLarge = GatewayCode(known: "gateway.too_large")
   /// The document's timeout had passed when it came.
   public static let late = GatewayCode(known: "gateway.late")
+  /// The chain no longer stands by a payment order that had not arrived.
+  package static let withdrawn = GatewayCode(known: "gateway.withdrawn")
   /// The place did not give that cursor.
   public static let unknownCursor = GatewayCode(known: "gateway.unknown_cursor")
   /// No document of that id came from here.

@@ -79,7 +79,8 @@ final class SystemBridge: Sendable {
         for tail in store.tornTails {
           logger.warning("\(TornTail.notice)", metadata: ["kept in": "\(tail.copy)"])
         }
-        let bridge = Bridge(chain, system.gateway, store: store, limits: system.limits)
+        let gate = OrderGate(system.gateway, askingFirst: chain)
+        let bridge = Bridge(chain, gate, store: store, limits: system.limits)
         state.withLock { state in
           state.bridge = bridge
           state.started = .now

@@ -94,6 +94,9 @@ struct SucceedChain: ParsableCommand {
         "no header commits to the last \(successor.uncommittedRecords) log records: only equal "
           + "chain ids from several nodes confirm them")
     }
+    if successor.holdsMoney {
+      Terminal.print("money waits for the banks and the neighbours: see 'yilian chain compare'")
+    }
     try showMissingKeys(of: genesis, in: folder)
     if let gaps = successor.legacy { show(gaps, dir: folder.url.path) }
     Terminal.print("")

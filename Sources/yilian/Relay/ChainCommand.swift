@@ -11,7 +11,7 @@ internal import Workflows
 struct ChainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "chain", abstract: "Lets this chain trust another, or carries it over.",
-    subcommands: [LinkChain.self, InspectChain.self, SucceedChain.self])
+    subcommands: [LinkChain.self, InspectChain.self, SucceedChain.self, CompareChain.self])
 }
 
 /// A joint decision to believe another chain's headers.
@@ -43,6 +43,9 @@ struct LinkChain: LedgerCommand {
 
   @Option(help: "For a successor chain: the genesis document of the chain that it continues.")
   var succeeds: String?
+
+  @Flag(help: "Trust a successor although it lacks records of its predecessor.")
+  var despiteLoss = false
 
   @Option(help: "Hours for voting, at block time.")
   var deadline: UInt64 = 168
@@ -104,6 +107,7 @@ struct LinkChain: LedgerCommand {
         Terminal.print("already trusted, revision \(known.revision): use --again to trust it again")
       }
     } else {
+      if isNext, !despiteLoss { try await ledger.checkNothingLost(by: genesis) }
       view = TrustView(WireChainRecord(first: genesis))
       let decision = try await JointDecision(on: ledger, json: json).trust(
         genesis, through: other, revision: (known?.revision ?? 0) + 1, days: trustingDays,

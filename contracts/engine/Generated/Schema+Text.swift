@@ -583,6 +583,9 @@ extension Schema {
       3 stops bytes hash chain of the stopped payments' names
       4 stopCount uint64 in that chain
       5 packetKey string business key of the newest `payment.order`
+      10 earlyFailures uint64 failures that the bank reported while that packet was under way
+      11 round uint32 of the chain's comparison when the batch was generated
+      12 foundAtBank bool a comparison found its order at the bank
     message yilian.funds.v1.SetTerms
       1 record string
       2 account string 付款账号; empty leaves it as it is
@@ -608,6 +611,32 @@ extension Schema {
       3 format string
       4 rows *uint32 of the table, from 0: the lines of the file, in their order
       5 stopped *string the names in the hash chain, in their order
+    message yilian.funds.v1.Regions
+      1 codes *string
+    message yilian.funds.v1.Comparison
+      1 round uint32 rises with each succession and each `hold`
+      2 banks *string organisations that have not stated their orders
+      3 neighbours *yilian.funds.v1.Neighbour chains that were not compared
+      4 missing *yilian.funds.v1.StatedOrder orders that a bank has and the chain lacks
+      5 invoices *string stopped, because a lost packet concerned them
+    message yilian.funds.v1.Neighbour
+      1 channel string
+      2 sent uint64
+      3 received uint64
+      4 posts bool it carries postings or reservations
+    message yilian.funds.v1.StatedOrder
+      1 number string 批次号
+      2 lines yilian.funds.v1.Tally
+      3 batch string the batch that has these lines, if there is one
+      4 bank string set by the contract, as is the member
+      5 member string
+    message yilian.funds.v1.Hold
+      1 banks *string
+      2 channels *string
+      3 invoices *string CODE:NUMBER
+    message yilian.funds.v1.Compare
+      1 orders *yilian.funds.v1.StatedOrder
+      2 complete bool the bank has no further order
     message yilian.invoices.v1.Share
       1 facts yilian.invoices.v1.Facts
       2 blueCode string of a red invoice: what it reverses

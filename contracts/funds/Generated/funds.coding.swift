@@ -367,6 +367,9 @@ extension FundCustody: WireMessage {
     if let value = reader.data(3) { self.stops = value }
     if let value = reader.uint64(4) { self.stopCount = value }
     if let value = reader.string(5) { self.packetKey = value }
+    if let value = reader.uint64(10) { self.earlyFailures = value }
+    if let value = reader.uint32(11) { self.round = value }
+    if let value = reader.bool(12) { self.foundAtBank = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -375,6 +378,9 @@ extension FundCustody: WireMessage {
     writer.data(3, self.stops)
     writer.uint64(4, self.stopCount)
     writer.string(5, self.packetKey)
+    writer.uint64(10, self.earlyFailures)
+    writer.uint32(11, self.round)
+    writer.bool(12, self.foundAtBank)
   }
 }
 
@@ -449,5 +455,93 @@ extension FundOrderParcel: WireMessage {
     writer.string(3, self.format)
     writer.packed(4, self.rows, WireWriter.varint(of:))
     for value in self.stopped { writer.string(5, value, evenEmpty: true) }
+  }
+}
+
+extension FundRegions: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.string(1, evenEmpty: true) { self.codes.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.codes { writer.string(1, value, evenEmpty: true) }
+  }
+}
+
+extension FundComparison: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint32(1) { self.round = value }
+    while let value = reader.string(2, evenEmpty: true) { self.banks.append(value) }
+    while let value = reader.message(3, FundNeighbour.self) { self.neighbours.append(value) }
+    while let value = reader.message(4, FundStatedOrder.self) { self.missing.append(value) }
+    while let value = reader.string(5, evenEmpty: true) { self.invoices.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint32(1, self.round)
+    for value in self.banks { writer.string(2, value, evenEmpty: true) }
+    for value in self.neighbours { writer.message(3, value) }
+    for value in self.missing { writer.message(4, value) }
+    for value in self.invoices { writer.string(5, value, evenEmpty: true) }
+  }
+}
+
+extension FundNeighbour: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.channel = value }
+    if let value = reader.uint64(2) { self.sent = value }
+    if let value = reader.uint64(3) { self.received = value }
+    if let value = reader.bool(4) { self.posts = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.channel)
+    writer.uint64(2, self.sent)
+    writer.uint64(3, self.received)
+    writer.bool(4, self.posts)
+  }
+}
+
+extension FundStatedOrder: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.number = value }
+    if let value = reader.message(2, FundTally.self) { self.lines = value }
+    if let value = reader.string(3) { self.batch = value }
+    if let value = reader.string(4) { self.bank = value }
+    if let value = reader.string(5) { self.member = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.number)
+    if self.hasLines { writer.message(2, self.lines) }
+    writer.string(3, self.batch)
+    writer.string(4, self.bank)
+    writer.string(5, self.member)
+  }
+}
+
+extension FundHold: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.string(1, evenEmpty: true) { self.banks.append(value) }
+    while let value = reader.string(2, evenEmpty: true) { self.channels.append(value) }
+    while let value = reader.string(3, evenEmpty: true) { self.invoices.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.banks { writer.string(1, value, evenEmpty: true) }
+    for value in self.channels { writer.string(2, value, evenEmpty: true) }
+    for value in self.invoices { writer.string(3, value, evenEmpty: true) }
+  }
+}
+
+extension FundCompare: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, FundStatedOrder.self) { self.orders.append(value) }
+    if let value = reader.bool(2) { self.complete = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.orders { writer.message(1, value) }
+    writer.bool(2, self.complete)
   }
 }

@@ -962,6 +962,15 @@ public nonisolated struct FundCustody: Sendable {
   /// business key of the newest `payment.order`
   public var packetKey: String = String()
 
+  /// From version 3 of the rules on.
+  public var earlyFailures: UInt64 = 0
+
+  /// of the chain's comparison when the batch was generated
+  public var round: UInt32 = 0
+
+  /// a comparison found its order at the bank
+  public var foundAtBank: Bool = false
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1076,6 +1085,131 @@ public nonisolated struct FundOrderParcel: Sendable {
 
   /// the names in the hash chain, in their order
   public var stopped: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `fund.regions`: the region codes of a bank's batches.
+public nonisolated struct FundRegions: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var codes: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of `fund.comparison/current`, on a chain that may have lost records.
+public nonisolated struct FundComparison: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// rises with each succession and each `hold`
+  public var round: UInt32 = 0
+
+  /// organisations that have not stated their orders
+  public var banks: [String] = []
+
+  /// chains that were not compared
+  public var neighbours: [FundNeighbour] = []
+
+  /// orders that a bank has and the chain lacks
+  public var missing: [FundStatedOrder] = []
+
+  /// stopped, because a lost packet concerned them
+  public var invoices: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A channel to another chain, as it stood when the comparison began.
+public nonisolated struct FundNeighbour: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var channel: String = String()
+
+  public var sent: UInt64 = 0
+
+  public var received: UInt64 = 0
+
+  /// it carries postings or reservations
+  public var posts: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// An order file that a bank has.
+public nonisolated struct FundStatedOrder: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 批次号
+  public var number: String = String()
+
+  public var lines: FundTally {
+    get {_lines ?? FundTally()}
+    set {_lines = newValue}
+  }
+  /// Returns true if `lines` has been explicitly set.
+  public var hasLines: Bool {self._lines != nil}
+  /// Clears the value of `lines`. Subsequent reads from it will return its default value.
+  public mutating func clearLines() {self._lines = nil}
+
+  /// the batch that has these lines, if there is one
+  public var batch: String = String()
+
+  /// set by the contract, as is the member
+  public var bank: String = String()
+
+  public var member: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _lines: FundTally? = nil
+}
+
+/// Adds to the comparison.
+public nonisolated struct FundHold: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var banks: [String] = []
+
+  public var channels: [String] = []
+
+  /// CODE:NUMBER
+  public var invoices: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+public nonisolated struct FundCompare: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var orders: [FundStatedOrder] = []
+
+  /// the bank has no further order
+  public var complete: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2285,7 +2419,7 @@ nonisolated extension FundSummary: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension FundCustody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Custody"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}tied\0\u{1}bank\0\u{1}stops\0\u{3}stop_count\0\u{3}packet_key\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}tied\0\u{1}bank\0\u{1}stops\0\u{3}stop_count\0\u{3}packet_key\0\u{4}\u{5}early_failures\0\u{1}round\0\u{3}found_at_bank\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2298,6 +2432,9 @@ nonisolated extension FundCustody: SwiftProtobuf.Message, SwiftProtobuf._Message
       case 3: try { try decoder.decodeSingularBytesField(value: &self.stops) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.stopCount) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.packetKey) }()
+      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.earlyFailures) }()
+      case 11: try { try decoder.decodeSingularUInt32Field(value: &self.round) }()
+      case 12: try { try decoder.decodeSingularBoolField(value: &self.foundAtBank) }()
       default: break
       }
     }
@@ -2319,6 +2456,15 @@ nonisolated extension FundCustody: SwiftProtobuf.Message, SwiftProtobuf._Message
     if !self.packetKey.isEmpty {
       try visitor.visitSingularStringField(value: self.packetKey, fieldNumber: 5)
     }
+    if self.earlyFailures != 0 {
+      try visitor.visitSingularUInt64Field(value: self.earlyFailures, fieldNumber: 10)
+    }
+    if self.round != 0 {
+      try visitor.visitSingularUInt32Field(value: self.round, fieldNumber: 11)
+    }
+    if self.foundAtBank != false {
+      try visitor.visitSingularBoolField(value: self.foundAtBank, fieldNumber: 12)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2328,6 +2474,9 @@ nonisolated extension FundCustody: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.stops != rhs.stops {return false}
     if lhs.stopCount != rhs.stopCount {return false}
     if lhs.packetKey != rhs.packetKey {return false}
+    if lhs.earlyFailures != rhs.earlyFailures {return false}
+    if lhs.round != rhs.round {return false}
+    if lhs.foundAtBank != rhs.foundAtBank {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2537,6 +2686,260 @@ nonisolated extension FundOrderParcel: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.format != rhs.format {return false}
     if lhs.rows != rhs.rows {return false}
     if lhs.stopped != rhs.stopped {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundRegions: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Regions"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}codes\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedStringField(value: &self.codes) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.codes.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.codes, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundRegions, rhs: FundRegions) -> Bool {
+    if lhs.codes != rhs.codes {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundComparison: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Comparison"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}round\0\u{1}banks\0\u{1}neighbours\0\u{1}missing\0\u{1}invoices\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.round) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.banks) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.neighbours) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.missing) }()
+      case 5: try { try decoder.decodeRepeatedStringField(value: &self.invoices) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.round != 0 {
+      try visitor.visitSingularUInt32Field(value: self.round, fieldNumber: 1)
+    }
+    if !self.banks.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.banks, fieldNumber: 2)
+    }
+    if !self.neighbours.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.neighbours, fieldNumber: 3)
+    }
+    if !self.missing.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.missing, fieldNumber: 4)
+    }
+    if !self.invoices.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.invoices, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundComparison, rhs: FundComparison) -> Bool {
+    if lhs.round != rhs.round {return false}
+    if lhs.banks != rhs.banks {return false}
+    if lhs.neighbours != rhs.neighbours {return false}
+    if lhs.missing != rhs.missing {return false}
+    if lhs.invoices != rhs.invoices {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundNeighbour: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Neighbour"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}channel\0\u{1}sent\0\u{1}received\0\u{1}posts\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.channel) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.sent) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.received) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.posts) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.channel.isEmpty {
+      try visitor.visitSingularStringField(value: self.channel, fieldNumber: 1)
+    }
+    if self.sent != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sent, fieldNumber: 2)
+    }
+    if self.received != 0 {
+      try visitor.visitSingularUInt64Field(value: self.received, fieldNumber: 3)
+    }
+    if self.posts != false {
+      try visitor.visitSingularBoolField(value: self.posts, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundNeighbour, rhs: FundNeighbour) -> Bool {
+    if lhs.channel != rhs.channel {return false}
+    if lhs.sent != rhs.sent {return false}
+    if lhs.received != rhs.received {return false}
+    if lhs.posts != rhs.posts {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundStatedOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".StatedOrder"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}lines\0\u{1}batch\0\u{1}bank\0\u{1}member\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.number) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._lines) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.batch) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.bank) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.member) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.number.isEmpty {
+      try visitor.visitSingularStringField(value: self.number, fieldNumber: 1)
+    }
+    try { if let v = self._lines {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if !self.batch.isEmpty {
+      try visitor.visitSingularStringField(value: self.batch, fieldNumber: 3)
+    }
+    if !self.bank.isEmpty {
+      try visitor.visitSingularStringField(value: self.bank, fieldNumber: 4)
+    }
+    if !self.member.isEmpty {
+      try visitor.visitSingularStringField(value: self.member, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundStatedOrder, rhs: FundStatedOrder) -> Bool {
+    if lhs.number != rhs.number {return false}
+    if lhs._lines != rhs._lines {return false}
+    if lhs.batch != rhs.batch {return false}
+    if lhs.bank != rhs.bank {return false}
+    if lhs.member != rhs.member {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundHold: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Hold"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}banks\0\u{1}channels\0\u{1}invoices\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedStringField(value: &self.banks) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.channels) }()
+      case 3: try { try decoder.decodeRepeatedStringField(value: &self.invoices) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.banks.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.banks, fieldNumber: 1)
+    }
+    if !self.channels.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.channels, fieldNumber: 2)
+    }
+    if !self.invoices.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.invoices, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundHold, rhs: FundHold) -> Bool {
+    if lhs.banks != rhs.banks {return false}
+    if lhs.channels != rhs.channels {return false}
+    if lhs.invoices != rhs.invoices {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FundCompare: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Compare"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}orders\0\u{1}complete\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.orders) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self.complete) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.orders.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.orders, fieldNumber: 1)
+    }
+    if self.complete != false {
+      try visitor.visitSingularBoolField(value: self.complete, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FundCompare, rhs: FundCompare) -> Bool {
+    if lhs.orders != rhs.orders {return false}
+    if lhs.complete != rhs.complete {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -25,7 +25,7 @@ enum MemberCallMessage: PlainMessage {
 
   static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID] {
     guard direction == .received, let call = body(of: packet) else { return [] }
-    return call.touches
+    return call.touches(upTo: 2)
   }
 
   static func check(_ call: RelayMemberCall) throws(Refusal) {
@@ -121,6 +121,16 @@ enum RevokeIdentityMessage: PlainMessage {
   static func answer(_ delivery: RelayIdentity) -> [UInt8] { [] }
 }
 
+extension RelayPacket {
+  /// The further assets that the method of a `member.call` touches under version 3 of the rules.
+  var laterTouches: [AssetID] {
+    guard messageType == MemberCallMessage.name, let call = MemberCallMessage.body(of: self) else {
+      return []
+    }
+    return Array(call.touches(upTo: 3).dropFirst(call.touches(upTo: 2).count))
+  }
+}
+
 extension RelayMemberCall {
   /// What a statement's scope calls the method.
   fileprivate var name: String { "\(contract).\(method)" }
@@ -128,12 +138,13 @@ extension RelayMemberCall {
   /// Whether the method can be called from another chain.
   fileprivate var isCallable: Bool { RelayContract.callable.contains(name) }
 
-  /// What the method may touch under any version of the rules: which one holds is known when the
-  /// call's turn comes.
-  fileprivate var touches: [AssetID] {
+  /// What the method may touch under the versions up to one: which holds is known when the call's
+  /// turn comes.
+  fileprivate func touches(upTo version: UInt64) -> [AssetID] {
     guard isCallable else { return [] }
     // Their number counts against a block's budget, so a later version repeats none.
-    return BuiltinContracts.rules.methods(method, of: contract).reduce([]) { known, method in
+    let forms = BuiltinContracts.rules.methods(method, of: contract)
+    return forms.filter { $0.rules <= version }.reduce([]) { known, method in
       let own = (try? method.prepare(arguments.octets))?.touches ?? []
       return known + own.filter { !known.contains($0) }
     }

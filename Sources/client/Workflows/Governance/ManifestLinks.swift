@@ -57,6 +57,9 @@ package struct ManifestLinks {
         continue
       }
       try await ledger.checkMayTrust(remote.genesis)
+      if known?.idOfHeaders != remote.genesis.chainID.bytes {
+        try await ledger.checkNothingLost(by: remote.genesis)
+      }
       var record = try await remote.anchor()
       record.revision = (known?.revision ?? 0) + 1
       record.trustingMs = known?.trustingMs ?? ChainTrust.standardMs

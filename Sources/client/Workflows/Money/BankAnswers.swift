@@ -39,12 +39,7 @@ extension Session {
       results = try await newResults(
         in: bytes, named: "\(packet)", of: batch, needsNumber: needsNumber)
     }
-    try await submit(results) { portion in
-      FundMethods.report {
-        $0.record = batch
-        $0.results = portion
-      }
-    }
+    try await record(results, of: answer, in: batch)
   }
 
   /// The results that `report` would record from a file. Nothing changes but the reading log.
@@ -93,6 +88,7 @@ extension Session {
     -> Plan
   {
     let result = try await result(one, in: batch)
+    try await checkOrderSettled(before: result, in: batch)
     return FundMethods.correct {
       decision.explain(&$0)
       $0.record = batch
@@ -148,7 +144,11 @@ extension Session {
     if let found = answer.account, !payer.isEmpty, found != payer {
       notes.append("the answer names the paying account \(found), not \(payer): ask the bank")
     }
-    for line in try order.answers(in: answer, needsNumber: needsNumber) {
+    let lines = try order.answers(in: answer, needsNumber: needsNumber)
+    if needsNumber, lines.contains(where: { ordered[$0.index].state.status == .waiting }) {
+      try await checkOnly(batch, fits: answer, at: lines)
+    }
+    for line in lines {
       let (payment, known) = (ordered[line.index].value.asset.key, ordered[line.index].state)
       guard known.status == .waiting else {
         guard line.status.agrees(with: known.status) else {

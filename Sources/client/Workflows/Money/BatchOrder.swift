@@ -41,6 +41,7 @@ extension Session {
     guard crossing == nil || max(file.count, content.count) <= SealedContent.bytesMax else {
       throw Objection.usage("the order is too large for a packet: use --format text")
     }
+    if try await orderAsMissing(batch, decision) { return }
     var plans: [Plan] = []
     if batch.state.status == .approved {
       try await checkPayees(of: batch, decision, overrides: !checksPayees)

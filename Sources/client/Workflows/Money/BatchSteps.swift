@@ -61,6 +61,10 @@ extension Session {
     call.facts.date = terms.date ?? call.facts.date
     call.facts.count = UInt64(entries.count)
     call.facts.totalFen = table.total.rawValue
+    if known == nil {
+      try await checkNumber(
+        ofBatch: name, call.facts, paying: entries.map(\.amountFen), from: payer)
+    }
     var content = file
     if known?.custody.tied ?? isTied {
       content = try await PayeeTable.file(of: complete(table.payees, of: name, claims: claims))

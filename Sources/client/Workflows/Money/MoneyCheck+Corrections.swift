@@ -10,7 +10,10 @@ extension MoneyCheck {
       if payment.hasProposed {
         note(.open, record, words: "a treasurer's correction waits for the bank")
       }
-      if payment.hasUnapplied {
+      if payment.hasUnapplied, payment.status == .waiting {
+        note(
+          .open, record, words: "it failed while its order was under way: the bank reports again")
+      } else if payment.hasUnapplied {
         note(.differ, record, words: "the bank says that it bounced, and a recovery rests on it")
       }
     }

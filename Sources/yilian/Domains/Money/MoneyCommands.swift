@@ -24,6 +24,7 @@ struct FundCommand: ParsableCommand {
         GenerateBatch.self, StopPayments.self, ReturnBatch.self, RevokeBatch.self, OrderBatch.self,
         ReportResults.self, CorrectResult.self, ReconcileBatch.self, SetBudget.self,
         OverridePayments.self, ReceiveOrder.self, PickClaims.self, ForwardBatch.self,
+        CompareOrders.self,
       ], defaultSubcommand: StepRecord<Funds>.self)
 }
 
