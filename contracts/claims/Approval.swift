@@ -129,10 +129,10 @@ extension CallScope {
       try write(
         invoice, of: InvoiceContract.invoices, at: asset, "claim", details: RecordListed(held.name))
     }
-    guard posted == held.claim.grantedFen || !needsPostings else {
+    guard posted == held.claim.coveredFen || !needsPostings else {
       throw Refusal(
         ClaimContract.notPosted, field: "postings",
-        value: "\(posted), \(held.claim.grantedFen) are granted")
+        value: "\(posted), \(held.claim.coveredFen) are granted")
     }
     for name in held.facts.settlements {
       var (asset, settlement) = try record(name, of: SettlementContract.settlements)
@@ -243,7 +243,11 @@ extension CallScope {
       else { throw Refusal(ClaimContract.noBasis, field: "facts.corrects", value: name) }
       return
     }
-    let left = corrected.grantedFen - corrected.recovery.approvedFen
+    // CL17. It would free the postings while the payee keeps the other payment.
+    if has(.debts), corrected.paidTwiceFen > 0, let payment = corrected.overpaid.first {
+      throw Refusal(ClaimContract.noBasis, field: "facts.basis", value: "payment/\(payment)")
+    }
+    let left = corrected.coveredFen - corrected.recovery.approvedFen - corrected.debt.setOffFen
     guard -held.claim.grantedFen <= left else {
       throw Refusal(
         ClaimContract.overRecovered, field: "facts.corrects", value: "\(left) of \(name)")
@@ -258,7 +262,7 @@ extension CallScope {
     guard let name = recovery.recovered else { return }
     var (asset, claim) = try record(name, of: ClaimContract.claims)
     change(&claim)
-    if claim.status == .paid, claim.recovery.paidFen == claim.grantedFen {
+    if claim.status == .paid, claim.recovery.paidFen == claim.coveredFen {
       claim.status = .recovered
       claim.head.version += 1
       try release(Holding(name: name, claim: claim))

@@ -62,14 +62,17 @@ public enum ClaimContract {
       claims.step(
         "assess", ClaimAssess.self, by: .role(handler), [.accepted, .assessed], to: .assessed,
         besides: assessedAssets, effect: assess,
-        isTaken: { call, claim in call.assessment == claim.facts.assessment }
-      ).worked(on: claims, .makes) { (call: ClaimAssess) in (call.record, call.operator) },
+        isTaken: { call, claim in
+          call.assessment == claim.facts.assessment && call.setOffs == claim.setOffs
+        }
+      ).worked(on: claims, .makes) { (call: ClaimAssess) in (call.record, call.operator) }
+        .namingSetOffs,
       claims.step("review", by: reviewer, [.assessed], to: .reviewed, needsAnother: true)
         .worked(on: claims, .reviews),
       claims.step(
         "approve", by: reviewer, [.reviewed], to: .approved, needsAnother: true,
         besides: heldAssets, effect: approve
-      ).worked(on: claims, .reviews).approvingWithoutHeld,
+      ).worked(on: claims, .reviews).approvingWithoutHeld.settingOff(RecordStep.self),
       claims.step(
         "return", by: reviewer, open, to: .submitted,
         effect: { _, claim, _ in claim.head.clearHands() }
@@ -78,12 +81,16 @@ public enum ClaimContract {
       claims.step("withdraw", by: .role(handler), [.submitted], to: .withdrawn),
       claims.step(
         "annulReview", by: reviewer, open + [.approved], to: .withdrawn, needsAnother: true,
-        besides: heldAssets, effect: end),
-      claims.annul(besides: heldAssets, effect: annul), claims.adopt,
-    ] + common + [namePayee, confirmBasis, decide, complete],
+        besides: heldAssets, effect: end
+      ).settingOff(RecordStep.self),
+      claims.annul(besides: heldAssets, effect: annul).settingOff(RecordAnnul.self), claims.adopt,
+    ] + common + [
+      namePayee, confirmBasis, decide.settingOff(RecordStep.self),
+      complete.settingOff(RecordStep.self), checkDebt, writeOff,
+    ],
     codes: [
       listed, suspended, sumsDiffer, noBasis, notPosted, invoiceDiffers, otherPerson, inClaim,
-      overRecovered, ledgerDiffers, cleared, sameStaff, notDecided, nothingGranted,
+      overRecovered, ledgerDiffers, cleared, sameStaff, notDecided, nothingGranted, otherDebt,
     ],
     assets: claims.assets + [
       .restricted(
@@ -94,7 +101,7 @@ public enum ClaimContract {
             || question.standing.speaks(question.asker.organisation, for: institution)
         }),
       .restricted(bases, value: ClaimBasis.self, permits: { $0.asker.isKeeper }),
-    ] + payeeAssets,
+    ] + payeeAssets + debtAssets,
     registers: [(name, handler)],
     messages: [DocumentMessage<ReimbursementApplication>.self, RecordMessage<ClaimStatus>.self])
 
@@ -187,4 +194,6 @@ package enum ClaimMethods {
   package static let complete = MethodHandle<RecordStep>(contract, "complete")
   package static let namePayee = MethodHandle<ClaimNamePayee>(contract, "namePayee")
   package static let confirmBasis = MethodHandle<ClaimConfirmBasis>(contract, "confirmBasis")
+  package static let checkDebt = MethodHandle<ClaimCheckDebt>(contract, "checkDebt")
+  package static let writeOff = MethodHandle<ClaimWriteOff>(contract, "writeOff")
 }

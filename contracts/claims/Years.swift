@@ -49,7 +49,7 @@ extension ClaimYear {
     claimedFen.dropFirst(Self.place(of: month)).first ?? 0
   }
 
-  fileprivate mutating func claim(_ fen: Int64, of facts: ClaimFacts) throws(Refusal) {
+  mutating func claim(_ fen: Int64, of facts: ClaimFacts) throws(Refusal) {
     guard facts.business == .month else { return }
     if claimedFen.isEmpty { claimedFen = Array(repeating: 0, count: 12) }
     try claimedFen[Self.place(of: facts.period)].add(fen, of: facts.year)
@@ -59,7 +59,7 @@ extension ClaimYear {
 }
 
 extension ClaimFacts {
-  fileprivate var year: AssetID {
+  var year: AssetID {
     ClaimContract.year(period / 100, of: institution, insurance: insurance)
   }
 
@@ -85,16 +85,19 @@ extension CallScope {
       throw Refusal(ClaimContract.cleared, field: "facts.period", value: clearing)
     }
     guard facts.business == .month else { return year }
-    // CL8. What was revoked after the month was claimed makes this negative.
-    let held = rules > 1 ? settled("pooledFen", in: facts.heldBack).fen : 0
-    let open =
-      settled("pooledFen", in: facts.days).fen - held - Int128(year.claimed(in: facts.period))
+    let open = unclaimed(facts, in: year)
     guard Int128(facts.askedFen) == open else {
       throw Refusal(
         ClaimContract.ledgerDiffers, field: "facts.asked_fen",
         value: "\(facts.askedFen), \(open) are not claimed")
     }
     return year
+  }
+
+  /// CL8. What was revoked after the month was claimed makes this negative.
+  func unclaimed(_ month: ClaimFacts, in year: ClaimYear) -> Int128 {
+    let held = rules > 1 ? settled("pooledFen", in: month.heldBack).fen : 0
+    return settled("pooledFen", in: month.days).fen - held - Int128(year.claimed(in: month.period))
   }
 
   mutating func enterYear(_ held: Holding) throws(Refusal) {

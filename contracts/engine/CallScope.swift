@@ -89,7 +89,13 @@ public struct CallScope: Sendable {
     return pending.last(where: { $0.asset == asset })?.closed ?? read(asset)?.closed ?? []
   }
 
-  private func declares(_ asset: AssetID) -> Bool {
+  /// The asset as this call has left it so far; `nil` also for one that it has not declared.
+  func declared(_ asset: AssetID) -> AssetValue? {
+    guard declares(asset) else { return nil }
+    return pending.last { $0.asset == asset }?.value(after: read(asset)) ?? read(asset)
+  }
+
+  func declares(_ asset: AssetID) -> Bool {
     many?.contains(asset) ?? touches.contains(asset)
   }
 

@@ -49,7 +49,9 @@ extension CallScope {
 
   /// Whether money is on its way back for a paid claim, or it has freed the claim that it recovers.
   private func isBuiltOn(_ held: Holding) throws(Refusal) -> Bool {
-    guard let recovered = held.recovered else { return held.claim.recovery.orderedFen > 0 }
+    guard let recovered = held.recovered else {
+      return held.claim.recovery.orderedFen > 0 || held.claim.debt.setOffFen > 0
+    }
     return try record(recovered, of: ClaimContract.claims).1.status == .recovered
   }
 

@@ -150,6 +150,10 @@ extension CallScope {
 extension FundPaymentState {
   fileprivate func checkCorrectable(to result: FundResult) throws(Refusal) {
     let statuses: [Status] = result.status == .bounced ? [.paid] : [.failed, .bounced]
-    guard statuses.contains(status), facts.amountFen != 0 else { throw contradicts(result) }
+    // The bank may have had a file with a payment that it stopped.
+    let wasOrdered = status == .stopped && !recalled.isEmpty && result.status == .paid
+    guard statuses.contains(status) || wasOrdered, facts.amountFen != 0 else {
+      throw contradicts(result)
+    }
   }
 }

@@ -70,8 +70,16 @@ extension CallScope {
 }
 
 extension FundState {
-  /// A further file of a batch that the bank works on could be paid a second time.
+  /// Refuses a batch that must not reach the bank as it is.
   func checkUnanswered() throws(Refusal) {
+    try checkNoResult()
+    guard warnings.recalled == 0 else {
+      throw Refusal(FundContract.recalled, field: "payments", value: "\(warnings.recalled)")
+    }
+  }
+
+  /// A further file of a batch that the bank works on could be paid a second time.
+  func checkNoResult() throws(Refusal) {
     try checkStatus(in: [.ordered])
     guard (paidByBank + failed + bounced).count == 0 else {
       throw Refusal(Records.wrongStatus, field: "status", value: "answered")

@@ -77,13 +77,13 @@ public enum FundContract {
         .reviewingTable,
       batches.step("approve", by: reviewer, [.rechecked], to: .approved, needsAnother: true)
         .reviewingTable,
-      stop,
+      stopOrEnd,
       batches.step(
         "order", by: .role(treasurer), [.approved], to: .ordered, besides: orderAssets,
         effect: order
       ).needingTeller.orderingCompared,
       report.seeingOrder { (call: FundReport) in call.record },
-      correctByBank.seeingOrder { (call: FundCorrect) in call.record },
+      correctLate.seeingOrder { (call: FundCorrect) in call.record },
       batches.step(
         "reconcile", FundReconcile.self, by: .role(treasurer), [.answered], to: .reconciled,
         effect: reconcile, isTaken: { call, batch in (try? batch.check(call)) != nil }),
@@ -96,7 +96,7 @@ public enum FundContract {
     codes: [
       unknownBank, sumsDiffer, notApproved, otherAmount, otherPayee, otherInsurance, otherBatch,
       otherBank, contradicts, corrected, siblingReturned, siblingOrdered, unconfirmed, noTerms,
-      noTeller, otherAccount, delivered, underWay, notCompared, olderBatch,
+      noTeller, otherAccount, delivered, recalled, underWay, notCompared, olderBatch,
     ],
     assets: batches.assets.showingOrders + payments.assets + budgets.assets + [
       .restricted(summaries, value: FundSummary.self, permits: { $0.asker.isKeeper }),

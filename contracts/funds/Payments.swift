@@ -11,7 +11,7 @@ extension FundContract {
   static let release = stopping(
     "release", by: [treasurer, AccountContract.reviewer], in: [.returned, .revoked])
 
-  private static func stopping(
+  static func stopping(
     _ method: String, by roles: [String], in statuses: [FundState.Status]
   ) -> Method {
     Method(
@@ -152,6 +152,7 @@ extension FundState {
       stopped = stopped + one
       return
     }
+    if payment.status == .waiting, !payment.recalled.isEmpty { warnings.recalled &+= step }
     if payment.outOfRange { warnings.outOfRange &+= step }
     if payment.suspended { warnings.suspended &+= step }
     if facts.amountFen == 0 { sign > 0 ? nothing.append(name) : nothing.removeAll { $0 == name } }

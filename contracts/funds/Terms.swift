@@ -198,6 +198,10 @@ extension ClaimState {
     if let payment = overpaid.first {
       throw Refusal(FundContract.notApproved, field: "claim/\(name)", value: "paid in \(payment)")
     }
+    if let cause = debt.causes.first {
+      throw Refusal(
+        FundContract.notApproved, field: "claim/\(name)", value: "\(cause) ended or is disputed")
+    }
     guard isPaid else { return }
     guard !payee.confirmedBy.isEmpty || !underPayees && !payee.late else {
       throw Refusal(FundContract.unconfirmed, field: "claim/\(name)", value: "payee")

@@ -47,9 +47,9 @@ public enum InvoiceContract {
   public static let contract = Contract(
     name,
     methods: [
-      reservingPutBlue, namingPutRed, putDetail, print, exchangePaper, lock, unlock,
-      post.postingCompared, unpost,
-      annul, ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply,
+      reservingPutBlue, namingPutRed.reachingClaims, putDetail, print, exchangePaper, lock, unlock,
+      post.postingCompared, unpost, annul.reachingClaims,
+      ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply,
     ] + invoices.common, codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown],
     assets: invoices.assets + messageAssets + [questions, names] + matchAssets,
     registers: [(name, issuer)],

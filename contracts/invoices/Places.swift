@@ -12,9 +12,12 @@ extension InvoiceState {
   /// A posting that is being revoked is not settled. Neither is that of another chain's unit, since
   /// only its own chain asks the place.
   public func isSettled(_ posting: InvoicePosting) -> Bool {
-    posting.chain.isEmpty && !posting.hasPassage && posting.transfer == .none
+    counts && posting.chain.isEmpty && !posting.hasPassage && posting.transfer == .none
       && (!posting.hasPlace || posting.place.status == .acknowledged)
   }
+
+  /// Whether the invoice is neither reversed nor annulled, and its settlement has not ended.
+  package var counts: Bool { status == .recorded && !link.ended }
 
   /// Ends a posting. If its place may hold it, it is kept until the place has learnt of its end.
   mutating func revokePosting(at index: Int) {

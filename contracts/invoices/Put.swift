@@ -47,7 +47,7 @@ extension InvoiceContract {
     })
 
   /// I5. A red invoice reverses a blue one of the same institution, payer, owner and amount, once,
-  /// and not while a unit has posted it or a member holds it.
+  /// and before version 3 not while a unit has posted it or a member holds it.
   static let putRed = Method(
     "putRed", roles: [issuer], arguments: InvoicePutRed.self,
     touches: { call in
@@ -202,8 +202,8 @@ extension CallScope {
       blue.status == .reversed && blue.head.hasOrigin && blue.relatedCode == red.facts.code
       && blue.relatedNumber == red.facts.number
     if isTold { blue.status = .recorded }
-    try blue.checkReversible(by: red)
-    try checkNotHeld(blue, except: nil)
+    try blue.checkReversible(by: red, isFact: has(.lateFacts))
+    if !has(.lateFacts) { try checkNotHeld(blue, except: nil) }
     red.relatedCode = name.code
     red.relatedNumber = name.number
     blue.status = .reversed
@@ -222,7 +222,8 @@ extension CallScope {
 }
 
 extension InvoiceState {
-  fileprivate func checkReversible(by redState: Self) throws(Refusal) {
+  /// - Parameter isFact: Nothing that was done with the invoice on this chain refuses the red one.
+  fileprivate func checkReversible(by redState: Self, isFact: Bool) throws(Refusal) {
     let red = redState.facts
     guard !isRed else {
       throw Refusal(InvoiceContract.notBlue, field: "blue", value: facts.name)
@@ -241,7 +242,7 @@ extension InvoiceState {
         InvoiceContract.redInstitutionDiffers, field: "facts.institution", value: red.institution)
     }
     // Else the reversal would stay unknown to the owner.
-    guard redState.head.owner == head.owner else {
+    guard redState.head.owner == head.owner || isFact && head.hasOrigin else {
       throw Refusal(
         InvoiceContract.redOwnerDiffers, field: "owner",
         value: "\(redState.head.owner), the blue one has \(head.owner)")
@@ -251,7 +252,7 @@ extension InvoiceState {
       throw Refusal(
         InvoiceContract.otherOrigin, field: "blue", value: head.origin.chain.octets.prefix(4).hex)
     }
-    if let posting = postings.first {
+    if let posting = postings.first, !isFact {
       throw Refusal(InvoiceContract.posted, field: "unit", value: "\(posting.party)")
     }
   }

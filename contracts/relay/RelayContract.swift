@@ -64,12 +64,12 @@ public enum RelayContract {
       send.withGrounds.askingDeciders.passingDocuments.uploadingShares.keepingConditions
         .sendingCompared,
       receive.reservingArrivals.passingOn
-        .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) },
+        .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) }.reachingClaims,
       skip,
-      acknowledge.holdingRefusedShares.answeringHeld,
+      acknowledge.holdingRefusedShares.answeringHeld.reachingClaims,
       timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
-      deposit.reservingDeposits.arrivingCompared { (call: RelayDeposit) in [call.packet] },
-      settle, giveUp, open, dispute,
+      deposit.reservingDeposits.reachingClaims.arrivingCompared { (call: RelayDeposit) in [call.packet] },
+      settle.reachingClaims, giveUp, open, dispute,
     ], codes: codes + messageCodes,
     assets: assets.showingOrders,
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)

@@ -76,28 +76,31 @@ extension SettlementContract {
   static func endInvoice(
     _ call: RecordStep, _ settlement: inout SettlementState, _ scope: inout CallScope
   ) throws(Refusal) {
-    try changeInvoice(of: settlement, &scope) { $0.link.ended = true }
+    try changeInvoice(of: settlement, &scope, isFact: scope.has(.lateFacts)) { $0.link.ended = true }
   }
 
   /// Z3. The invoice of an annulled settlement waits for the right one.
   static func freeInvoice(
     _ call: RecordAnnul, _ settlement: inout SettlementState, _ scope: inout CallScope
   ) throws(Refusal) {
-    try changeInvoice(of: settlement, &scope) { $0.clearLink() }
+    try changeInvoice(of: settlement, &scope, isFact: false) { $0.clearLink() }
   }
 
   /// Refuses while a claim rests on it, or others have reimbursed the rest of the invoice.
+  /// - Parameter isFact: Neither refuses it.
   private static func changeInvoice(
-    of settlement: SettlementState, _ scope: inout CallScope,
+    of settlement: SettlementState, _ scope: inout CallScope, isFact: Bool,
     _ change: (inout InvoiceState) -> Void
   ) throws(Refusal) {
-    if let claim = settlement.claims.first { throw Refusal(claimed, field: "claim", value: claim) }
+    if let claim = settlement.claims.first, !isFact {
+      throw Refusal(claimed, field: "claim", value: claim)
+    }
     guard !settlement.invoice.isEmpty else { return }
     let asset = InvoiceContract.invoices.asset(settlement.invoice)
     guard var invoice = scope.value(of: asset, as: InvoiceState.self), invoice.status == .recorded,
       invoice.isSettled
     else { return }
-    if let posting = invoice.postings.first {
+    if let posting = invoice.postings.first, !isFact {
       throw Refusal(posted, field: "unit", value: "\(posting.party)")
     }
     change(&invoice)

@@ -39,7 +39,8 @@ public enum SettlementContract {
       reservingLink, reserve, decide, confirmDecision, compareCopy,
       releasing(
         settlements.annul(besides: { _, state, _ in invoice(of: state) }, effect: freeInvoice),
-        RecordAnnul.self),
+        RecordAnnul.self
+      ).notingDebt(RecordAnnul.self),
       settlements.adopt, settlements.attach(by: settler, in: valid),
     ] + settlements.common,
     codes: [
@@ -75,7 +76,8 @@ public enum SettlementContract {
     releasing(
       settlements.step(
         step, by: .role(settler), statuses, to: status,
-        besides: { _, state, _ in invoice(of: state) }, effect: endInvoice), RecordStep.self)
+        besides: { _, state, _ in invoice(of: state) }, effect: endInvoice), RecordStep.self
+    ).notingDebt(RecordStep.self).reachingClaims
   }
 
   /// The lists of an institution's days in a month.

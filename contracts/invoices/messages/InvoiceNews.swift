@@ -5,7 +5,7 @@ internal import Wire
 // What a chain that records invoices tells those where they are reimbursed: C10, C11, C26.
 
 /// `invoice.share`: an invoice of the source is recorded at the destination, and its recipient owns
-/// it there. A red one reverses its blue one there, unless that is held or posted.
+/// it there. A red one reverses its blue one there (I5).
 enum ShareMessage: PlainMessage {
   static let name = "invoice.share"
 
@@ -246,7 +246,8 @@ enum StatusMessage: PlainMessage {
     guard !status.paperNumber.isEmpty else { return invoice }
     let isOther =
       invoice.paper.code != status.paperCode || invoice.paper.number != status.paperNumber
-    if invoice.hasPaper, isOther {
+    // No new use is lost for a paper number.
+    if invoice.hasPaper, isOther, !scope.has(.lateFacts) || invoice.use == before?.use {
       throw Refusal(
         InvoiceContract.alreadyExchanged, field: "paper",
         value: "\(invoice.paper.code):\(invoice.paper.number)")

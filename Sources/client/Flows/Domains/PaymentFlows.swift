@@ -7,7 +7,9 @@ internal import Workflows
 
 extension Flow {
   static let ofPayments: [Flow] = [
-    Flow(name: Rule.postings.name, rules: [.postings]) { [$0.postingClaims] },
+    Flow(name: Rule.postings.name, rules: [.postings, .corrections]) {
+      [$0.postingClaims, $0.correcting]
+    },
     Flow(name: Rule.batches.name, rules: [.batches]) { [$0.carryingBatches] },
     Flow(name: Rule.results.name, rules: [.results]) { context in
       let rules = context.rules
@@ -66,6 +68,7 @@ extension FlowContext {
   fileprivate var postingClaims: Follower {
     let steps: Set = [
       "decide", "namePayee", "return", "refuse", "withdraw", "annulReview", Annulment.method,
+      "overpaid", "recovery", "checkDebt",
     ]
     let sent = PacketNamespace.sent
     return follower(Rule.postings.name, of: [Claims.name, sent]) { events in

@@ -24,7 +24,9 @@ extension FlowContext {
   /// I32. Follows invoices that their origin's share replaced, and packets that did not arrive.
   var transferring: Follower {
     follower("transfers", of: [InvoiceContract.name]) { events in
-      let changed = events.filter { ["replace", "compensate"].contains($0.event.operation) }
+      let changed = events.filter {
+        ["replace", "overpaid", "compensate"].contains($0.event.operation)
+      }
       for invoice in changed.assets { try await follow(Job(.transfer, [invoice])) }
     }
   }

@@ -24,6 +24,10 @@ package enum ApplicationCause {
   static let settledInvoice: Refusal.Code = Refusal.Code(
     "application.settled_invoice",
     "the pooled fund paid a part of the invoice: the sender must add that settlement to the list")
+  static let paidElsewhere: Refusal.Code = Refusal.Code(
+    "application.paid_elsewhere",
+    "another province reimbursed this visit under an earlier invoice: apply there for the difference"
+  )
   static let notReleased: Refusal.Code = Refusal.Code(
     "application.not_released",
     "the hub or the origin does not release the invoice: its desk's to-do list has the reason")
@@ -68,7 +72,7 @@ package enum ApplicationCause {
   /// The causes that the sender of a packet is told.
   static let told: [Refusal.Code] = [
     malformed, noCheck, otherRegion, unknownInvoice, otherPayer, endedInvoice, settledInvoice,
-    notReleased, noVoucher, otherSettlement, numberTaken,
+    notReleased, noVoucher, otherSettlement, numberTaken, paidElsewhere,
   ]
   /// The causes after which the recipient does nothing more for a packet.
   static let final: [Refusal.Code] = [tooMany, declined]

@@ -144,7 +144,7 @@ package struct Counter: Sendable {
       if claim.payee.confirmedBy.isEmpty { try await session.submit(plan) }
       claim = try await current(nil)
     }
-    try await session.checkMonth(of: claim, before: "review")
+    try await session.check(claim, named: name, before: "review", by: intake.person)
     let decision = Decision(reason: reason, by: intake.person, basedOn: claim.head.version)
     try await session.submit(session.step("review", with: Claims.asset(name), claim.head, decision))
   }

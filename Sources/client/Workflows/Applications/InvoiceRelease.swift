@@ -54,6 +54,12 @@ package struct InvoiceRelease: Sendable {
         return try await checkPayer(of: invoice, is: summary)
       }
       for invoice in try await obtain([request.invoice], for: summary, arrival) {
+        if !invoice.head.hasOrigin,
+          let first = try await session.invoice(
+            replacedBy: request.invoice, paidOutside: summary.province)
+        {
+          throw RecordWait(ApplicationCause.paidElsewhere, invoice: first)
+        }
         try await share(invoice, with: arrival)
       }
     }
@@ -154,7 +160,7 @@ package struct InvoiceRelease: Sendable {
       else { return }
       let ofInvoice = [
         ApplicationCause.unknownInvoice, ApplicationCause.otherPayer, ApplicationCause.endedInvoice,
-        ApplicationCause.settledInvoice,
+        ApplicationCause.settledInvoice, ApplicationCause.paidElsewhere,
       ]
       let isOfInvoice = ofInvoice.contains { $0.name == cause.name }
       throw RecordWait(isOfInvoice ? cause : ApplicationCause.notReleased, invoice: name)

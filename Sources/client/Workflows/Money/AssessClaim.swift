@@ -10,6 +10,8 @@ extension ClaimAssess: StepArguments {}
 package struct ClaimCalculation: Sendable {
   package var assessment: ClaimAssessment = ClaimAssessment()
   package var lines: [DividedLine] = []
+  /// Debts that the claim ends: it is granted so much less.
+  package var setOffs: [ClaimSetOff] = []
   package var policy: String = ""
   package var deductibleFen: Int64 = 0
   /// The policy's payment for the eligible part.
@@ -52,10 +54,15 @@ package struct AssessClaim: Sendable {
     plan: Plan, assessment: ClaimAssessment
   ) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
-    let assessment = try await calculate(state, in: session).assessment
+    let result = try await calculate(state, in: session)
+    let assessment = result.assessment
+    if !result.setOffs.isEmpty {
+      session.notify("\(Fen(rawValue: result.setOffs.fen)) yuan are set off against debts")
+    }
     let plan = ClaimMethods.assess {
       decision.fill(&$0, claim, state.head)
       $0.assessment = assessment
+      $0.setOffs = result.setOffs
     }
     return (plan, assessment)
   }
@@ -79,8 +86,20 @@ package struct AssessClaim: Sendable {
     assessment.items = items.map { StatementLine($0, fen: $1) }
     result.assessment = assessment
     let fen = try await granted(state, &result, invoices, on: session.ledger)
-    result.assessment.grantedFen = fen
+    result.setOffs = try await setOffs(of: state.facts, due: fen, in: session)
+    result.assessment.grantedFen = fen - result.setOffs.fen
     return result
+  }
+
+  private func setOffs(of facts: ClaimFacts, due: Int64, in session: Session) async throws
+    -> [ClaimSetOff]
+  {
+    guard facts.business == .month else {
+      return try await session.debts(replacedBy: facts, named: claim, by: decision.person)
+        .within(due)
+    }
+    let entries = try await session.checkDebts(of: [facts.debtor], before: facts.period)
+    return entries[facts.debtor]?.setOffs(in: facts.period, due: due) ?? []
   }
 
   /// Divides the sealed files, not copies that somebody brings.

@@ -59,6 +59,7 @@ extension Session {
     guard batch.state.status == .ordered else {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", batch.state.statusName)
     }
+    try await checkReplaced(in: batch)
     let table = try await batch.table(for: "fund receive", by: decision.person, in: self)
     let (order, payer) = (try batch.order(by: table, today: today), batch.state.account)
     let profile = BankProfile(inOrder: file)

@@ -28,6 +28,7 @@ extension Session {
       throw LedgerClientFault.foreseen(
         "record.wrong_status", "status", isUnanswered ? batch.state.statusName : "answered")
     }
+    try await checkClaims(of: batch)
     let isTied = try await ledger.standing().settings.rulesVersion > 1
     let table = try await batch.table(for: "fund order", by: decision.person, in: self)
     let order = try batch.order(by: table, today: today)
@@ -73,10 +74,11 @@ extension Session {
     let state = try await ledger.existing(FundState.self, Funds.asset(name))
     let member = try await member()
     if state.status == .approved, member.roles.contains(FundContract.treasurer) {
+      let batch = try await WholeBatch(name, on: ledger)
+      try await checkClaims(of: batch)
       // Without the index key the member can only put on record that it checked nobody.
       try await checkPayees(
-        of: WholeBatch(name, on: ledger), decision,
-        overrides: overrides || member.wrappedIndexKey.isEmpty)
+        of: batch, decision, overrides: overrides || member.wrappedIndexKey.isEmpty)
     }
     return try await order(batch: name, state, decision, needsOwner: false)
   }

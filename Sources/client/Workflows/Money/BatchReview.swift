@@ -155,6 +155,8 @@ extension Session {
     notify(
       "\(name), version \(claim.head.version): \(Fen(rawValue: claim.grantedFen)) yuan are "
         + "granted of \(Fen(rawValue: claim.facts.askedFen)) requested")
+    guard !claim.setOffs.isEmpty else { return }
+    notify("\(Fen(rawValue: claim.setOffs.fen)) yuan are set off against debts")
   }
 
   private func show(_ batch: FundState, named name: String) {

@@ -57,7 +57,7 @@ extension Session {
   package func approve(claim name: String, _ decision: Decision) async throws -> Plan {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     show(claim, named: name, decision)
-    try await checkMonth(of: claim, before: "approve")
+    try await check(claim, named: name, before: "approve", by: decision.person)
     var plan = ClaimMethods.approve {
       decision.fill(&$0, name, claim.head, isTaken: claim.status == .approved)
     }
@@ -76,7 +76,7 @@ extension Session {
     _ = try await standingOfSecondRules()
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     show(claim, named: name, decision)
-    try await checkMonth(of: claim, before: "decide")
+    try await check(claim, named: name, before: "decide", by: decision.person)
     return ClaimMethods.decide {
       decision.fill(&$0, name, claim.head)
       if claim.isGranted { $0.version = decision.basedOn ?? claim.decision.version }
@@ -132,10 +132,10 @@ extension ClaimState {
     guard !invoices.isEmpty else { return [] }
     let open = invoices.filter { $0.postedFen(for: name) == 0 }
     let posted = invoices.reduce(0) { $0 + $1.postedFen(for: name) }
-    var (left, room) = (grantedFen - posted, open.reduce(0) { $0 + $1.postableFen })
+    var (left, room) = (coveredFen - posted, open.reduce(0) { $0 + $1.postableFen })
     guard Int64(open.count) <= left, left <= room, open.allSatisfy({ $0.postableFen > 0 }) else {
       throw Objection(
-        "claim.not_posted: \(Fen(rawValue: grantedFen)) yuan are granted, "
+        "claim.not_posted: \(Fen(rawValue: coveredFen)) yuan are granted, "
           + "\(Fen(rawValue: posted)) posted and \(Fen(rawValue: room)) left, and each invoice "
           + "needs a share: assess the claim again, or revoke a posting with 'invoice unpost'")
     }

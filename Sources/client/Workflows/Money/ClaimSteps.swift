@@ -64,10 +64,20 @@ extension Session {
       }
       var ready: [(name: String, claim: ClaimState?)] = []
       for (named, reason) in zip(zip(names, claims), try await objections(to: step, with: claims)) {
+        var reason = reason
+        do {
+          let claim = named.1 ?? ClaimState()
+          try await checkVisits(of: claim, named: named.0, before: step, by: decision.person)
+        } catch let fault as LedgerClientFault where fault.refusalCode != nil {
+          reason = "\(fault)"
+        }
         if let reason { notify("\(named.0) is left: \(reason)") } else { ready.append(named) }
       }
       refusals += names.count - ready.count
       guard !ready.isEmpty else { continue }
+      let months = ready.compactMap(\.claim?.facts).filter { $0.business == .month }
+      let debts = try await checkDebts(
+        of: step == "assess" ? months.map(\.debtor) : [], before: months.map(\.period).max())
       let calls = ready.flatMap { name, claim in
         let claim = claim ?? ClaimState()
         let isTaken = claim.statusName == Claims.contract.method(step)?.newStatus
@@ -77,7 +87,7 @@ extension Session {
         }
         return ClaimMethods.assess {
           decision.fill(&$0, name, claim.head, isTaken: isTaken)
-          $0.assessment.grantedFen = claim.facts.askedFen
+          $0.grant(claim.facts, owing: debts[claim.facts.debtor])
         }.calls
       }
       let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)

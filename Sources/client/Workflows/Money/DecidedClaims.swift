@@ -72,6 +72,14 @@ package struct DecidedClaim: Sendable {
     }
     guard !postings.contains(where: \.posting.hasPassage) else { return [] }
     let refusedSince = insists ? .max : claim.decision.timeMs
+    if claim.isPaidWithoutGrant,
+      try await session.ledger.checked(claim: name)?.isPaidWithoutGrant == true
+    {
+      // From version 3 of the rules on, the contract restores the postings.
+      let isRestored = try await session.ledger.standing().settings.has(.lateFacts)
+      guard !isRestored, postings.count < claim.facts.invoices.count else { return [] }
+      return try await post(claim, refusedSince: refusedSince)
+    }
     guard claim.isDecided, claim.keeps(postings) else {
       var plans: [Plan] = []
       for (invoice, posting) in postings {
@@ -179,16 +187,17 @@ package struct DecidedClaim: Sendable {
 }
 
 extension ClaimState {
-  /// Whether it has ended without money, or has changed since a decision.
+  /// Whether it has ended without money, has repaid its debt, or has changed since a decision.
   fileprivate var needsNoPostings: Bool {
     [.refused, .withdrawn, .annulled].contains(status) || hasDecision && !isGranted && !isDecided
+      || status == .recovered && hasDebt
   }
 
   /// Whether these postings are the granted amount, or a part of it that this decision began.
   fileprivate func keeps(_ postings: [(invoice: InvoiceState, posting: InvoicePosting)]) -> Bool {
     let posted = Set(postings.map(\.invoice.asset.key))
     guard posted.count == postings.count, posted.isSubset(of: facts.invoices) else { return false }
-    let left = grantedFen - postings.reduce(0) { $0 + $1.posting.amountFen }
+    let left = coveredFen - postings.reduce(0) { $0 + $1.posting.amountFen }
     let open = facts.invoices.count - posted.count
     guard open > 0 else { return left == 0 || facts.invoices.isEmpty }
     return left >= open && postings.allSatisfy { $0.posting.timeMs >= decision.timeMs }

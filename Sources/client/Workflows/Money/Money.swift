@@ -38,7 +38,7 @@ package enum Claims: RecordDomain {
     guard let claim = record as? ClaimState else { return nil }
     if step == "accept" { try await share([name], on: session.ledger, by: session.identity) }
     if step == "decide" { return try await session.decide(claim: name, decision) }
-    try await session.checkMonth(of: claim, before: step)
+    try await session.check(claim, named: name, before: step, by: decision.person)
     if ["review", "approve"].contains(step) { session.show(claim, named: name, decision) }
     return nil
   }

@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Documents
+internal import LedgerModel
 internal import Wording
 
 // Corrections that the bank or a treasurer made after a payment's first result.
@@ -19,8 +20,21 @@ extension MoneyCheck {
     }
   }
 
+  mutating func checkLapse(of claim: ClaimState, named name: String) {
+    guard claim.owedFen > 0, let cause = claim.debt.causes.first else { return }
+    let yuan = Fen(rawValue: claim.owedFen)
+    note(.differ, "claim/\(name)", words: "\(yuan) yuan are owed, since \(cause) has ended")
+  }
+
+  /// What the claims of an institution's other months have set off against this one.
+  func setOffFen(in year: AssetID) async throws -> Int64 {
+    try await books.read(ClaimState.self, books.listed(in: [year]).map(Claims.asset))
+      .filter(\.value.isGranted).flatMap(\.value.setOffs).filter { $0.period == period }.fen
+  }
+
   /// A payment besides the claim's own differs until a claim with it as basis has the money back.
   mutating func check(overpaid name: String, _ claim: ClaimState, by payment: String) async throws {
+    guard claim.debt.writtenOffFen == 0 || claim.owedFen > 0 else { return }
     let (record, yuan) = ("claim/\(name)", Fen(rawValue: claim.grantedFen))
     let basis = try await books.read(ClaimBasis.self, [ClaimContract.basis(payment: payment)])
     let recovery = try await books.read(

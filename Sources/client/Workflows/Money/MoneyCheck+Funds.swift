@@ -38,6 +38,7 @@ extension MoneyCheck {
         .open, "claim/\(name)", words: "\(Fen(rawValue: claim.grantedFen)) yuan are not paid yet")
     }
     for (name, claim) in claims {
+      checkLapse(of: claim, named: name)
       for payment in claim.overpaid { try await check(overpaid: name, claim, by: payment) }
     }
     let moved = claims.filter { $0.value.status != .approved }
@@ -86,7 +87,7 @@ extension MoneyCheck {
     for (name, claim) in posted {
       let valid = claim.facts.invoices.compactMap { invoices[$0] }.filter { $0.status == .recorded }
       compare(
-        "claim/\(name)", "granted", claim.grantedFen, from: InvoiceContract.name,
+        "claim/\(name)", "granted", claim.coveredFen, from: InvoiceContract.name,
         valid.reduce(0) { $0 + $1.postedFen(for: name) })
       checkTransfers(of: valid, for: name)
     }

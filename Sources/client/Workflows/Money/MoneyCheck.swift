@@ -166,9 +166,9 @@ extension MoneyCheck {
     let claims = ofYear.filter { $0.value.facts.period == period }
     let monthly = claims.filter { $0.value.facts.business == .month }
     let year = ClaimContract.year(period / 100, of: month.institution, insurance: insurance)
-    compare(
-      "\(year)", "claimed", month.claimedFen, from: Claims.name,
-      monthly.tally(\.facts.askedFen).fen)
+    var asked = monthly.tally(\.facts.askedFen).fen
+    if asked != month.claimedFen { asked -= try await setOffFen(in: year) }
+    compare("\(year)", "claimed", month.claimedFen, from: Claims.name, asked)
     if month.unclaimedFen != 0 { try await explainUnclaimed(month, monthly.map(\.name)) }
     guard !claims.isEmpty else { return [] }
     conclude(

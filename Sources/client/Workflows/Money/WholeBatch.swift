@@ -36,7 +36,7 @@ struct WholeBatch {
       }.sorted { $0.1.facts.line < $1.1.facts.line }
   }
 
-  /// The lines of the bank's file. They are fixed from the order on, since nothing is stopped then.
+  /// The lines of the bank's file. From the order on, only the bank takes one out (FU14).
   /// A bank's file has no place for payments of 0, nor for money that comes in.
   var ordered: [(value: ProvenValue, state: FundPaymentState)] {
     payments.filter { $0.state.status != .stopped && $0.state.facts.amountFen > 0 }

@@ -26,6 +26,10 @@ package struct MonthRow: Sendable {
   var month: InstitutionMonth
   /// The monthly claims, the oldest first.
   var claims: Named<ClaimState> = []
+  /// The ledger's entry of the months for which the institution owes.
+  var debts: ClaimDebtor?
+  /// Under older rules, which set nothing off: an earlier month that was claimed too high.
+  var owedMonth: InstitutionMonth?
   package private(set) var pairs: ComparisonCounts = ComparisonCounts()
   /// Settlements in the claim whose fund share the invoice's own chain does not know.
   package private(set) var unknownAtOrigin: Int = 0
@@ -48,8 +52,20 @@ package struct MonthRow: Sendable {
     return claim.facts.hasAssessment ? claim.grantedFen : claim.facts.askedFen
   }
   package var unclaimedFen: Int64 { month.unclaimedFen }
-  /// Whether settlements changed after the open claim was made. Nobody can approve it then.
-  package var isStale: Bool { open.map { $0.value.facts.askedFen != month.unclaimedFen } ?? false }
+  /// Whether settlements or debts changed after the open claim was made. Nobody can approve it then.
+  package var isStale: Bool {
+    guard let claim = open?.value else { return false }
+    let due = debts?.setOffs(in: month.period, due: claim.coveredFen) ?? []
+    return claim.facts.askedFen != month.unclaimedFen
+      || [.assessed, .reviewed].contains(claim.status) && claim.setOffs != due
+  }
+
+  /// Why the claim waits for an earlier month; `nil` if it does not.
+  var unclaimedDebt: Words? {
+    guard let owedMonth, unclaimedFen > 0 else { return nil }
+    return "the institution owes \(Fen(rawValue: -owedMonth.unclaimedFen)) yuan for "
+      + "\(owedMonth.period): claim that month again, and approve that claim first"
+  }
 
   /// Whether settlements wait for a claim that is not made yet.
   package var isShort: Bool { open == nil && unclaimedFen != 0 }

@@ -13,6 +13,8 @@ extension WholeMonth {
   package func claim(in place: String, _ decision: Decision) async throws -> MonthReport {
     let agency = try await handler(of: place)
     return try await report(comparingAgain: true) { rows in
+      let debts = try await session.checkDebts(of: rows.map(\.month.debtor), before: period)
+      for place in rows.indices { rows[place].debts = debts[rows[place].month.debtor] }
       try await submit(&rows) { try draft(for: $0, in: place, of: agency) }
       try await submit(&rows) { row in
         guard let (name, claim) = row.open, claim.status == .submitted else { return nil }
@@ -22,7 +24,7 @@ extension WholeMonth {
         guard let (name, claim) = row.open, claim.status == .accepted else { return nil }
         let plan = ClaimMethods.assess {
           decision.fill(&$0, name, claim.head)
-          $0.assessment.grantedFen = claim.facts.askedFen
+          $0.grant(claim.facts, owing: row.debts)
         }
         return (name, plan)
       }
@@ -80,7 +82,7 @@ extension WholeMonth {
       return (name, session.plan(claiming: row.month, as: name, of: agency, nil, updates: false))
     }
     let isUnassessed = [.submitted, .accepted].contains(claim.status)
-    if isUnassessed, claim.facts.hasAssessment, claim.grantedFen != claim.facts.askedFen {
+    if isUnassessed, claim.facts.hasAssessment, claim.coveredFen != claim.facts.askedFen {
       throw Objection("\(name) was granted another amount than it asks: run 'claim assess' again")
     }
     guard row.isStale else { return nil }
@@ -109,7 +111,11 @@ extension WholeMonth {
 extension MonthRow {
   /// Why a claim whose settlements have changed cannot go on.
   var staleness: Objection {
-    Objection(
+    guard open?.value.facts.askedFen != unclaimedFen else {
+      return Objection(
+        "the institution's debts have changed: a reviewer returns it, then claim the month again")
+    }
+    return Objection(
       "it asks for \(Fen(rawValue: open?.value.facts.askedFen ?? 0)) yuan, and the settlements "
         + "make \(Fen(rawValue: unclaimedFen)): a reviewer returns it, then claim the month again")
   }

@@ -63,7 +63,7 @@ extension MonthRow {
   fileprivate func check(_ step: WholeMonth.Step, despiteDifferences: Bool) throws {
     if isStale, step == .review || step == .approve { throw staleness }
     guard step == .approve else { return }
-    if let unknownShares { throw Objection(unknownShares) }
+    if let reason = unknownShares ?? unclaimedDebt { throw Objection(reason) }
     guard pairs.differ == 0 || despiteDifferences else {
       throw Objection(
         "\(pairs.differ) settlements differ from their invoices: settle that, or approve despite "
@@ -79,17 +79,20 @@ extension MonthRow {
 extension Session {
   /// Warns a reviewer of the pairs that differ in a claim's month.
   /// - Throws: Before an approval, if an invoice's own chain does not know a fund's share in it.
-  func checkMonth(of claim: ClaimState, before step: String) async throws {
+  ///   Before any review, if the claim would pay a treatment again.
+  func check(_ claim: ClaimState, named name: String, before step: String, by person: String?)
+    async throws
+  {
+    try await checkVisits(of: claim, named: name, before: step, by: person)
     if let reason = try await objections(to: step, with: [claim]).first ?? nil {
       throw Objection(reason)
     }
   }
 
-  /// The same for many claims.
+  /// The same for the months of many claims.
   /// - Returns: For each claim, why the step must wait; `nil` if it need not.
   func objections(to step: String, with claims: [ClaimState?]) async throws -> [Words?] {
-    let status: ClaimState.Status? =
-      ["review": .assessed, "approve": .reviewed, "decide": .reviewed][step]
+    let status = ClaimState.Status(before: step)
     let due = claims.map { $0?.facts.business == .month && $0?.status == status ? $0?.facts : nil }
     var reasons: [[String]: Words] = [:]
     for (period, months) in Dictionary(grouping: due.compactMap(\.self), by: \.period) {
@@ -102,7 +105,8 @@ extension Session {
           notify("warning: settlement \(finding.settlement): \(finding.reason)")
         }
         guard status == .reviewed else { continue }
-        reasons[[row.institution, row.insurance, "\(period)"]] = row.unknownShares
+        reasons[[row.institution, row.insurance, "\(period)"]] =
+          row.unknownShares ?? row.unclaimedDebt
       }
     }
     return due.map { $0.flatMap { reasons[[$0.institution, $0.insurance, "\($0.period)"]] } }

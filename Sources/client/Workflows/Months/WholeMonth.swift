@@ -109,6 +109,7 @@ package struct WholeMonth: Sendable {
     var rows = try await ledger.months(parties.map { ($0.institution, $0.insurance, period) })
       .map(MonthRow.init)
     try await read(claims: parties.flatMap(\.claims), into: &rows)
+    try await readDebts(into: &rows)
     var moved: Set<Int> = []
     try await readPairs(of: parties, into: &rows, reserves: reserves) { pairs, places in
       guard comparingAgain, reserves else { return }
@@ -127,6 +128,18 @@ package struct WholeMonth: Sendable {
     let again = try await self.rows(of: places.map { parties[$0] }, comparingAgain: false)
     for (place, row) in zip(places, again) { rows[place] = row }
     return rows
+  }
+
+  private func readDebts(into rows: inout [MonthRow]) async throws {
+    let debtors = rows.map(\.month.debtor)
+    let entries = try await ledger.entries(of: debtors)
+    let setsOff = try await ledger.standing().settings.has(.debts)
+    let earlier = setsOff ? [] : try await ledger.months(owedBy: debtors, before: period)
+    let owed = Dictionary(
+      grouping: earlier.map(\.month).filter { $0.unclaimedFen < 0 }, by: \.debtor)
+    for (place, debtor) in debtors.enumerated() {
+      (rows[place].debts, rows[place].owedMonth) = (entries[debtor], owed[debtor]?.first)
+    }
   }
 
   /// Gives each row the present state of its monthly claims among these.

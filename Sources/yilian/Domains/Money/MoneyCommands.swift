@@ -10,7 +10,7 @@ struct ClaimCommand: ParsableCommand {
     commandName: "claim", abstract: "Submits, assesses, reviews and shows claims (报销与应付).",
     subcommands: Claims.commands + [
       ClaimMonth.self, AssessClaimCommand.self, PostClaim.self, ApproveClaim.self,
-      DecideClaim.self, FeedBackClaim.self,
+      DecideClaim.self, FeedBackClaim.self, ListDebts.self, WriteOffDebt.self,
       StepClaims.self, NamePayee.self, NamePayees.self, ConfirmBasis.self,
     ], defaultSubcommand: StepRecord<Claims>.self)
 }

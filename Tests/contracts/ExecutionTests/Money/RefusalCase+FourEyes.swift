@@ -109,6 +109,28 @@ extension RefusalCase {
         try ordered(&chain)
         try chain.given("bank", chain.receipt(from: "9900000009"))
       }, when: { $0.receipt(from: "9900000009") }),
+    second(
+      "The bank takes no batch whose settlement was refunded", FundContract.recalled, "payments",
+      "1",
+      by: "bank",
+      given: { chain in
+        chain = try .money(rules: TestRules.atLeast(3))
+        try chain.givenSettledInvoice("1")
+        try chain.givenApproved(
+          chain.claim("1", .scattered, 100, invoices: ["1"], settlements: ["1"]))
+        try chain.givenBatch("B", of: ["1"], .ordered)
+        try chain.given("centre", chain.take("settlement", "refund", "1"))
+      }, when: { $0.receipt(from: "9900000009") }),
+    second(
+      "Only a debt is written off", ClaimContract.otherDebt, "amount_fen", "0", by: "handler",
+      given: { chain in
+        chain = try .money(rules: TestRules.atLeast(3))
+        try chain.givenApproved("1")
+      },
+      when: { chain in
+        let call = ClaimWriteOff.with { ($0.record, $0.amountFen) = (TestChain.name("1"), 100) }
+        return chain.call("claim", "writeOff", call)
+      }),
   ]
 
   private static func second(

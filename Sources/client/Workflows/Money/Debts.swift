@@ -1,0 +1,115 @@
+package import BuiltinContracts
+internal import Documents
+package import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+extension ClaimWriteOff: Explained {}
+
+/// Money that the fund paid too much, and has not got back (欠款).
+package struct Debt: Encodable, Sendable {
+  /// Empty for an institution's month.
+  package let claim: String
+  /// Empty for a person's claim.
+  package let institution: String
+  package let insurance: String
+  package let period: UInt32
+  package let fen: Int64
+  /// The records that made it, as `KIND/NAME`.
+  package let causes: [String]
+}
+
+extension RemoteLedger {
+  /// Each claim and debtor that ever was stopped or in debt. Older rules keep no such list.
+  func debtList() async throws -> [AssetID] {
+    guard try await standing().settings.has(.debts) else { return [] }
+    return try await listed(in: [ClaimContract.debtList]).compactMap(AssetID.init(named:))
+  }
+
+  /// The open debts, proven to be complete: those of claims, then those of months.
+  /// - Parameter agency: Leaves out the debts to agencies that this organisation does not speak for.
+  package func debts(of agency: String) async throws -> [Debt] {
+    let (listed, registers) = (try await debtList(), try await standing().registers)
+    let claims = try await read(ClaimState.self, listed.filter { $0.namespace == Claims.name })
+      .filter { $1.owedFen > 0 && registers.speaks(agency, for: $1.facts.agency) }
+    let debtors = listed.compactMap(Debtor.init).filter {
+      let payer = registers.register("agency", for: $0.institution)?.organisation ?? agency
+      return registers.speaks(agency, for: payer)
+    }
+    let months = try await months(owedBy: debtors).filter { $0.month.unclaimedFen < 0 }
+    return claims.map { name, claim in
+      Debt(
+        claim: name, institution: claim.facts.institution, insurance: claim.facts.insurance,
+        period: claim.facts.period, fen: claim.owedFen,
+        causes: claim.debt.causes + claim.overpaid.map { "\(Payments.asset($0))" })
+    }
+      + months.map { month, _ in
+        Debt(
+          claim: "", institution: month.institution, insurance: month.insurance,
+          period: month.period, fen: -month.unclaimedFen, causes: [])
+      }
+  }
+
+  /// This chain's claim with its debt as `checkDebt` would leave it, under any rules.
+  package func checked(claim name: String) async throws -> ClaimState? {
+    let asset = Claims.asset(name)
+    let known = try await values { bytes in
+      [asset] + (ClaimState(own: bytes(asset))?.facts.records ?? [])
+        + ClaimContract.repaymentAssets(of: name, bytes)
+    }
+    guard var claim = ClaimState(own: known[asset]) else { return nil }
+    claim.debt = claim.debt(named: name) { known[$0] }
+    claim.debt.repaidFen = claim.repaidFen(named: name) { known[$0] }
+    return claim
+  }
+
+  /// Reads the assets that are wanted, and those that their values name in turn.
+  func values(wanted: (_ bytes: (AssetID) -> [UInt8]?) -> [AssetID]) async throws
+    -> [AssetID: [UInt8]]
+  {
+    var (known, asked) = ([AssetID: [UInt8]](), Set<AssetID>())
+    for _ in 0..<Limits.derivations {
+      let missing = wanted { known[$0] }.filter { asked.insert($0).inserted }
+      guard !missing.isEmpty else { break }
+      for (asset, value) in zip(missing, try await bytes(of: missing)) { known[asset] = value }
+    }
+    return known
+  }
+}
+
+extension Session {
+  /// The open debts to the member's organisation.
+  package func debts() async throws -> [Debt] {
+    try await needDebts()
+    return try await ledger.debts(of: keeper().organisation)
+  }
+
+  /// Has the ledger bring a claim's debt up to date.
+  package func checkDebt(of claim: String) async throws {
+    try await needDebts()
+    try await submit(ClaimMethods.checkDebt { $0.record = claim })
+  }
+
+  /// Proposes, or as a reviewer confirms, that the fund gives up a claim's debt (核销).
+  package func writeOff(_ fen: Int64, of claim: String, _ decision: Decision) async throws -> Plan {
+    try await needDebts()
+    return ClaimMethods.writeOff {
+      decision.explain(&$0)
+      ($0.record, $0.amountFen) = (claim, fen)
+    }
+  }
+
+  private func needDebts() async throws {
+    guard try await !ledger.standing().settings.has(.debts) else { return }
+    throw Objection(
+      "the ledger keeps debts from version 3 of the rules on: "
+        + "'yilian governance propose --rules-version 3'")
+  }
+}
+
+extension ClaimState {
+  /// Whether it has ended, and the bank paid it nevertheless.
+  var isPaidWithoutGrant: Bool { [.withdrawn, .recovered].contains(status) && paidTwiceFen > 0 }
+}

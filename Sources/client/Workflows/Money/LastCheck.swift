@@ -1,0 +1,145 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wording
+
+// The last look at a batch's claims before the bank gets it. From version 3 of the rules on a
+// correction stops its payment itself, so only the payments that a debt concerns are read again.
+
+extension Session {
+  /// Payments that a refusal names.
+  private static let namedMax: Int = 20
+  /// Earlier payments of one claim that the bank looks at.
+  private static let replacementsMax: Int = 32
+
+  /// Refuses a batch with a payment that a later fact forbids.
+  func checkClaims(of batch: WholeBatch) async throws {
+    try batch.checkNotRecalled()
+    let causes: [String: String]
+    do {
+      causes = try await stopCauses(in: batch)
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {
+      return notify("warning: the claims' records are not checked: this member may not read them")
+    }
+    let named = batch.ordered.compactMap { value, payment in
+      payment.facts.claims.compactMap { causes[$0] }.first.map { "\(value.asset.key) (\($0))" }
+    }
+    guard !named.isEmpty else { return }
+    throw LedgerClientFault.refused(
+      code: "fund.not_approved", field: "payments",
+      value: named.prefix(Self.namedMax).joined(separator: " "),
+      remedy: "the record in brackets has ended, or is money that the payee owes: use 'fund stop' "
+        + "for these payments, or have the bank report them as failed if they are ordered")
+  }
+
+  /// Refuses, as the bank, an order that repeats a payment which was made after all.
+  func checkReplaced(in batch: WholeBatch) async throws {
+    try batch.checkNotRecalled()
+    var earlier: [ProvenValue] = []
+    var payments = batch.ordered.map(\.state)
+    for _ in 0..<Self.replacementsMax {
+      // Another bank's payments are not visible.
+      let names = Set(payments.map(\.facts.replaces)).subtracting([""]).sorted()
+      let values = try await visible(names.map(Payments.asset)).values
+      payments = values.compactMap { FundPaymentState(stored: $0.value) }
+      earlier += values
+    }
+    let claims = Set(batch.ordered.flatMap(\.state.facts.claims))
+    let paid = earlier.filter { value in
+      guard let payment = FundPaymentState(stored: value.value) else { return false }
+      return payment.status == .paid && payment.facts.claims.contains(where: claims.contains)
+    }
+    guard let name = paid.first?.asset.key else { return }
+    throw LedgerClientFault.refused(
+      code: "fund.not_approved", field: "payments.replaces", value: name,
+      remedy: "the file repeats this payment, which was made: pay nothing of the file, and report "
+        + "its payments as failed")
+  }
+
+  /// The record that forbids each claim's payment, by the claim's name.
+  private func stopCauses(in batch: WholeBatch) async throws -> [String: String] {
+    let listed = try await ledger.debtList()
+    // After the order only the bank ends a payment, and what it pays too much is a debt.
+    let owing = try await batch.state.status == .approved ? debts(among: listed, in: batch) : []
+    let (marked, payees) = (Set(listed), Set(owing.map(\.facts.institution)))
+    let since = try await firstPositionOfStops()
+    let names = batch.ordered.filter { value, payment in
+      value.leaf.position < since || payees.contains(payment.facts.institution)
+        || payment.facts.claims.contains { marked.contains(Claims.asset($0)) }
+    }.flatMap(\.state.facts.claims)
+    let claims = try await ledger.read(ClaimState.self, names.map(Claims.asset))
+    let records = try await ledger.values { _ in claims.flatMap(\.value.facts.records) }
+    var causes: [String: String] = [:]
+    for (name, var claim) in claims {
+      claim.debt = claim.debt(named: name) { records[$0] }
+      causes[name] = claim.stopCause ?? owing.first { $0.forbids(claim.facts) }?.record
+      // Older rules restore no posting, and only an invoice's turns show that it had others.
+      let hadOthers = claim.facts.invoices.contains { name in
+        let invoice = InvoiceState(stored: records[InvoiceRelease.asset(name)]) ?? InvoiceState()
+        return invoice.turns.reduce(0) { $0 + $1.count } > 1
+      }
+      guard since > 0, hadOthers else { continue }
+      try await PersonRecords(around: claim.facts.invoices, for: "fund order", by: nil, in: self)
+        .checkNotPaid(except: name)
+    }
+    return causes
+  }
+
+  /// The position in the log from which corrections stop payments by themselves.
+  private func firstPositionOfStops() async throws -> UInt64 {
+    guard !ledger.genesis.settings.has(.lateFacts) || ledger.genesis.predecessor != nil else {
+      return 0
+    }
+    guard try await ledger.standing().settings.has(.lateFacts) else { return .max }
+    return try await ledger.value(of: ChainSettings.asset).fact?.leaf.position ?? .max
+  }
+
+  /// The debts that no invoice ties to a claim of the batch.
+  private func debts(among listed: [AssetID], in batch: WholeBatch) async throws -> [Owing] {
+    let claims = try await ledger.read(
+      ClaimState.self, listed.filter { $0.namespace == Claims.name }
+    )
+    .filter { _, claim in
+      claim.facts.invoices.isEmpty
+        && (claim.isPaidWithoutGrant || claim.status == .approved && claim.owedFen > 0)
+    }
+    let payees = Set(batch.ordered.map(\.state.facts.institution))
+    let debtors = listed.compactMap(Debtor.init).filter { payees.contains($0.institution) }
+    let months = try await ledger.months(owedBy: debtors).map(\.month).filter {
+      $0.unclaimedFen < 0
+    }
+    return claims.map { Owing(record: "claim/\($0)", facts: $1.facts) }
+      + months.map { month in
+        var facts = ClaimFacts()
+        (facts.business, facts.period) = (.month, month.period)
+        (facts.institution, facts.insurance) = (month.institution, month.insurance)
+        return Owing(record: "\(month.debtor.asset)", facts: facts)
+      }
+  }
+}
+
+/// A debt, with the facts of the claim or month that it comes from.
+private struct Owing {
+  let record: String
+  let facts: ClaimFacts
+
+  /// Whether a claim pays for the same month or basis again. No month sets off a negative claim,
+  /// so that claim goes into a batch before any further month is paid.
+  func forbids(_ other: ClaimFacts) -> Bool {
+    guard facts.business == other.business, facts.debtor == other.debtor else { return false }
+    guard facts.business == .month else {
+      return facts.basis == other.basis && facts.corrects == other.corrects
+    }
+    return facts.period == other.period || facts.askedFen < 0
+  }
+}
+
+extension WholeBatch {
+  fileprivate func checkNotRecalled() throws {
+    let names = payments.filter { $1.status == .waiting && !$1.recalled.isEmpty }
+      .map(\.value.asset.key)
+    guard !names.isEmpty else { return }
+    throw LedgerClientFault.foreseen("fund.recalled", "payments", names.joined(separator: " "))
+  }
+}

@@ -1,0 +1,102 @@
+internal import BuiltinContracts
+internal import Documents
+package import LedgerClient
+package import LedgerModel
+package import LightVerifier
+internal import Wire
+internal import Wording
+
+// What a correction leaves for people to do: a stopped payment, a recalled one, or a debt.
+
+extension Session {
+  /// The claims and debtors that changed records may leave work for.
+  package func corrected(by values: [ProvenValue]) async throws -> [AssetID] {
+    var found: [AssetID] = []
+    var ended: [AssetID] = []
+    for value in values {
+      switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
+      case let claim as ClaimState:
+        if claim.hasDebt || claim.stopCause != nil || claim.owedFen > 0 {
+          found.append(value.asset)
+        }
+        guard let basis = AssetID(named: claim.facts.basis), basis.namespace == Payments.name
+        else { continue }
+        found += try await visible([basis]).values
+          .flatMap { FundPaymentState(stored: $0.value)?.facts.claims ?? [] }.map(Claims.asset)
+      case let invoice as InvoiceState: if !invoice.counts { ended.append(value.asset) }
+      case let settlement as SettlementState: if !settlement.isInForce { ended.append(value.asset) }
+      default: found.append(value.asset)
+      }
+    }
+    let known = Dictionary(values.map { ($0.asset, $0.value) }) { $1 }
+    return found + ClaimContract.claims(on: ended) { known[$0] }
+  }
+
+  /// Has the ledger bring the debt of a claim or debtor up to date, where its rules keep debts.
+  /// - Returns: The cause and the next step; `nil` if the member's agency has nothing to do.
+  package func openCorrection(of asset: AssetID) async throws -> LedgerClientFault? {
+    let (member, standing) = (try await member(), try await ledger.standing())
+    if let debtor = Debtor(asset) {
+      let payer = standing.registers.register("agency", for: debtor.institution)?.organisation
+      guard standing.registers.speaks(member.organisation, for: payer ?? "") else { return nil }
+      return try await checkDebts(of: [debtor])[debtor]?.months.fen.owedByMonths(of: debtor)
+    }
+    guard let stored = ClaimState(own: try await ledger.bytes(of: [asset]).first ?? nil),
+      standing.registers.speaks(member.organisation, for: stored.facts.agency),
+      var claim = try await ledger.checked(claim: asset.key)
+    else { return nil }
+    func payment() async throws -> FundPaymentState? {
+      try await ledger.read(FundPaymentState.self, [Payments.asset(claim.payment)]).first?.value
+    }
+    var isDue = claim.debt != stored.debt || claim.stopCause != nil && !stored.hasDebt
+    if claim.status == .paying, claim.stopCause != nil {
+      isDue = try await payment()?.recalled.isEmpty == true || isDue
+    }
+    if isDue, standing.settings.has(.debts), member.roles.contains(AccountContract.handler) {
+      try await checkDebt(of: asset.key)
+      claim = try await ledger.checked(claim: asset.key) ?? claim
+    }
+    return claim.openCorrection
+  }
+}
+
+extension ClaimState {
+  fileprivate var openCorrection: LedgerClientFault? {
+    let (cause, yuan) = (stopCause ?? "", "\(Fen(rawValue: owedFen))")
+    if status == .paying, !cause.isEmpty {
+      return .refused(
+        code: "claim.recalled", field: "payment/\(payment)", value: cause,
+        remedy: "the named record forbids this payment: ask the bank at once not to make it. "
+          + "Before the order, the treasurer uses 'fund stop'")
+    }
+    if status == .approved, !cause.isEmpty {
+      return .refused(
+        code: "claim.stopped", field: "record", value: cause,
+        remedy: "the named record has ended, is disputed or was paid, so the claim is not paid: a "
+          + "reviewer annuls its review, and a new claim takes the invoices that count")
+    }
+    guard owedFen > 0 else { return nil }
+    if paidTwiceFen > 0 {
+      return .refused(
+        code: "claim.paid_twice", field: "payment/\(overpaid.first ?? "")", value: yuan,
+        remedy: "the bank paid so many yuan besides the grant: submit a RECOVERY with this payment "
+          + "as its basis, or have two people write the debt off")
+    }
+    // The treasurer has a negative month among the claims to pay.
+    guard !cause.isEmpty else { return nil }
+    return .refused(
+      code: "claim.owed", field: cause, value: yuan,
+      remedy: "this record ended after so many yuan were paid: a claim on the reissued invoice "
+        + "sets them off. Else submit a RECOVERY, or have two people write the debt off")
+  }
+}
+
+extension Int64 {
+  fileprivate func owedByMonths(of debtor: Debtor) -> LedgerClientFault? {
+    guard self > 0 else { return nil }
+    return .refused(
+      code: "claim.month_owed", field: debtor.asset.key, value: "\(Fen(rawValue: self))",
+      remedy: "settlements of so many yuan ended after their month was approved: the institution's "
+        + "next month sets them off, or claim that month again")
+  }
+}

@@ -1,0 +1,225 @@
+internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+// One treatment is paid once, also if it has two invoices. Only the sealed files name the visit,
+// so the handler's client compares them, and each reviewer's does so again.
+
+/// A person's invoices and claims around the time of some invoices, proven to be complete.
+struct PersonRecords {
+  /// Years of claims that are read.
+  private static let yearsMax: UInt32 = 30
+
+  private(set) var own: [InvoiceState] = []
+  private(set) var others: [InvoiceState] = []
+  private(set) var claims: Named<ClaimState> = []
+  private let session: Session
+  private let purpose: String
+  private let person: String?
+
+  /// A member without the index key finds nothing.
+  init(around names: [String], for purpose: String, by person: String?, in session: Session)
+    async throws
+  {
+    (self.session, self.purpose, self.person) = (session, purpose, person)
+    let ledger = session.ledger
+    guard !names.isEmpty, try await !session.member().wrappedIndexKey.isEmpty else { return }
+    let values = try await ledger.allValues(of: names.map(InvoiceRelease.asset)).compactMap(\.self)
+    own = values.compactMap { InvoiceState(stored: $0.value) }
+    var tags = values.flatMap { $0.subjects?.subjects ?? [] }.compactMap { Digest($0.tag.octets) }
+    let indexes = try await ledger.blindIndexes(for: session.identity)
+    if indexes.count > 1, let file = try await files(of: Array(own.prefix(1))).values.first,
+      let payer = try? file.invoice(readBy: InvoiceParser()).payer.identifier
+    {
+      tags += indexes.map { $0.person(payer) }
+    }
+    let issued = own.map { $0.facts.issueDate / 10_000 }
+    let last = max(session.today.number / 10_000, issued.max() ?? 0)
+    let first = max(last - Self.yearsMax, max(1, issued.min() ?? last) - 1)
+    for value in try await ledger.records(
+      of: [InvoiceContract.name, Claims.name], in: first...last,
+      concerning: Set(tags).sorted { $0.hex < $1.hex })
+    {
+      if value.asset.namespace == Claims.name {
+        if let claim = ClaimState(own: value.value) { claims.append((value.asset.key, claim)) }
+      } else if !names.contains(value.asset.key), let invoice = InvoiceState(stored: value.value) {
+        others.append(invoice)
+      }
+    }
+  }
+
+  /// Each own invoice with the further ones of its visit. Files are opened only if some invoice of
+  /// the same institution `matters`.
+  func twins(where matters: (_ own: InvoiceState, _ other: InvoiceState) -> Bool) async throws
+    -> [(own: InvoiceState, other: InvoiceState)]
+  {
+    var pairs = own.enumerated().flatMap { place, invoice in
+      (others + own.prefix(place)).filter {
+        $0.facts.institution == invoice.facts.institution && !$0.isRed && matters(invoice, $0)
+      }.map { (own: invoice, other: $0) }
+    }
+    let ownVisits = try await visits(of: pairs.map(\.own))
+    pairs.removeAll { $1.facts.issueDate < ownVisits[$0.asset]?.firstDay ?? 0 }
+    let otherVisits = try await visits(of: pairs.map(\.other))
+    return pairs.filter { own, other in
+      let (one, two) = (own.facts, other.facts)
+      if !other.counts, !one.settled.id.isEmpty, one.settled.id == two.settled.id { return true }
+      guard let visit = ownVisits[own.asset], let theirs = otherVisits[other.asset] else {
+        return !other.counts && one.amountFen == two.amountFen
+      }
+      // Files that do not tell are taken for an invoice and its replacement.
+      return visit.isSame(as: theirs) ?? (!other.counts && one.issueDate >= two.issueDate)
+    }
+  }
+
+  /// Refuses an invoice for which the bank paid a claim that had ended.
+  func checkNotPaid(except name: String) async throws {
+    for (other, claim) in claims where other != name && claim.isPaidWithoutGrant {
+      guard let invoice = own.first(where: { claim.facts.invoices.contains($0.asset.key) }),
+        try await session.ledger.checked(claim: other)?.isPaidWithoutGrant == true
+      else { continue }
+      throw LedgerClientFault.refused(
+        code: "claim.in_claim", field: invoice.asset.key, value: other,
+        remedy: "the bank paid the named claim after all: refuse this one, or recover that "
+          + "payment first")
+    }
+  }
+
+  private func visits(of invoices: [InvoiceState]) async throws -> [AssetID: InvoiceVisit] {
+    let files = try await files(of: invoices)
+    guard !files.isEmpty else { return [:] }
+    return await onThread { files.mapValues { InvoiceVisit(of: $0.original) } }
+  }
+
+  /// The files that the member may open. One person's looks on one day are one reading.
+  private func files(of invoices: [InvoiceState]) async throws -> [AssetID: InvoiceFiles] {
+    let (ledger, identity) = (session.ledger, session.identity)
+    let readable = invoices.filter { !$0.head.contents(readableBy: identity.member).isEmpty }
+    let assets = Set(readable.filter { !$0.isAnnulled }.map(\.asset)).sorted { $0.key < $1.key }
+    var files: [AssetID: InvoiceFiles] = [:]
+    for part in assets.chunks(of: ClaimContract.Limit.records) {
+      let reader = person ?? identity.member
+      // The blinding is secret, so no stranger can use the name up beforehand.
+      let secret = try await ledger.blindIndex(for: identity).payeeBlinding(ofClaim: purpose).hex
+      let lines = [identity.member, reader, secret, "\(session.today.number)"] + part.map(\.key)
+      let use = try await ledger.open(
+        part, because: AuthorisationReason(purpose, by: reader),
+        named: String(Digest(ofLines: lines).hex.prefix(32)), by: identity)
+      for asset in part {
+        files[asset] = try await ledger.invoiceFiles(
+          of: asset, under: use, by: identity, timeMs: session.clock.nowMs())
+      }
+    }
+    return files
+  }
+}
+
+extension Session {
+  /// The debts of the treatments whose invoices a claim's invoices replace.
+  /// - Throws: `claim.same_visit` if other money is granted for one of these treatments.
+  func debts(replacedBy facts: ClaimFacts, named name: String, by person: String?) async throws
+    -> [ClaimSetOff]
+  {
+    let records = try await PersonRecords(
+      around: facts.invoices, for: "claim/\(name)", by: person, in: self)
+    try await records.checkNotPaid(except: name)
+    let family = [name, facts.corrects].filter { !$0.isEmpty }
+    func rivals(on invoice: InvoiceState) -> Named<ClaimState> {
+      records.claims.filter { other, claim in
+        guard other != name, claim.facts.invoices.contains(invoice.asset.key) else { return false }
+        let hasMoney = claim.isGranted && claim.status != .recovered || claim.isPaidWithoutGrant
+        guard invoice.counts else { return hasMoney }
+        let isFamily = family.contains(other) || family.contains(claim.facts.corrects)
+        // Of two rivals that are reviewed at once, neither is approved.
+        return !isFamily && (hasMoney || claim.status == .reviewed)
+      }
+    }
+    func isUsedOtherwise(_ own: InvoiceState, _ other: InvoiceState) -> Bool {
+      let known = records.claims.reduce(0) { $0 + other.postedFen(for: $1.name) }
+      let isPosted = max(other.postedFen, other.use.postedFen) > known
+      return own.mayReplace(other) && (isPosted || facts.invoices.contains(other.asset.key))
+    }
+    var (debts, seen) = ([String: Int64](), Set<AssetID>())
+    for (own, other) in try await records.twins(where: {
+      isUsedOtherwise($0, $1) || !rivals(on: $1).isEmpty
+    }) {
+      guard !isUsedOtherwise(own, other) else { throw Self.sameVisit(own, as: other.asset) }
+      guard seen.insert(other.asset).inserted else { continue }
+      for (rival, claim) in rivals(on: other) {
+        let posted = other.postedFen(for: rival)
+        if posted > 0, claim.recovery.paidFen >= max(posted, claim.debt.lapsedFen) { continue }
+        guard claim.canBeSetOff(on: other), claim.facts.insurance == facts.insurance else {
+          throw Self.sameVisit(own, as: Claims.asset(rival))
+        }
+        debts[rival] = min(claim.openToSetOffFen, debts[rival, default: 0] + posted)
+      }
+    }
+    return debts.filter { $1 > 0 }.sorted(by: <).map { claim, fen in
+      var debt = ClaimSetOff()
+      (debt.claim, debt.fen) = (claim, fen)
+      return debt
+    }
+  }
+
+  /// Refuses a reviewer's step with a claim that would pay a treatment again.
+  func checkVisits(
+    of claim: ClaimState, named name: String, before step: String, by person: String?
+  )
+    async throws
+  {
+    guard claim.status == ClaimState.Status(before: step), !claim.facts.invoices.isEmpty else { return }
+    let debts = try await debts(replacedBy: claim.facts, named: name, by: person)
+    for debt in debts.within(claim.coveredFen)
+    where claim.setOffs.filter({ $0.claim == debt.claim }).fen < debt.fen {
+      throw LedgerClientFault.foreseen("claim.other_debt", "claim/\(debt.claim)", "\(debt.fen)")
+    }
+  }
+
+  /// The invoice of the same visit on which another province's claim is posted, as only the
+  /// invoices' origin knows.
+  func invoice(replacedBy name: String, paidOutside province: String) async throws -> String? {
+    let records = try await PersonRecords(around: [name], for: "重复报销核查", by: nil, in: self)
+    return try await records.twins { own, other in
+      own.mayReplace(other)
+        && other.postings.contains {
+          $0.postingID.contains(":") && !$0.postingID.hasPrefix(province.prefix(2))
+        }
+    }.first?.other.asset.key
+  }
+
+  private static func sameVisit(_ invoice: InvoiceState, as other: AssetID) -> LedgerClientFault {
+    .refused(
+      code: "claim.same_visit", field: invoice.asset.key, value: "\(other)",
+      remedy: "the named record is of the same visit. For a reissued invoice, wait for the red "
+        + "one, or end or recover the first reimbursement; claim a further invoice by a MAKE_UP")
+  }
+}
+
+extension InvoiceState {
+  /// Whether it may be the other invoice issued again, and no further one of the same visit.
+  fileprivate func mayReplace(_ other: InvoiceState) -> Bool {
+    !other.counts || facts.amountFen == other.facts.amountFen
+  }
+}
+
+extension ClaimState.Status {
+  /// The status in which a reviewer lets a claim go on by a step; `nil` for other steps.
+  init?(before step: String) {
+    guard ["review", "approve", "decide"].contains(step) else { return nil }
+    self = step == "review" ? .assessed : .reviewed
+  }
+}
+
+extension ClaimState {
+  /// Whether the ledger has the money on an invoice as a debt, and no recovery is under way.
+  fileprivate func canBeSetOff(on invoice: InvoiceState) -> Bool {
+    status == .paid && paidTwiceFen == 0 && recovery.approvedFen == recovery.paidFen
+      && debt.lapsedFen > 0 && !invoice.counts
+  }
+}

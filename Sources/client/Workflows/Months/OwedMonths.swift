@@ -1,0 +1,122 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+
+// A settlement that ends after its month was approved leaves a debt, which the institution's next
+// month sets off.
+
+/// An institution, as it owes one insurance.
+struct Debtor: Hashable, Sendable {
+  let institution: String
+  let insurance: String
+
+  var asset: AssetID { ClaimContract.debtor(institution, insurance: insurance) }
+}
+
+extension Debtor {
+  init?(_ asset: AssetID) {
+    let parts = asset.key.split(separator: ":").map(String.init)
+    guard asset.namespace == ClaimContract.debtors, parts.count == 2 else { return nil }
+    self.init(institution: parts[0], insurance: parts[1])
+  }
+}
+
+extension ClaimFacts {
+  var debtor: Debtor { Debtor(institution: institution, insurance: insurance) }
+}
+
+extension InstitutionMonth {
+  var debtor: Debtor { Debtor(institution: institution, insurance: insurance) }
+}
+
+extension RemoteLedger {
+  /// Claimed months before a claim's own in which debts of older rules are looked for.
+  private static let monthsBack: Int = 3
+
+  /// The ledger's entries of those debtors that have one.
+  func entries(of debtors: [Debtor]) async throws -> [Debtor: ClaimDebtor] {
+    guard !debtors.isEmpty, try await standing().settings.has(.debts) else { return [:] }
+    let values = try await bytes(of: debtors.map(\.asset))
+    return Dictionary(zip(debtors, values)) { $1 }.compactMapValues(ClaimDebtor.init(stored:))
+  }
+
+  /// The months for which institutions may owe: the sums of now, and the debt that the ledger has.
+  /// - Parameter period: Also the months before this one, if older rules may have left a debt.
+  func months(owedBy debtors: [Debtor], before period: UInt32? = nil) async throws
+    -> [(month: InstitutionMonth, notedFen: Int64)]
+  {
+    let entries = try await entries(of: debtors)
+    var earlier: [Debtor: [UInt32]] = [:]
+    if let period, !genesis.settings.has(.debts) {
+      earlier = try await claimedMonths(of: debtors, before: period)
+    }
+    let wanted = debtors.flatMap { debtor in
+      Set((entries[debtor]?.months.map(\.period) ?? []) + earlier[debtor, default: []]).sorted()
+        .map { (debtor.institution, debtor.insurance, $0) }
+    }
+    var all: [InstitutionMonth] = []
+    for part in wanted.chunks(of: WholeMonth.claimsAtOnce) { all += try await months(part) }
+    return all.map { month in
+      (month, entries[month.debtor]?.months.first { $0.period == month.period }?.fen ?? 0)
+    }
+  }
+
+  private func claimedMonths(of debtors: [Debtor], before period: UInt32) async throws
+    -> [Debtor: [UInt32]]
+  {
+    var found: [Debtor: [UInt32]] = [:]
+    for year in [max(1, period / 100) - 1, period / 100] {
+      let assets = debtors.map {
+        ClaimContract.year(year, of: $0.institution, insurance: $0.insurance)
+      }
+      for (debtor, value) in zip(debtors, try await bytes(of: assets)) {
+        guard let claims = ClaimYear(stored: value), claims.clearings.isEmpty else { continue }
+        found[debtor, default: []] += (year * 100 + 1...year * 100 + 12).filter {
+          $0 < period && claims.claimed(in: $0) != 0
+        }
+      }
+    }
+    return found.mapValues { $0.suffix(Self.monthsBack) }
+  }
+}
+
+extension Session {
+  /// Has the ledger bring the debts of institutions up to date: a month may have been settled again.
+  /// - Returns: Their entries. None for a member who may not read them: the approval checks.
+  func checkDebts(of debtors: [Debtor], before period: UInt32? = nil) async throws
+    -> [Debtor: ClaimDebtor]
+  {
+    guard !debtors.isEmpty, try await ledger.standing().settings.has(.debts) else { return [:] }
+    do {
+      let months = try await ledger.months(owedBy: debtors, before: period)
+      guard !months.isEmpty else { return [:] }
+      try await checkDebts(in: months.filter { max(0, -$0.unclaimedFen) != $1 }.map(\.month))
+      return try await ledger.entries(of: debtors)
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {
+      return [:]
+    }
+  }
+
+  /// A refused call leaves the debt as it was noted.
+  func checkDebts(in months: [InstitutionMonth]) async throws {
+    for part in months.chunks(of: WholeMonth.claimsAtOnce) {
+      let calls = part.flatMap { month in
+        ClaimMethods.checkDebt {
+          ($0.institution, $0.insurance) = (month.institution, month.insurance)
+          $0.period = month.period
+        }.calls
+      }
+      _ = try await ledger.submit(calls, by: identity)
+    }
+  }
+}
+
+extension ClaimAssess {
+  /// Grants what a claim asks, less what a month sets off.
+  mutating func grant(_ facts: ClaimFacts, owing entry: ClaimDebtor?) {
+    if facts.business == .month {
+      setOffs = entry?.setOffs(in: facts.period, due: facts.askedFen) ?? []
+    }
+    assessment.grantedFen = facts.askedFen - setOffs.fen
+  }
+}

@@ -1,0 +1,294 @@
+import BuiltinContracts
+import Flows
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// Red invoices, refunds and the bank's later word, judged by the bank's lines.
+@Suite struct LateFactTests {
+  private let visit = Visit(1)
+
+  @Test("A red invoice after the approval is recorded, and stops the claim's payment")
+  func redAfterApproval() async throws {
+    let office = try await Office(approving: visit)
+    let other = try await office.approve(Visit(2))
+    try await office.bureau.pick([office.claim, other])
+    try await office.issue(visit.redFile())
+    try await office.finishBatches()
+    #expect(office.bureau.lines.map(\.account) == [Visit(2).account])
+    #expect(office.todos == ["claim.stopped"])
+    #expect(await code { try await office.bureau.pick([office.claim]) } == "fund.not_approved")
+    try await office.bureau.withdraw(office.claim)
+    try await office.pay(office.approve(visit.reissued))
+    #expect(office.paid(to: visit.account) == Visit.benefitFen && office.todos.isEmpty)
+  }
+
+  @Test("After the order only the bank ends the payment, and the other rows are paid once")
+  func redAfterOrder() async throws {
+    let office = try await Office(approving: visit)
+    let batch = try await office.order([office.claim, office.approve(Visit(2))])
+    try await office.issue(visit.redFile())
+    #expect(office.todos == ["claim.recalled"])
+    #expect(await code { try await office.finishBatches() } == "fund.recalled")
+    for (member, row) in [("treasurer", 1), ("bank", 2)] {
+      let refusal = await code {
+        try await office.chain[member].stop(["\(batch)-\(row)"], of: batch, .of(member))
+      }
+      #expect(refusal == "record.wrong_status")
+    }
+    try await office.chain["bank"].stop(["\(batch)-1"], of: batch, .of("bank"))
+    await #expect(throws: Objection.self) { try await office.finishBatches() }
+    var approved = FundState()
+    approved.status = .approved
+    try await office.bureau.nextStep(with: batch, approved)?()
+    try await office.finishBatches()
+    #expect(office.bureau.lines.map(\.account) == [Visit(2).account])
+    #expect(office.todos == ["claim.stopped"])
+  }
+
+  @Test("A reissued invoice sets the debt off, and annulling that restores it")
+  func reissued() async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    #expect(try await office.debts() == [Visit.benefitFen] && office.todos == ["claim.owed"])
+    var another = Visit(2)
+    another.person = visit.person
+    try await office.pay(office.approve(another))
+    #expect(office.paid(to: another.account) == Visit.benefitFen)
+    let second = try await office.approve(visit.reissued)
+    #expect(try office.bureau.claim(second)?.grantedFen == 0)
+    #expect(try office.nation.posted(visit.reissued) == [second: Visit.benefitFen])
+    #expect(try await office.debts().isEmpty && office.todos.isEmpty)
+    try await office.bureau.withdraw(second)
+    #expect(try await office.debts() == [Visit.benefitFen])
+  }
+
+  @Test(
+    "A second invoice of a paid visit is not paid, in any province, also without a red one",
+    arguments: [2, 3] as [UInt64])
+  func sameVisit(rules: UInt64) async throws {
+    let office = try await Office(approving: visit, rules: rules)
+    try await office.pay(office.claim)
+    try await office.issue(visit.reissued.invoiceFile())
+    for (province, cause) in [
+      ("hainan", "claim.same_visit"), ("beijing", "application.paid_elsewhere"),
+    ] {
+      try await office.nation.apply(visit.reissued, in: province)
+      let number = visit.reissued.applicationNumber(in: province)
+      #expect(office.nation.causes(of: number, at: "\(province)/insurance") == [cause])
+    }
+  }
+
+  @Test("A debt is repaid in part, and two people write off the rest")
+  func repaid() async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    try await office.bureau.recover(20_000, of: office.claim, from: visit.person, as: "460000:Z1")
+    try await office.collect("460000:Z1", from: visit)
+    let rest = Visit.benefitFen - 20_000
+    func writeOff(_ fen: Int64, as member: String, by person: String) async -> String? {
+      let session = office.chain[member]
+      return await code {
+        try await session.submit(session.writeOff(fen, of: office.claim, .of(person)))
+      }
+    }
+    #expect(await writeOff(rest + 1, as: "insurance", by: "A") == "claim.other_debt")
+    for _ in 1...2 { #expect(await writeOff(rest, as: "insurance", by: "A") == nil) }
+    #expect(await writeOff(rest, as: "review-2", by: "a") == "claim.same_staff")
+    #expect(try await office.debts() == [rest])
+    for _ in 1...2 { #expect(await writeOff(rest, as: "review-2", by: "B") == nil) }
+    #expect(try await office.debts().isEmpty && office.todos.isEmpty)
+    #expect(try await office.bureau.claim(office.approve(visit.reissued))?.grantedFen == 20_000)
+  }
+
+  @Test(
+    "A refund stops the payment of a claim, on the settlement's chain and on another",
+    arguments: [("beijing", 2), ("beijing", 3), ("hainan", 3)] as [(String, UInt64)])
+  func refund(province: String, rules: UInt64) async throws {
+    let visit = Visit(1, isSettled: true)
+    let office = try await Office(approving: visit, in: province, rules: rules)
+    try await office.bureau.pick([office.claim])
+    try await Bureau(office.nation["hainan"]).step("refund", visit.settlement, as: "insurance")
+    let refusal = await code { try await office.finishBatches() }
+    #expect(refusal == (rules == 2 ? "fund.not_approved" : nil) && office.bureau.lines.isEmpty)
+    #expect(office.todos == [rules == 2 ? "claim.recalled" : "claim.stopped"])
+  }
+
+  @Test(
+    "A withdrawn claim that the bank paid after all lets no other claim be paid",
+    arguments: [2, 3] as [UInt64], [false, true])
+  func paidAfterAll(rules: UInt64, hasRival: Bool) async throws {
+    let office = try await Office(approving: visit, rules: rules)
+    office.bureau.mistakenAccounts = [visit.account]
+    let batch = try await office.pay(office.claim)
+    try await office.bureau.withdraw(office.claim)
+    let second = try await office.nation.apply(visit, in: "hainan", with: ["number": "again"])
+    if hasRival { try await office.bureau.pick([office.approve(second)]) }
+    for _ in 1...2 { try await office.bureau.correctToPaid("\(batch)-1", in: batch) }
+    let refusal = await code {
+      if !hasRival { try await office.approve(second) }
+      try await office.finishBatches()
+    }
+    try await office.nation.settle()
+    #expect(refusal == (hasRival && rules == 3 ? nil : "claim.in_claim"))
+    #expect(office.paid(to: visit.account) == Visit.benefitFen)
+    #expect(try office.nation.posted(visit).keys.contains { $0.hasPrefix(office.claim) })
+    #expect(office.todos == ["claim.paid_twice"])
+  }
+
+  @Test("The bank takes no order that repeats a payment", arguments: [2, 3] as [UInt64])
+  func replacement(rules: UInt64) async throws {
+    let office = try await Office(approving: visit, rules: rules)
+    office.bureau.mistakenAccounts = [visit.account]
+    let batch = try await office.pay(office.claim)
+    try await office.order([office.claim])
+    try await office.bureau.correctToPaid("\(batch)-1", in: batch)
+    let refusal = await code { try await office.finishBatches() }
+    #expect(refusal == (rules == 2 ? "fund.not_approved" : "fund.recalled"))
+    #expect(office.paid(to: visit.account) == Visit.benefitFen)
+  }
+
+  @Test("A hospital's next month sets off a revoked settlement", arguments: [2, 3] as [UInt64])
+  func renumbered(rules: UInt64) async throws {
+    let office = try await Office(rules: rules)
+    let (first, second) = (Visit(1, isSettled: true), Visit(2, isSettled: true))
+    try await office.record(first)
+    try await office.pay(office.bureau.approveMonth(of: first))
+    try await office.bureau.step("revoke", first.settlement, as: "insurance")
+    try await office.record(second, day: "2025-08-01")
+    if rules == 2 {
+      await #expect(throws: Objection.self) {
+        try await office.bureau.approveMonth(of: second, 202_508)
+      }
+      try office.nation.move("hainan", toRules: 3)
+    } else {
+      #expect(try await office.debts() == [Visit.shareFen])
+      #expect(office.nation.causes(of: ":310", at: "hainan/insurance") == ["claim.month_owed"])
+    }
+    let august = try await office.bureau.approveMonth(of: second, 202_508)
+    #expect(try office.bureau.claim(august)?.grantedFen == 0)
+    #expect(try await office.debts().isEmpty)
+    try await office.bureau.withdraw(august)
+    #expect(try await office.debts() == [Visit.shareFen])
+  }
+
+  @Test("A month whose settlement was refunded is not ordered")
+  func refundedMonth() async throws {
+    let (office, visit) = (try await Office(rules: 3), Visit(1, isSettled: true))
+    try await office.record(visit)
+    try await office.bureau.pick([office.bureau.approveMonth(of: visit)])
+    try await office.bureau.step("refund", visit.settlement, as: "insurance")
+    #expect(await code { try await office.finishBatches() } == "fund.not_approved")
+  }
+
+  private func code(of work: () async throws -> Void) async -> String? {
+    do { try await work() } catch {
+      return (error as? LedgerClientFault)?.refusalCode ?? "\(error)"
+    }
+    return nil
+  }
+}
+
+/// One province of a nation, with its first claim.
+private struct Office {
+  let nation: Nation
+  let bureau: Bureau
+  private(set) var claim = ""
+  private let province: String
+
+  init(approving visit: Visit? = nil, in province: String = "hainan", rules: UInt64 = 3)
+    async throws
+  {
+    nation = try await Nation(rules: Nation.everywhere(rules))
+    (bureau, self.province) = (Bureau(nation[province]), province)
+    guard let visit else { return }
+    try await nation.publish()
+    claim = try await approve(visit)
+  }
+
+  var chain: MemoryChain { bureau.chain }
+
+  /// The causes of the to-dos about the first claim.
+  var todos: [String] {
+    nation.desk("\(province)/insurance").todos.filter { $0.job.records == ["claim/\(claim)"] }
+      .compactMap(\.failure?.code)
+  }
+
+  func paid(to account: String) -> Int64 {
+    bureau.lines.filter { $0.isPaid && $0.account == account }.reduce(0) { $0 + $1.fen }
+  }
+
+  func debts() async throws -> [Int64] {
+    try await nation.settle()
+    return try await chain["insurance"].debts().map(\.fen)
+  }
+
+  func issue(_ invoice: String) async throws {
+    try await nation.record(invoice: invoice)
+    try await nation.settle()
+  }
+
+  func record(_ visit: Visit, day: String = "2025-07-07") async throws {
+    let stated = "<SettlementDate>\(day.filter(\.isNumber))"
+    try await issue(visit.invoiceFile().replacing("<SettlementDate>20250707", with: stated))
+    guard visit.isSettled else { return }
+    try await nation.record(settlement: visit.settlementFile(insuredIn: province, day: day))
+    try await nation.settle()
+  }
+
+  func approve(_ visit: Visit) async throws -> String {
+    try await record(visit)
+    return try await approve(nation.apply(visit, in: province))
+  }
+
+  @discardableResult
+  func approve(_ claim: String) async throws -> String {
+    try await bureau.review(claim)
+    try await bureau.decide(claim)
+    try await nation.settle()
+    try #require(bureau.claim(claim)?.status == .approved, "\(nation.desks.flatMap(\.todos))")
+    return claim
+  }
+
+  /// The bank has not taken the file yet.
+  @discardableResult
+  func order(_ claims: [String]) async throws -> String {
+    let batch = try await bureau.pick(claims)
+    try await nation.settle()
+    while try chain.value(FundState.self, Funds.asset(batch))?.status != .ordered,
+      try await bureau.carryOn()
+    {}
+    return batch
+  }
+
+  @discardableResult
+  func pay(_ claim: String) async throws -> String {
+    let batch = try await bureau.pick([claim])
+    try await finishBatches()
+    return batch
+  }
+
+  /// The patient pays a recovery.
+  func collect(_ claim: String, from visit: Visit) async throws {
+    try await nation.settle()
+    let payee = try PayeeEntry(claim: claim, name: Visit.patientName, account: visit.account)
+    for member in ["insurance", "review-1"] {
+      try await chain[member].submit(
+        chain[member].namePayee(payee, .of(member), replaces: false).plan)
+    }
+    let batch = try await order([claim])
+    try await chain["bank"].report(
+      .one(("\(batch)-1", .paid, "", "")), to: batch, needsNumber: true)
+  }
+
+  func finishBatches() async throws {
+    try await nation.settle()
+    while try await bureau.carryOn() {}
+    try await nation.settle()
+  }
+}

@@ -1,0 +1,159 @@
+package import LedgerModel
+internal import Wire
+
+// CL17. Money that was paid too much is a debt (欠款) until it is repaid, set off or written off.
+
+extension ClaimContract {
+  /// Its trail names, as `KIND/NAME`, each claim and each debtor that ever was stopped or in debt.
+  package static let debtList: AssetID = AssetID(namespace: "claim.debts", key: "all")
+
+  static let debtAssets: [AssetKind] = [
+    AssetKind.restricted(
+      debtList.namespace, value: RecordListed.self, permits: { $0.asker.isKeeper }),
+    AssetKind.restricted(
+      debtors, value: ClaimDebtor.self,
+      permits: { question in
+        let institution = String(question.asset.key.prefix { $0 != ":" })
+        return question.asker.isKeeper
+          || question.standing.speaks(question.asker.organisation, for: institution)
+      }),
+  ].map { kind in
+    var kind = kind
+    kind.since = RuleChange.debts.since
+    return kind
+  }
+
+  static let otherDebt: Refusal.Code = Refusal.Code(
+    "claim.other_debt",
+    "the debt has the named amount now: return the claim and assess it again, or use that amount")
+
+  /// Brings a debt up to date: one from before version 3, or one that was repaid.
+  static let checkDebt: Method = Method(
+    "checkDebt", roles: [AccountContract.handler], arguments: ClaimCheckDebt.self,
+    touches: { call in call.record.isEmpty ? [] : [asset(call.record)] },
+    derives: { call, state in
+      call.record.isEmpty
+        ? call.month.debtAssets : repaymentAssets(of: call.record) { state($0)?.value }
+    },
+    perform: { (call, scope) throws(Refusal) in
+      if call.record.isEmpty {
+        try call.period.checkMonth("period")
+        try scope.checkRegister(Standing.agency, call.institution, field: "institution")
+        try scope.noteDebt(of: call.month)
+      } else {
+        let (asset, claim) = try scope.record(
+          call.record, of: claims, for: .role(AccountContract.handler))
+        let repaid = claim.repaidFen(named: call.record, scope.bytes)
+        if repaid != claim.debt.repaidFen {
+          try scope.changeDebt(of: call.record, "checkDebt", details: call) {
+            $0.repaidFen = repaid
+          }
+        }
+        if scope.has(.lateFacts) { scope.checkClaims(on: [asset]) }
+      }
+      guard scope.pending.isEmpty else { return }
+      throw Refusal(Records.duplicate, field: "record", value: call.record + call.institution)
+    }
+  ).since(RuleChange.debts.since).reachingClaims
+
+  /// A handler proposes to give up a claim's whole debt, and a reviewer confirms that.
+  static let writeOff: Method = Method(
+    "writeOff", roles: [AccountContract.handler, AccountContract.reviewer],
+    arguments: ClaimWriteOff.self, touches: { call in [asset(call.record), debtList] },
+    perform: { (call, scope) throws(Refusal) in
+      try call.checkReason()
+      let claim = try scope.record(call.record, of: claims, for: .role(AccountContract.handler)).1
+      var debt = claim.debt
+      let isRepeated =
+        claim.owedFen == 0
+        ? debt.writtenOffFen == call.amountFen
+        : debt.proposedFen == call.amountFen && debt.proposer.member == scope.caller.id
+      guard !isRepeated || call.amountFen == 0 else {
+        throw Refusal(Records.duplicate, field: "record", value: call.record)
+      }
+      guard call.amountFen > 0, call.amountFen == claim.owedFen else {
+        throw Refusal(otherDebt, field: "amount_fen", value: "\(claim.owedFen)")
+      }
+      let roles = scope.caller.roles
+      if debt.proposedFen == call.amountFen, roles.contains(AccountContract.reviewer) {
+        try scope.checkSecond(call.operator, afterWorkers: [debt.proposer])
+        debt.writtenOffFen += call.amountFen
+        debt.proposedFen = 0
+      } else {
+        try scope.check(AccountContract.handler)
+        try scope.checkNumbered(call.operator)
+        debt.proposer.member = scope.caller.id
+        debt.proposer.staff = RecordPerson.staff(call.operator) ?? ""
+        debt.proposedFen = call.amountFen
+      }
+      try scope.changeDebt(of: call.record, "writeOff", details: call) { $0 = debt }
+    }
+  ).since(RuleChange.debts.since)
+
+  /// The assets that `repaidFen` reads, as far as those at hand name them.
+  package static func repaymentAssets(of name: String, _ bytes: (AssetID) -> [UInt8]?) -> [AssetID]
+  {
+    (ClaimState(stored: bytes(asset(name)))?.overpaid ?? []).flatMap { name in
+      let (basis, payment) = (basis(payment: name), FundContract.payment(name))
+      let claims =
+        [ClaimBasis(stored: bytes(basis))?.claim ?? ""]
+        + (FundPaymentState(stored: bytes(payment))?.facts.claims ?? [])
+      return [basis, payment] + claims.filter { !$0.isEmpty }.map(asset)
+    }
+  }
+}
+
+extension ClaimWriteOff: Reasoned {}
+
+extension ClaimState {
+  /// What its payee owes the fund because of it.
+  public var owedFen: Int64 {
+    let isUncollected = facts.business == .month && [.approved, .paying].contains(status)
+    let hasMoney = status == .paid || status == .paying && !overpaid.isEmpty
+    let lapsed = hasMoney ? max(0, debt.lapsedFen - recovery.paidFen - debt.setOffFen) : 0
+    let month = isUncollected ? max(0, -grantedFen) : 0
+    return max(0, lapsed + paidTwiceFen + month - debt.writtenOffFen)
+  }
+
+  /// What the bank paid besides its grant, and is not back.
+  package var paidTwiceFen: Int64 {
+    // While its own payment waits, the first other one stands for the grant.
+    let count = overpaid.count - (status == .paying ? 1 : 0)
+    return max(0, Int64(count) * max(0, grantedFen) - debt.repaidFen)
+  }
+
+  /// What came back by claims that have an `overpaid` payment as their basis. It counts for that
+  /// payment's claims in their order.
+  package func repaidFen(named name: String, _ bytes: (AssetID) -> [UInt8]?) -> Int64 {
+    overpaid.reduce(0) { sum, payment in
+      guard let basis = ClaimBasis(stored: bytes(ClaimContract.basis(payment: payment))),
+        !basis.claim.isEmpty,
+        let back = ClaimState(stored: bytes(ClaimContract.asset(basis.claim))),
+        back.status == .paid
+      else { return sum }
+      let all = FundPaymentState(stored: bytes(FundContract.payment(payment)))?.facts.claims ?? []
+      let earlier = all.prefix { $0 != name }
+        .compactMap { ClaimState(stored: bytes(ClaimContract.asset($0))) }
+        .reduce(0) { $0 + ($1.overpaid.contains(payment) ? $1.grantedFen : 0) }
+      return sum + max(0, min(grantedFen, -back.grantedFen - earlier))
+    }
+  }
+}
+
+extension CallScope {
+  /// Changes a claim's debt. The claim keeps its version: no other chain is told.
+  mutating func changeDebt(
+    of name: String, _ operation: String, details: some WireMessage,
+    _ change: (inout ClaimDebt) -> Void
+  ) throws(Refusal) {
+    var (asset, claim) = try record(name, of: ClaimContract.claims)
+    if !claim.hasDebt { try listDebt(of: asset) }
+    change(&claim.debt)
+    try append(to: asset, operation, value: claim, details: details)
+  }
+
+  mutating func listDebt(of asset: AssetID) throws(Refusal) {
+    let entry = RecordListed("\(asset)")
+    try append(to: ClaimContract.debtList, "debt", value: entry, details: entry)
+  }
+}

@@ -1,0 +1,180 @@
+package import LedgerModel
+internal import Wire
+
+// CL16. A red invoice, a refund or the bank's later word reaches the claims that rest on it, in
+// the call that records it.
+
+extension Method {
+  /// The method, after which the claims on the records that it changed are checked again. Nothing
+  /// about a claim refuses the call: a check that fails is left to `checkDebt`.
+  var reachingClaims: Method {
+    var method = since(RuleChange.lateFacts.since, replacing: self)
+    method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
+      let former = try decode(bytes)
+      return DecodedCall(
+        touches: former.touches,
+        derives: { state in
+          let derived = former.derived(state)
+          return derived + ClaimContract.assets(reachedFrom: former.touches + derived, state)
+        },
+        signatureChecks: former.signatureChecks,
+        perform: { (scope) throws(Refusal) in
+          try former.perform(&scope)
+          if scope.has(.lateFacts) { scope.checkClaims(on: scope.pending.map(\.asset)) }
+        })
+    }
+    return method
+  }
+}
+
+extension ClaimContract {
+  /// The claims among some assets or on them, and then those that share an invoice with these.
+  package static func claims(on assets: [AssetID], _ bytes: (AssetID) -> [UInt8]?) -> [AssetID] {
+    func holders(of asset: AssetID) -> [AssetID] {
+      switch asset.namespace {
+      case name: return [asset]
+      case SettlementContract.name:
+        return SettlementState(stored: bytes(asset))?.claims.map(Self.asset) ?? []
+      case InvoiceContract.name:
+        return (InvoiceState(stored: bytes(asset))?.postings ?? []).filter { !$0.claim.isEmpty }
+          .map { Self.asset(claim(ofPosting: $0.postingID)) }
+      default: return []
+      }
+    }
+    let first = assets.flatMap(holders).distinct
+    let records = first.flatMap { ClaimState(own: bytes($0))?.facts.records ?? [] }
+    return (first + records.flatMap(holders)).distinct
+  }
+
+  fileprivate static func assets(reachedFrom assets: [AssetID], _ state: AssetLookup) -> [AssetID] {
+    claims(on: assets) { state($0)?.value }.flatMap { asset in
+      guard let claim = ClaimState(own: state(asset)?.value) else { return [asset] }
+      return [asset, debtList] + claim.facts.records
+        + (claim.status == .paying ? FundContract.assets(recalling: claim.payment, state) : [])
+    }.distinct
+  }
+}
+
+extension WireMessage {
+  /// `nil` for an asset that does not exist.
+  package init?(stored bytes: [UInt8]?) {
+    guard let bytes, let value = try? Self(strict: bytes, limit: Limits.valueBytes) else {
+      return nil
+    }
+    self = value
+  }
+}
+
+extension ClaimState {
+  /// `nil` also for the copy of another chain's claim.
+  package init?(own bytes: [UInt8]?) {
+    guard let claim = ClaimState(stored: bytes), !claim.head.hasOrigin else { return nil }
+    self = claim
+  }
+
+  /// Its debt, with the causes and the lapsed amount that follow from its records as they are now.
+  package func debt(named name: String, _ bytes: (AssetID) -> [UInt8]?) -> ClaimDebt {
+    var debt = debt
+    (debt.causes, debt.lapsedFen) = ([], 0)
+    guard [.approved, .paying, .paid].contains(status) else { return debt }
+    let holder = Holding(name: name, claim: self).holder
+    let ended = facts.settlements.map(SettlementContract.settlements.asset)
+      .map { (asset: $0, state: SettlementState(stored: bytes($0)) ?? SettlementState()) }
+      .filter { !$0.state.isInForce || !$0.state.claims.contains(holder) }
+    var causes = ended.map(\.asset)
+    for asset in facts.invoices.map(InvoiceContract.invoices.asset) {
+      let invoice = InvoiceState(stored: bytes(asset)) ?? InvoiceState()
+      let held = invoice.postings.filter { !$0.claim.isEmpty }
+      let own = held.filter { $0.belongs(to: name) }
+      let isRefunded = ended.contains {
+        invoice.link.settlement == $0.asset.key || invoice.names($0.asset.key)
+          || $0.state.names(asset.key)
+      }
+      let isVoid = !invoice.counts || own.contains { $0.transfer == .overpaid }
+      if isRefunded || isVoid {
+        debt.lapsedFen += own.reduce(0) { $0 + $1.amountFen }
+        if !isRefunded { causes.append(asset) }
+      } else if status != .paid {
+        if own.isEmpty || !own.allSatisfy(invoice.isSettled) { causes.append(asset) }
+        causes += held.filter { $0.claim != holder }.prefix(1).map { ClaimContract.asset($0.claim) }
+      }
+    }
+    debt.causes = causes.distinct.map { "\($0)" }
+    return debt
+  }
+
+  /// The record that forbids its payment, as `KIND/NAME`; `nil` if none does.
+  package var stopCause: String? {
+    debt.causes.first ?? overpaid.first.map { "\(FundContract.payment($0))" }
+  }
+}
+
+extension InvoicePosting {
+  fileprivate func belongs(to claim: String) -> Bool {
+    chain.isEmpty && [postingID, ClaimContract.claim(ofPosting: postingID)].contains(claim)
+  }
+}
+
+extension CallScope {
+  /// Rounds of posting ids that are left to clients (CL15).
+  private static let clientRounds: Int = 100
+
+  /// Checks the claims on some records, as far as the call has declared their assets.
+  mutating func checkClaims(on records: [AssetID]) {
+    for asset in ClaimContract.claims(on: records, { declared($0)?.value }) {
+      guard let claim = ClaimState(own: declared(asset)?.value),
+        (claim.facts.records + [ClaimContract.debtList]).allSatisfy(declares)
+      else { continue }
+      var trial = self
+      if (try? trial.check(Holding(name: asset.key, claim: claim))) != nil { self = trial }
+    }
+  }
+
+  private mutating func check(_ held: Holding) throws(Refusal) {
+    var claim = held.claim
+    if [.withdrawn, .recovered].contains(claim.status) { try keepPostings(of: held) }
+    claim.debt = claim.debt(named: held.name, bytes)
+    if claim.status == .paying, let cause = claim.stopCause {
+      recall(claim.payment, because: cause)
+    }
+    claim = try record(held.name, of: ClaimContract.claims).1
+    let debt = claim.debt(named: held.name, bytes)
+    guard debt != claim.debt || !claim.hasDebt && claim.stopCause != nil else { return }
+    try changeDebt(of: held.name, "debt", details: debt) { $0 = debt }
+  }
+
+  /// An ended claim holds postings exactly while its payee has money of it, also above an
+  /// invoice's amount. The origin of a copy has yet to get a posting that is made here (I32).
+  private mutating func keepPostings(of held: Holding) throws(Refusal) {
+    let (assets, isPaid) = (held.facts.invoices, held.claim.paidTwiceFen > 0)
+    var left = held.claim.grantedFen
+    for (place, asset) in assets.map(InvoiceContract.invoices.asset).enumerated() {
+      guard let before = value(of: asset, as: InvoiceState.self) else { continue }
+      var invoice = before
+      let own = invoice.postings.indices.filter {
+        invoice.postings[$0].belongs(to: held.name) && !invoice.postings[$0].passage.ending
+      }
+      for index in own {
+        invoice.postings[index].claim = isPaid ? held.name : ""
+        left -= invoice.postings[index].amountFen
+      }
+      if isPaid, own.isEmpty {
+        var posting = InvoicePosting()
+        let round = Self.clientRounds + Int(eventCount(of: ClaimContract.asset(held.name)))
+        posting.postingID = ClaimContract.postingID(of: held.name, round: round)
+        (posting.unit, posting.member) = (held.facts.agency, caller.id)
+        (posting.claim, posting.timeMs) = (held.name, timeMs)
+        // Each further invoice keeps a fen.
+        let most = left - Int64(assets.count - place - 1)
+        posting.amountFen = max(1, min(most, invoice.facts.amountFen - invoice.fundFen))
+        if invoice.head.hasOrigin { posting.transfer = .due }
+        left -= posting.amountFen
+        invoice.postings.append(posting)
+      }
+      guard invoice != before else { continue }
+      try append(
+        to: asset, isPaid ? "overpaid" : "unclaim", value: invoice, details: RecordListed(held.name)
+      )
+    }
+  }
+}

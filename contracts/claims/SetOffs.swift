@@ -1,0 +1,225 @@
+package import LedgerModel
+internal import Wire
+
+// CL18. An approval ends debts in place of money (抵扣): those of the treatment that the claim
+// replaces, or those of the institution's other months. Annulling it restores them.
+
+extension ClaimContract {
+  package static let debtors: String = "claim.debtor"
+
+  /// The months for which an institution owes one insurance.
+  package static func debtor(_ institution: String, insurance: String) -> AssetID {
+    AssetID(namespace: debtors, key: "\(institution):\(insurance)")
+  }
+}
+
+extension Method {
+  /// `assess`, which names the set-offs. They reserve nothing yet.
+  var namingSetOffs: Method {
+    widened(in: RuleChange.debts.since) { (call: ClaimAssess) in !call.setOffs.isEmpty }
+      .amended(in: RuleChange.debts.since, ClaimAssess.self) {
+        (call, scope, assess) throws(Refusal) in
+        try assess(&scope)
+        var (asset, claim) = try scope.record(call.record, of: ClaimContract.claims)
+        claim.setOffs = call.setOffs
+        try claim.checkSetOffs()
+        try scope.revise(asset) { (known: inout ClaimState) in known = claim }
+      }
+  }
+
+  /// A method that decides on a claim's approval, makes it or annuls it.
+  func settingOff<Call: NamesRecord & WireMessage & Sendable>(_ type: Call.Type) -> Method {
+    amended(
+      in: RuleChange.debts.since, type,
+      derives: { call, state in
+        ClaimState(stored: state(ClaimContract.asset(call.record))?.value)?.setOffAssets ?? []
+      },
+      perform: { (call, scope, former) throws(Refusal) in
+        let asset = ClaimContract.asset(call.record)
+        let wasGranted = scope.value(of: asset, as: ClaimState.self)?.isGranted ?? false
+        try former(&scope)
+        guard scope.has(.debts), let claim = scope.value(of: asset, as: ClaimState.self),
+          claim.isDecided || claim.isGranted != wasGranted
+        else { return }
+        var changed = scope
+        try changed.setOff(by: Holding(name: call.record, claim: claim), sign: wasGranted ? -1 : 1)
+        if !claim.isDecided { scope = changed }
+      })
+  }
+
+  /// A method that ends a settlement, whose month may be claimed already.
+  func notingDebt<Call: NamesRecord & WireMessage & Sendable>(_ type: Call.Type) -> Method {
+    @Sendable func assets(_ name: String, _ state: AssetLookup) -> (ClaimFacts, [AssetID]) {
+      let known = SettlementState(stored: state(SettlementContract.settlements.asset(name))?.value)
+      let facts = known?.facts ?? SettlementFacts()
+      let month = ClaimFacts(month: facts.date / 100, of: facts.institution, facts.insurance)
+      let claimed = ClaimYear(stored: state(month.year)?.value)?.claimed(in: month.period) ?? 0
+      return (month, claimed == 0 ? [] : month.debtAssets)
+    }
+    return amended(
+      in: RuleChange.debts.since, type,
+      derives: { call, state in
+        let (month, assets) = assets(call.record, state)
+        return [month.year] + assets
+      },
+      perform: { (call, scope, end) throws(Refusal) in
+        try end(&scope)
+        let (month, assets) = assets(call.record, scope.declared)
+        if !assets.isEmpty { try scope.noteDebt(of: month) }
+      })
+  }
+}
+
+extension ClaimFacts {
+  fileprivate init(month period: UInt32, of institution: String, _ insurance: String) {
+    self.init()
+    (business, self.period) = (.month, period)
+    (self.institution, self.insurance) = (institution, insurance)
+  }
+
+  fileprivate var debtor: AssetID { ClaimContract.debtor(institution, insurance: insurance) }
+
+  /// What `noteDebt` reads and changes.
+  var debtAssets: [AssetID] { [debtor, ClaimContract.debtList] + yearAssets + heldBack }
+}
+
+extension ClaimCheckDebt {
+  var month: ClaimFacts { ClaimFacts(month: period, of: institution, insurance) }
+}
+
+extension ClaimDebtor {
+  /// What the claim of another month sets off, if it is due so much.
+  package func setOffs(in period: UInt32, due: Int64) -> [ClaimSetOff] {
+    months.filter { $0.period != period }.within(due)
+  }
+
+  fileprivate subscript(period: UInt32) -> Int64 {
+    get { months.first { $0.period == period }?.fen ?? 0 }
+    set {
+      var month = ClaimSetOff()
+      (month.period, month.fen) = (period, newValue)
+      months = (months.filter { $0.period != period } + [month]).filter { $0.fen > 0 }
+        .sorted { $0.period < $1.period }
+    }
+  }
+}
+
+extension [ClaimSetOff] {
+  package var fen: Int64 { reduce(0) { $0 + $1.fen } }
+
+  /// The first of these debts, as far as an amount reaches.
+  package func within(_ due: Int64) -> [ClaimSetOff] {
+    var left = due
+    return prefix(ClaimContract.Limit.records).compactMap { debt in
+      var part = debt
+      part.fen = Swift.min(left, debt.fen)
+      guard part.fen > 0 else { return nil }
+      left -= part.fen
+      return part
+    }
+  }
+}
+
+extension ClaimState {
+  /// What it grants and what it sets off: its postings make this.
+  public var coveredFen: Int64 { grantedFen + setOffs.fen }
+
+  /// The most that another claim can set off. The payee still has what was written off.
+  package var openToSetOffFen: Int64 {
+    status == .paid ? max(0, debt.lapsedFen - recovery.approvedFen - debt.setOffFen) : 0
+  }
+
+  fileprivate var setOffAssets: [AssetID] {
+    guard !facts.institution.isEmpty else { return setOffs.map { ClaimContract.asset($0.claim) } }
+    return [facts.debtor, ClaimContract.debtList] + facts.heldBack
+      + setOffs.map { month($0.period).year }.distinct
+  }
+
+  fileprivate func month(_ period: UInt32) -> ClaimFacts {
+    ClaimFacts(month: period, of: facts.institution, facts.insurance)
+  }
+
+  fileprivate func checkSetOffs() throws(Refusal) {
+    guard !setOffs.isEmpty else { return }
+    let isMonth = facts.business == .month
+    guard setOffs.count <= ClaimContract.Limit.records, isMonth || !facts.invoices.isEmpty,
+      setOffs.allSatisfy({ 1...Records.Limit.amountFen ~= $0.fen && $0.claim.isEmpty == isMonth })
+    else { throw Refusal(Records.malformed, field: "set_offs", value: "\(setOffs.count)") }
+    for setOff in setOffs where !isMonth { try setOff.claim.checkRecordName("set_offs.claim") }
+    var whole = facts.assessment
+    whole.grantedFen = coveredFen
+    try whole.checkGranted(
+      atMost: isMonth ? facts.askedFen : whole.eligibleFen, isMonth ? "asked" : "eligible")
+  }
+}
+
+extension CallScope {
+  /// Keeps what approved claims have asked for a month above its settlements.
+  mutating func noteDebt(of month: ClaimFacts) throws(Refusal) {
+    guard has(.debts) else { return }
+    let year = value(of: month.year, as: ClaimYear.self) ?? ClaimYear()
+    let owed = year.clearings.isEmpty ? Int64(clamping: -unclaimed(month, in: year)) : 0
+    try changeDebtor(of: month) { $0[month.period] = owed }
+  }
+
+  private mutating func changeDebtor(of facts: ClaimFacts, _ change: (inout ClaimDebtor) -> Void)
+    throws(Refusal)
+  {
+    let before = value(of: facts.debtor, as: ClaimDebtor.self)
+    var debtor = before ?? ClaimDebtor()
+    change(&debtor)
+    guard debtor != before ?? ClaimDebtor() else { return }
+    if before == nil { try listDebt(of: facts.debtor) }
+    try append(to: facts.debtor, "debt", value: debtor, details: debtor)
+  }
+
+  /// - Parameter sign: 1 for an approval, -1 for its end.
+  fileprivate mutating func setOff(by held: Holding, sign: Int64) throws(Refusal) {
+    let facts = held.facts
+    if facts.business == .clearing, sign > 0 {
+      // CL9. The clearing takes back whatever the year's months got too much.
+      try changeDebtor(of: facts) { $0.months.removeAll { $0.period / 100 == facts.period / 100 } }
+    }
+    guard facts.business != .month else { return try setOffMonths(by: held, sign: sign) }
+    for setOff in held.claim.setOffs {
+      let (asset, other) = try record(setOff.claim, of: ClaimContract.claims)
+      if sign > 0 {
+        try checkRegister(ClaimContract.name, setOff.claim, field: "set_offs.claim")
+        let tags = [asset, ClaimContract.asset(held.name)].map { subjects(of: $0).person?.tag }
+        // Tags of two index keys cannot be compared.
+        guard tags[0] == tags[1] || tags[0]?.first != tags[1]?.first,
+          other.facts.insurance == facts.insurance
+        else { throw Refusal(ClaimContract.otherPerson, field: "set_offs", value: setOff.claim) }
+        guard setOff.fen <= other.openToSetOffFen else {
+          throw Refusal(
+            ClaimContract.otherDebt, field: "\(asset)", value: "\(other.openToSetOffFen)")
+        }
+      }
+      try changeDebt(of: setOff.claim, "setOff", details: RecordListed(held.name)) {
+        $0.setOffFen += sign * setOff.fen
+      }
+    }
+  }
+
+  private mutating func setOffMonths(by held: Holding, sign: Int64) throws(Refusal) {
+    let (facts, claim) = (held.facts, held.claim)
+    let debtor = value(of: facts.debtor, as: ClaimDebtor.self) ?? ClaimDebtor()
+    let due = debtor.setOffs(in: facts.period, due: claim.coveredFen)
+    guard sign < 0 || claim.setOffs == due else {
+      throw Refusal(ClaimContract.otherDebt, field: "\(facts.debtor)", value: "\(due.fen)")
+    }
+    for setOff in claim.setOffs {
+      let month = claim.month(setOff.period)
+      guard var year = value(of: month.year, as: ClaimYear.self), year.clearings.isEmpty else {
+        continue
+      }
+      try year.claim(-sign * setOff.fen, of: month)
+      try append(to: month.year, "setOff", value: year, details: RecordListed(held.name))
+      try changeDebtor(of: facts) { $0[setOff.period] -= sign * setOff.fen }
+    }
+    try noteDebt(of: facts)
+    // A negative claim takes over its month's debt.
+    guard claim.owedFen > 0 else { return }
+    try listDebt(of: ClaimContract.asset(held.name))
+  }
+}
