@@ -87,6 +87,9 @@ static const unsigned char file_static_Money_claim_js[] = {
 static const unsigned char file_static_Money_counter_js[] = {
 #embed "files/Money/counter.js"
 };
+static const unsigned char file_static_Money_debts_js[] = {
+#embed "files/Money/debts.js"
+};
 static const unsigned char file_static_Money_payable_js[] = {
 #embed "files/Money/payable.js"
 };
@@ -378,6 +381,7 @@ static const struct {
     {"/static/Money/calculation.js", file_static_Money_calculation_js, sizeof file_static_Money_calculation_js},
     {"/static/Money/claim.js", file_static_Money_claim_js, sizeof file_static_Money_claim_js},
     {"/static/Money/counter.js", file_static_Money_counter_js, sizeof file_static_Money_counter_js},
+    {"/static/Money/debts.js", file_static_Money_debts_js, sizeof file_static_Money_debts_js},
     {"/static/Money/payable.js", file_static_Money_payable_js, sizeof file_static_Money_payable_js},
     {"/static/Money/payee.js", file_static_Money_payee_js, sizeof file_static_Money_payee_js},
     {"/static/Money/refusals.js", file_static_Money_refusals_js, sizeof file_static_Money_refusals_js},

@@ -105,6 +105,12 @@ function forClerks({ code, value, remedy }) {
     case 'claim.in_claim':
       return [t(`已在报销单 ${value} 中报销。`, `Claim ${value} has this already.`),
         t('不能重复报销。请查看那张报销单。', 'It cannot be claimed twice. Look at that claim.')];
+    case 'claim.stopped':
+      return [t(`已止付：${value} 已失效、有争议或已支付。`, `Stopped: ${value} has ended, is disputed or was paid.`),
+        t('请审核岗撤销审核，再按有效的票据重新申报。',
+          'A reviewer annuls the review, and a new claim takes the invoices that count.')];
+    case 'claim.owed': case 'claim.paid_twice': case 'claim.month_owed':
+      return [t(`多付了 ${value} 元。`, `${value} yuan were paid too much.`), remedy];
     case 'claim.listed':
       return [t('此人或此机构在黑名单上，不能办理。', 'The person or institution is on the blacklist.'),
         t('依据在其账户页。', 'Their account has the ground.')];

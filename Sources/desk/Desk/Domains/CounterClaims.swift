@@ -101,7 +101,7 @@ extension Desk {
     "calculation": .shape([
       "totalFen": .whole, "overLimitFen": .whole, "classBFen": .whole, "uncoveredFen": .whole,
       "eligibleFen": .whole, "deductibleFen": .whole, "benefitFen": .whole, "pooledFen": .whole,
-      "grantedFen": .whole, "catalogue": .string, "policy": .string,
+      "grantedFen": .whole, "setOffFen": .whole, "catalogue": .string, "policy": .string,
       "lines": .array(
         .shape([
           "code": .string, "name": .string, "grade": .string, "yuan": .string,
@@ -218,6 +218,7 @@ extension Counter.Papers {
         "eligibleFen": .number(parts.eligibleFen), "grantedFen": .number(parts.grantedFen),
         "deductibleFen": .number(result.deductibleFen), "benefitFen": .number(result.benefitFen),
         "pooledFen": .number(result.pooledFen), "catalogue": .text(parts.catalogue),
+        "setOffFen": .number(result.setOffs.fen),
         "policy": .text(result.policy), "lines": (try? JSON(encoding: result.lines)) ?? [],
       ]
     }

@@ -3,6 +3,7 @@
 import { desk } from '../api.js';
 import * as batch from '../Money/batch.js';
 import * as claims from '../Money/claim.js';
+import { causesOf, debtsPage } from '../Money/debts.js';
 import { payablePage } from '../Money/payable.js';
 import { button } from '../parts.js';
 import { worksAs } from '../posts.js';
@@ -22,6 +23,9 @@ const waitingFor = (statuses) => () =>
 function claimTask(record) {
   const { status, payment, payee, facts, head } = record.value;
   const fen = claims.grantedOf(record) ?? facts.askedFen;
+  if (causesOf(record).length > 0) {
+    return claims.dueStep(record) && { stage: 'trouble', act: word('annulReview'), fen };
+  }
   if (status === 'APPROVED' && payment && !payee?.late && head.owner === desk.member) {
     return { stage: 'trouble', act: t('核对收款账户', 'Check the payee'), fen };
   }
@@ -51,7 +55,8 @@ export const claim = {
   keys: { return: 'R', namePayee: 'S' },
   // The page's main button takes these, each with all that belongs to it.
   offers: (step, record) => ({
-    review: false, approve: false, decide: false, complete: false,
+    review: false, approve: false, decide: false, complete: false, checkDebt: false,
+    writeOff: causesOf(record).length > 0 || claims.grantedOf(record) < 0,
     namePayee: ['ASSESSED', 'APPROVED'].includes(record.value.status) && worksAs('handler')
       && !claims.dueStep(record),
   })[step],
@@ -60,13 +65,20 @@ export const claim = {
     const corrects = record.value.payee && !claims.dueStep(record);
     return step === 'namePayee' ? { replace: corrects ? true : null, relation: null } : {};
   },
-  listActions: () => worksAs('handler')
-    && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
+  pages: { debts: debtsPage },
+  listActions: () => [
+    desk.rulesVersion > 2 && ['handler', 'reviewer', 'treasurer'].some((role) => worksAs(role))
+      && button(word('debts'), () => go('/debts')),
+    worksAs('handler')
+      && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
+  ],
   words: {
     claim: ['报销单'], submit: ['申报', 'Submitted'], assess: ['核定', 'Assess', 'Assessed'],
     review: ['初审', 'Review', 'Reviewed'], return: ['退回', 'Return', 'Returned'],
     annulReview: ['撤销审核'], unclaim: ['解除申报'], paying: ['列入进账单'], paid: ['已支付'],
     unpaid: ['支付未生效'], recovery: ['追回'], overpaid: ['重复支付'],
+    debts: ['欠款'], debt: ['止付或欠款', 'Stop or debt'], checkDebt: ['核对欠款'], setOff: ['抵扣'],
+    writeOff: ['核销'], corrections: ['止付与欠款', 'Stopped payments and debts'],
     namePayee: ['收款账户', 'Enter payee', 'Payee entered'],
     confirmBasis: ['确认依据', 'Confirm basis', 'Basis confirmed'],
     'claim.accept': ['受理', 'Accept', 'Accepted'], 'claim.approve': ['终审', 'Approve', 'Approved'],
@@ -75,6 +87,7 @@ export const claim = {
     'claim.review': ['初审', 'Review', 'Reviewed'], 'claim.post': ['入账', 'Post'],
     'claim.namePayee': ['收款账户', 'Enter payee', 'Payee entered'], 'claim.pay': ['拨付', 'Pay'],
     complete: ['完成终审', 'Complete the approval', 'Approval completed'],
+    'claim.annulReview': ['撤销审核', 'Annul review'],
     'claim.refuse': ['不予支付', 'Refuse', 'Refused'], 'claim.withdraw': ['撤回', 'Withdraw', 'Withdrawn'],
   },
 };
@@ -107,6 +120,7 @@ export const fund = {
     'fund.report': ['回盘', 'Answer', 'Reported'], 'fund.reconcile': ['对账', 'Reconcile', 'Reconciled'],
     setTerms: ['付款账号', 'Set paying account', 'Terms set'], write: ['生成银行文件', 'Write', 'File written'],
     override: ['特批', 'Override', 'Overridden'], receive: ['银行签收', 'Receive', 'Received'],
+    recall: ['请银行止付', 'Recall', 'Recalled'],
     release: ['释放', 'Release', 'Released'], treasurer: ['基金财务岗'], bank: ['银行'],
   },
 };

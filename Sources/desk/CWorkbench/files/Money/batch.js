@@ -179,8 +179,12 @@ function dueButton(record, hasTable) {
 }
 
 /** @param {Proven} payment */
+const isRecalled = ({ value }) => value.status === 'WAITING' && Boolean(value.recalled);
+
+/** @param {Proven} payment */
 function resultOf(payment) {
   const { status, result, facts } = payment.value;
+  if (isRecalled(payment)) return h('span.bad', t('请银行止付 ', 'Recalled: '), recorded(payment.key));
   if (!['FAILED', 'BOUNCED'].includes(status)) return statusOf(payment);
   return [h('span.bad', statusOf(payment)), ' ', recorded(result?.code),
     !worksAs('bank') && h('small', link(addressOf({ kind: kindNamed('claim'), key: facts.claims[0] }),
@@ -194,7 +198,8 @@ function paymentSection(payments, opened) {
     .map((/** @type {any} */ one) => [one.payment.replace(/^\d+:/, ''), one]));
   const rows = payments.records.map((payment) => {
     const payee = payees.get(payment.key.replace(/^\d+:/, ''));
-    const isOdd = payee?.marks.length > 0 || ['FAILED', 'BOUNCED'].includes(payment.value.status);
+    const isOdd = payee?.marks.length > 0 || isRecalled(payment)
+      || ['FAILED', 'BOUNCED'].includes(payment.value.status);
     return { payment, payee, isOdd };
   }).sort((a, b) => Number(b.isOdd) - Number(a.isOdd)
     || a.payment.value.facts.line - b.payment.value.facts.line);
@@ -259,6 +264,10 @@ export async function batchPage(kind, { key, state, every }) {
         stepButtons(record), printButton(), dueButton(record, !(opened instanceof Error)),
       ],
     }),
+    record.value.warnings?.recalled > 0 && payNothing('bad',
+      t('有进账单不应支付。银行未签收的，请抽单止付，再由基金财务岗重新下载文件；已签收的，请回盘为失败。',
+        'Some payments must not be made. The bank stops them, and the treasurer saves a new file; '
+        + 'a bank that has taken the file reports them as failed.')),
     strip(record),
     columns([payments instanceof Error ? failure(payments) : paymentSection(payments, opened || null),
       timeline(record)], [proofSection(record), factsSection(record)]));

@@ -7,7 +7,7 @@ import { amount, t } from '../words.js';
 /**
  * @typedef {{ name: string, grade: string, yuan: string, eligibleYuan: string }} Line
  * @typedef {{ totalFen: number, overLimitFen: number, classBFen: number, uncoveredFen: number,
- *   eligibleFen: number, grantedFen: number }} Assessed
+ *   eligibleFen: number, grantedFen: number, setOffFen: number }} Assessed
  * @typedef {Assessed & { deductibleFen: number, benefitFen: number, pooledFen: number,
  *   catalogue: string, policy: string, lines: Line[] }} Calculation
  * @typedef {[string, number, Line[]?]} Row
@@ -27,19 +27,21 @@ function items(lines) {
  * The steps from the eligible part to the grant.
  * @type {(a: Assessed, c?: Calculation) => Row[]}
  */
-function policyRows({ eligibleFen, grantedFen }, calculation) {
+function policyRows({ eligibleFen, grantedFen, setOffFen }, calculation) {
+  const covered = grantedFen + setOffFen;
   if (calculation?.eligibleFen !== eligibleFen) {
     return [[t('起付线、个人承担和统筹已付', "Deductible, own share and fund's part"),
-      eligibleFen - grantedFen]];
+      eligibleFen - covered]];
   }
   const { deductibleFen, benefitFen, pooledFen } = calculation;
+  const due = calculation.grantedFen + calculation.setOffFen;
   const pooled = Math.min(pooledFen, benefitFen);
   return [
     [t('起付线', 'Deductible'), deductibleFen],
     [t('按比例个人承担', "The person's share"), eligibleFen - deductibleFen - benefitFen],
     [t('统筹基金已在医院支付', 'Paid by the fund at the hospital'), pooled],
-    [t('票据已报销的部分', 'Reimbursed before'), benefitFen - pooled - calculation.grantedFen],
-    [t('经办人调整', "The handler's change"), calculation.grantedFen - grantedFen],
+    [t('票据已报销的部分', 'Reimbursed before'), benefitFen - pooled - due],
+    [t('经办人调整', "The handler's change"), due - covered],
   ];
 }
 
@@ -59,6 +61,7 @@ export function calculationList(figures, calculation) {
     [t('乙类先自付', 'Paid first of class B'), figures.classBFen, graded('b')],
     [t('目录外全自费', 'Outside the catalogue'), figures.uncoveredFen, graded('none')],
     ...policyRows(figures, calculation),
+    [t('抵扣原票据已报销的部分', 'Set off against the earlier invoice'), figures.setOffFen],
   ];
   const percent = (/** @type {number} */ fen) => `${100 * Math.max(0, fen) / (totalFen || 1)}%`;
   /** @type {(look: string, row: Row, text: string, from: number) => Element} */

@@ -21,6 +21,7 @@ import { day, t, word, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
 import { counterPage } from './counter.js';
 import { askForPayee, checkedPayee, payeeSection } from './payee.js';
+import { causesOf, lateNote, setOffOf } from './debts.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
 import { ask, goOn, hasHandled, mainButton, run, staffNote } from './work.js';
@@ -57,6 +58,7 @@ export function dueStep(record) {
   }
   if (status === 'REVIEWED') return reviews ? (us.rulesVersion > 1 ? 'decide' : 'approve') : null;
   if (status !== 'APPROVED') return null;
+  if (causesOf(record).length > 0) return reviews ? 'annulReview' : null;
   if (!lacksSecondPayee(record)) return worksAs('treasurer') ? 'pay' : null;
   // A reviewer of the claim may confirm a later payee, but nobody who made the claim.
   const isMaker = record.value.workers.some((/** @type {any} */ one) =>
@@ -83,6 +85,9 @@ export function verdict(record) {
   if (isDecided(record)) {
     const answer = [sum, t('，终审已通过，正在票据上入账。', '; it is decided, and being posted.')];
     return { answer, brief: t('入账中', 'Being posted') };
+  }
+  if (status === 'APPROVED' && causesOf(record).length > 0) {
+    return { tone: 'bad', answer: [sum, t('，已止付。', '; it is stopped.')], brief: t('已止付', 'Stopped') };
   }
   if (status === 'APPROVED' && lacksSecondPayee(record)) {
     return { tone: 'wait', answer: [sum, waits('确认收款账户', 'confirmation of the payee')] };
@@ -125,7 +130,8 @@ function dueButton(record, papers) {
   const named = (/** @type {string | null} */ wanted) =>
     record.kind.steps.find((/** @type {any} */ one) => one.name === wanted);
   // No approval takes a claim that leaves an invoice without a fen.
-  const grantsNothing = record.value.facts.invoices.length > 0 && grantedOf(record) === 0;
+  const grantsNothing = record.value.facts.invoices.length > 0 && grantedOf(record) === 0
+    && setOffOf(record) === 0;
   if (grantsNothing && ['review', 'decide', 'approve'].includes(step ?? '')) {
     return mainButton(word('claim.refuse'), () => stepDialog(record, named('refuse')));
   }
@@ -188,7 +194,8 @@ function grantButton(record, { grantedFen }) {
 function calculationSection(record, { calculation, problem }) {
   const { assessment, totalFen, invoices } = record.value.facts;
   const isOpen = ['SUBMITTED', 'ACCEPTED'].includes(record.value.status);
-  const figures = (isOpen && calculation) || (assessment && { ...assessment, totalFen });
+  const figures = (isOpen && calculation)
+    || (assessment && { ...assessment, totalFen, setOffFen: setOffOf(record) });
   if (invoices.length === 0) return null;
   const differs = !isOpen && calculation && calculation.grantedFen !== assessment?.grantedFen
     && ['ASSESSED', 'REVIEWED'].includes(record.value.status);
@@ -279,7 +286,7 @@ export async function claimPage(kind, visit) {
     state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',
       'Accepted and sent for review. The receipt is for the person.')),
     ['review', 'decide', 'approve'].includes(step ?? '') && staffNote(record),
-    returnNote(record), strip(record),
+    returnNote(record), lateNote(record), strip(record),
     h('div.halves.papers', h('div', calculationSection(record, papers), payeeSection(record, papers)),
       h('div', invoices.map((one) => invoiceSection(one, record, state, opens)))),
     columns(timeline(record), [

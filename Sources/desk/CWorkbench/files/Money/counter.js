@@ -245,7 +245,7 @@ export function counterPage(kind, { state }) {
       isOthers && message('wait', t('户名与票据上的交款人不同，审核岗会看到。交款人：',
         "The holder is not the invoice's payer, and reviewers will see that. Payer: "),
       joined([...new Set(payers)].map(recorded))),
-      calculation.grantedFen === 0 && message('wait', t('没有可报的金额。送审后只能不予支付。',
+      calculation.grantedFen + calculation.setOffFen === 0 && message('wait', t('没有可报的金额。送审后只能不予支付。',
         'Nothing is granted, so a reviewer can only refuse this claim.')),
       sending,
     ];

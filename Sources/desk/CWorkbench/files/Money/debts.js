@@ -1,0 +1,72 @@
+// Money that was paid too much, and payments that a later fact has stopped.
+
+import { call } from '../api.js';
+import { h, joined } from '../dom.js';
+import { insuranceOf, kindNamed, linkTo } from '../kinds.js';
+import { badge, note, payNothing, recorded, section, table } from '../parts.js';
+import { heading } from '../typed.js';
+import { amount, counted, t, word, yuan } from '../words.js';
+
+/**
+ * @typedef {import('./work.js').Proven} Proven
+ * @typedef {{ claim: string, institution: string, insurance: string, period: number, fen: number,
+ *   causes: string[] }} Debt
+ */
+
+/** @param {string} name As `KIND/NAME`. */
+function causeLink(name) {
+  const [kind, key] = name.split('/');
+  return h('span', word(kind), ' ', linkTo({ kind: kindNamed(kind), key }));
+}
+
+/** @type {(record: Proven) => string[]} */
+export const causesOf = ({ value }) => [...value.debt?.causes ?? [],
+  ...value.overpaid.map((/** @type {string} */ payment) => `payment/${payment}`)];
+
+/** @type {(record: Proven) => number} */
+export const setOffOf = ({ value }) =>
+  value.setOffs.reduce((/** @type {number} */ sum, /** @type {any} */ { fen }) => sum + fen, 0);
+
+/**
+ * What a claim's page says of a later fact.
+ * @param {Proven} record
+ */
+export function lateNote(record) {
+  const causes = causesOf(record);
+  /** @type {Record<string, string>} */
+  const next = {
+    APPROVED: t('已止付。请审核岗撤销审核，再按有效的票据重新申报。',
+      'It is stopped. A reviewer annuls its review, and a new claim takes the invoices that count.'),
+    PAYING: t('不应支付。请立即通知银行止付。', 'It must not be paid. Ask the bank at once to stop it.'),
+  };
+  return causes.length > 0 && payNothing('bad',
+    next[record.value.status] ?? t('付款之后情况有变。还欠多少见“欠款”。',
+      'Facts changed after the payment. Debts shows what is still owed.'),
+    t(' 原因：', ' Cause: '), joined(causes.map(causeLink)));
+}
+
+export async function debtsPage() {
+  /** @type {Debt[]} */
+  const debts = (await call('GET', '/debts')).debts;
+  const sum = yuan(debts.reduce((fen, debt) => fen + debt.fen, 0));
+  if (debts.length === 0) return heading({ title: t('没有未结的欠款。', 'No debt is open.') });
+  return [
+    heading({
+      title: t(`${debts.length} 笔欠款未结，共 ${sum}。`,
+        `${counted(debts.length, 'open debt')}, ${sum} in all.`),
+    }),
+    section(word('debts'), badge('reported'),
+      table([t('报销单或机构', 'Claim or institution'), t('险种', 'Insurance'), t('原因', 'Cause'),
+        { right: t('欠款（元）', 'Owed (¥)') }],
+      debts.map((debt) => [
+        debt.claim ? linkTo({ kind: kindNamed('claim'), key: debt.claim })
+          : recorded(`${debt.institution} · ${debt.period}`),
+        insuranceOf(debt.insurance),
+        debt.causes.length > 0 ? joined(debt.causes.map(causeLink))
+          : t('月结之后有结算撤销', "Settlements ended after the month's approval"),
+        amount(debt.fen)])),
+      note(t('重开票据的报销和机构的下一次月结会自动抵扣。其余的请申报追回，或由两人核销。',
+        "A claim on the reissued invoice, or the institution's next month, sets a debt off. "
+        + 'Else submit a recovery, or have two people write it off.'))),
+  ];
+}
