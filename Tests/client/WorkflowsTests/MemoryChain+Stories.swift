@@ -53,7 +53,7 @@ extension MemoryChain {
   /// Takes a declared step as a member.
   func step(_ method: String, _ asset: AssetID, as member: String) async throws {
     let head = try await ledger.existingRecord(asset).record.head
-    try await self[member].submit(self[member].step(method, with: asset, head, Decision()))
+    try await self[member].submit(self[member].step(method, with: asset, head, .of(member)))
   }
 
   /// Approved allowances `C1` to `Cn`. Claim n grants 100 + n yuan to payee `Yn`.

@@ -125,7 +125,7 @@ struct BulkFormTests {
     let amounts: [WritableKeyPath<SettlementFacts, Int64>] = [
       \.totalFen, \.pooledFen, \.accountFen, \.cashFen, \.otherFen, \.selfPaidFen,
     ]
-    switch any(Array(0..<14)) {
+    switch any(Array(0..<16)) {
     case 0..<6: put[keyPath: any(texts)] = text
     case 6: put.draft.name = any(["460100:", "460100-", "460106:", "470000:", "46010:"]) + text
     case 7: put.facts.invoice = any(["BENCH0123456789:", ":", "a b:"]) + text
@@ -137,6 +137,7 @@ struct BulkFormTests {
       put.facts.otherFen &-= fen
     case 11: put.facts.date = any(Self.dates)
     case 12: put.draft.version = any([1, .max])
+    case 13, 14: put.draft.operator = any(["staff:", "staff:A", "Staff:"]) + any(["", "7", text])
     default: put.draft.subjects = RecordSubjects()
     }
   }

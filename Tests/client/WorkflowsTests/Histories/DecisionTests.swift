@@ -40,7 +40,7 @@ import Wire
     #expect(try claim().head.hands.last == reviewer)
     #expect(try postedAtOrigin() == [name: claim().grantedFen])
     let session = network[reviewer]
-    #expect(try await session.attempt(session.decide(claim: name, Decision())).outcome.already)
+    #expect(try await session.attempt(session.decide(claim: name, .of(reviewer))).outcome.already)
   }
 
   @Test("Two desks that read the same state post once")
@@ -123,7 +123,7 @@ import Wire
   private func decide(as member: String? = nil) async throws -> String {
     let hands = try claim().head.hands
     let reviewer = try #require(member ?? ["review-2", "review-3"].first { !hands.contains($0) })
-    try await network[reviewer].submit(network[reviewer].decide(claim: name, Decision()))
+    try await network[reviewer].submit(network[reviewer].decide(claim: name, .of(reviewer)))
     return reviewer
   }
 

@@ -37,7 +37,7 @@ extension History {
   ) async throws {
     let session = network[member]
     try await session.submit(
-      session.correct((payment, status, "E1", ""), in: batch, Decision(reason: "statement")))
+      session.correct((payment, status, "E1", ""), in: batch, .of(session.identity.member)))
   }
 
   private func packets() throws -> [Step] {

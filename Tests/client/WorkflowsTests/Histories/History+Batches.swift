@@ -85,7 +85,7 @@ extension History {
     }
     let session = network[member]
     do {
-      try await session.submit(session.review(batch: name, step: method, Decision()))
+      try await session.submit(session.review(batch: name, step: method, .of(member)))
     } catch let objection as Objection {
       try await session.end(batch: name, with: "return", Decision(reason: "the table differs"))
       throw objection

@@ -90,13 +90,13 @@ extension History {
   /// Enters a claim's payee, or confirms it. A handler replaces another payee than this one.
   func name(_ holder: Holder, asPayeeOf claim: String, by member: String) async throws {
     let outcomes = try await network[member].namePayees(
-      [PayeeEntry(claim: claim, name: holder.name, account: holder.account)], Decision(),
+      [PayeeEntry(claim: claim, name: holder.name, account: holder.account)], .of(member),
       replaces: network.roles(of: member).contains(AccountContract.handler))
     if case .refused(let reason) = outcomes.first { throw Objection(reason) }
   }
 
   func confirmBasis(of claim: String, by member: String) async throws {
-    let refused = try await network[member].confirmBasis(ofClaims: [claim], Decision())
+    let refused = try await network[member].confirmBasis(ofClaims: [claim], .of(member))
     if let outcome = refused.first?.outcome { throw Objection(outcome.sentence) }
   }
 
@@ -149,7 +149,9 @@ extension History {
     func plain(_ member: String, _ method: String) -> Step {
       step(member, "\(method)s") { session in
         var refusal: ReceiptOutcome?
-        _ = try await session.step(method, withClaims: [name], Decision()) { refusal = $1 }
+        _ = try await session.step(method, withClaims: [name], .of(session.identity.member)) {
+          refusal = $1
+        }
         if let code = refusal?.code { throw LedgerClientFault.foreseen(code, "record", name) }
       }
     }
@@ -185,7 +187,7 @@ extension History {
       ]
     case .reviewed where invoice?.postings.contains(where: \.hasPassage) != true:
       return reviewers.map { reviewer in
-        step(reviewer, "approves") { try await $0.submit($0.approve(claim: name, Decision())) }
+        step(reviewer, "approves") { try await $0.submit($0.approve(claim: name, .of(reviewer))) }
       }
     default: return []
     }

@@ -53,7 +53,8 @@ extension History {
         Step(member: dishonest, label: "calls \(method.name) on \(record)") { [self] in
           let session = network[dishonest]
           try await session.submit(
-            session.call(method, of: record.namespace, on: record, given: [], Decision()))
+            session.call(
+              method, of: record.namespace, on: record, given: [], .of(session.identity.member)))
         })
     }
     return steps

@@ -1,0 +1,207 @@
+import BuiltinContracts
+import Cryptography
+import Foundation
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// The second person checks a payee against evidence that the handler cannot write.
+@Suite struct PayeeEvidenceTests {
+  private static let stranger = ["name": Visit.patientName, "account": "9900000000000666"]
+  private static let relative = ["name": "周敏", "account": "9900000000000777"]
+  private static let atCounter = "460000:C1"
+
+  private let visit = Visit(1)
+
+  @Test("A returned claim is not redirected", arguments: [2, 3] as [UInt64])
+  func afterReturn(rules: UInt64) async throws {
+    let nation = try await nation(rules: rules)
+    let name = try await nation.apply(visit, in: "hainan")
+    let before = try nation.claim(name, on: "hainan")
+    #expect(try await reviewer(name, nation).inspect().payee?.account == visit.account)
+    var forged = try visit.application(in: "hainan", with: ["payee": Self.stranger])
+    forged.check = try await Application(json: content(of: name, nation)).check
+
+    try await Bureau(nation["hainan"]).step("return", Claims.asset(name), as: "review-1")
+    try await write("update", name, forged, like: before, nation)
+    let after = try nation.claim(name, on: "hainan")
+    #expect((after.payee == before.payee) == (rules == 3))
+    #expect((after.head.contents.first == before.head.contents.first) == (rules == 3))
+    try await enter(Self.stranger, name, nation)
+    try await nation.counter(name, in: "hainan", as: "insurance")
+      .assess(granting: (Visit.benefitFen, nil), basedOn: nil)
+
+    try await expectTyping(name, nation)
+    let caution = try await nation["hainan"]["review-1"]
+      .caution(on: Claims.asset(name), content(of: name, nation))
+    #expect((caution == nil) == (rules == 3))
+  }
+
+  @Test("The handler's own checked application is no evidence for a patient's claim")
+  func otherApplicant() async throws {
+    let nation = try await nation()
+    let honest = try await nation.claim(nation.apply(visit, in: "hainan"), on: "hainan")
+    var handler = visit
+    handler.person = Visit(2).person
+    let own = try nation.checked(handler.application(in: "hainan", with: ["payee": Self.stranger]))
+    try await write("submit", Self.atCounter, own, like: honest, nation)
+    try await enter(Self.stranger, Self.atCounter, nation)
+    try await nation.counter(Self.atCounter, in: "hainan", as: "insurance")
+      .assess(granting: (Visit.benefitFen, nil), basedOn: nil)
+    try await expectTyping(Self.atCounter, nation)
+  }
+
+  @Test("No reviewer is shown the payee that was typed at the counter", arguments: [nil, "sms"])
+  func counter(means: String?) async throws {
+    let nation = try await nation(rules: 2)
+    try await make(paying: Self.stranger, checkedBy: means, nation)
+    try await expectTyping(Self.atCounter, nation)
+    let sealed = try await content(of: Self.atCounter, nation)
+    #expect(!String(decoding: sealed, as: UTF8.self).contains("payee"))
+    #expect(Application.region(in: sealed) == "460100")
+
+    // The patient's own account is paid, and the batch says that it changed.
+    let own = ["name": Visit.patientName, "account": visit.account]
+    try await enter(own, Self.atCounter, nation)
+    try await pass(own, nation)
+    #expect(try await marks(nation) == [.changedPayee])
+  }
+
+  @Test("A proxy needs the patient's act", arguments: [nil, "carrier", "sms"])
+  func proxy(means: String?) async throws {
+    let nation = try await nation(rules: 2)
+    try await make(paying: Self.relative, checkedBy: means, nation)
+    let reason = try await objection { try await pass(Self.relative, as: .proxy, nation) }
+    #expect(reason.hasPrefix("claim.no_proxy") == (means != "sms"))
+    if means == "sms" { #expect(try await marks(nation) == [.otherHolder]) }
+  }
+
+  @Test("The patient's act covers one holder and account")
+  func otherProxy() async throws {
+    let nation = try await nation()
+    try await make(paying: Self.relative, checkedBy: "sms", nation)
+    let other = ["name": "周敏", "account": "9900000000000666"]
+    try await enter(other, Self.atCounter, nation)
+    let reason = try await objection { try await pass(other, as: .proxy, nation) }
+    #expect(reason.hasPrefix("claim.no_proxy"))
+  }
+
+  @Test("Another holder is paid only on the second person's word", arguments: [false, true])
+  func guardian(isStated: Bool) async throws {
+    let nation = try await nation()
+    try await make(paying: Self.relative, checkedBy: nil, nation)
+    try await pass(Self.relative, as: isStated ? .guardian : nil, nation)
+    let reason = try await objection {
+      let found = try await marks(nation)
+      #expect(found == [.otherHolder])
+    }
+    #expect(isStated ? reason.isEmpty : reason.hasPrefix("fund.other_payee"))
+  }
+
+  @Test("An application in whose check the patient took no part is marked")
+  func carrier() async throws {
+    let nation = try await nation(rules: 2)
+    let application = try nation.checked(visit.application(in: "hainan"), by: "carrier")
+    try await nation.send(application.sortedJSON(), asApplication: application.number, to: "hainan")
+    try await nation.settle()
+    let papers = try await reviewer(nation.claimName(of: application), nation).inspect()
+    #expect(papers.isWithoutPatient && papers.payee?.account == visit.account)
+  }
+
+  private func nation(rules: UInt64 = 3) async throws -> Nation {
+    let nation = try await Nation(rules: Nation.everywhere(rules))
+    try await nation.publish()
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle()
+    return nation
+  }
+
+  private func reviewer(_ name: String, _ nation: Nation) -> Counter {
+    nation.counter(name, in: "hainan", as: "review-1")
+  }
+
+  private func content(of name: String, _ nation: Nation) async throws -> [UInt8] {
+    let (session, asset) = (nation["hainan"]["review-1"], Claims.asset(name))
+    return try await session.content(of: asset, under: session.open([asset], for: "初审", by: nil))
+  }
+
+  /// The handler's own client seals an application into the patient's claim.
+  private func write(
+    _ method: String, _ name: String, _ application: Application, like claim: ClaimState,
+    _ nation: Nation
+  ) async throws {
+    let handler = nation["hainan"]["insurance"]
+    var call = ClaimSubmit()
+    call.draft.name = name
+    call.facts = claim.facts
+    call.facts.clearAssessment()
+    if let known = try Bureau(nation["hainan"]).claim(name) {
+      call.draft.version = known.head.version
+    } else {
+      let index = try await handler.ledger.blindIndex(for: handler.identity)
+      call.draft.subjects = RecordSubjects(index.person(visit.person))
+      call.draft.subjects.elements = Data(application.digest.bytes)
+    }
+    let prepared = try await handler.ledger.prepare(
+      method, of: Claims.name, call, sealing: [PlainContent(schema: 60, application.sortedJSON())],
+      owner: handler.member(), by: handler.identity)
+    try await handler.submit(Plan(prepared))
+  }
+
+  private func make(paying payee: [String: String], checkedBy means: String?, _ nation: Nation)
+    async throws
+  {
+    var application = try visit.application(in: "hainan", with: ["payee": payee])
+    if let means { application = try nation.checked(application, by: means) }
+    try await nation.counter(Self.atCounter, in: "hainan", as: "insurance")
+      .submit(application, granting: (Visit.benefitFen, nil))
+  }
+
+  private func entry(_ payee: [String: String], _ name: String) throws -> PayeeEntry {
+    try PayeeEntry(claim: name, name: payee["name"] ?? "", account: payee["account"] ?? "")
+  }
+
+  private func enter(_ payee: [String: String], _ name: String, _ nation: Nation) async throws {
+    let handler = nation["hainan"]["insurance"]
+    try await handler.submit(
+      handler.namePayee(entry(payee, name), .of("insurance"), replaces: true).plan)
+  }
+
+  private func pass(_ payee: [String: String], as relation: PayeeRelation? = nil, _ nation: Nation)
+    async throws
+  {
+    var typed = try entry(payee, Self.atCounter)
+    typed.relation = relation
+    try await reviewer(Self.atCounter, nation).review(confirming: typed, reason: nil, basedOn: nil)
+  }
+
+  /// The screen has no payee, and the one in the patient's papers is not the handler's.
+  private func expectTyping(_ name: String, _ nation: Nation) async throws {
+    let papers = try await reviewer(name, nation).inspect()
+    #expect(papers.payee == nil && papers.calculation != nil)
+    let typed = try PayeeEntry(claim: name, name: Visit.patientName, account: visit.account)
+    let reason = try await objection {
+      try await reviewer(name, nation).review(confirming: typed, reason: nil, basedOn: nil)
+    }
+    #expect(reason.hasPrefix("claim.other_payee"))
+  }
+
+  /// Approves the counter's claim, and gives the marks of its row in a batch.
+  private func marks(_ nation: Nation) async throws -> [BatchReview.Mark] {
+    let bureau = Bureau(nation["hainan"])
+    try await bureau.decide(Self.atCounter)
+    try await nation.settle()
+    let batch = try await bureau.pick([Self.atCounter])
+    try await nation.settle()
+    let review = try await bureau.chain["review-1"].inspect(batch: batch, for: "初审", by: nil)
+    return review.lines.flatMap(\.marks)
+  }
+
+  private func objection(_ work: () async throws -> Void) async throws -> String {
+    do { try await work() } catch let objection as Objection { return objection.description }
+    return ""
+  }
+}
