@@ -680,7 +680,7 @@ let clientTests = area(
       dependencies: [
         "Workflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout", "BuiltinContracts",
         "LedgerStore", "LightVerifier", "LedgerModel", "Storage", "Wording", "Wire", "Cryptography",
-        "MemoryNation", "Execution",
+        "MemoryNation", "Execution", "Connector", "GatewayKit", "YilianGateway",
         "TestLedger", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(

@@ -14,38 +14,6 @@ struct RareMethodTests {
 
   init() throws { chain = try .money(rules: TestRules.atLeast(2)) }
 
-  /// Opens a channel to an external system, and lets a member send.
-  /// - Returns: That member's call that sends a document there.
-  private mutating func sending(_ type: String, key: String, by member: String) throws -> Request {
-    var terms = WireChannelRecord()
-    (terms.id, terms.localChain, terms.messageTypes) = (
-      "out", chain.genesis.chainID.bytes.data, [type]
-    )
-    (terms.window, terms.maxTimeoutMs) = (8, TestChain.day)
-    terms.lead(to: "system", through: "relative", suite: chain.suite)
-    let roles = try WireMemberRoles.with {
-      ($0.member, $0.roles) = (member, try chain.member(member).roles + ["sender"])
-    }
-    try chain.givenDecision(
-      "out", .roles("relative", "router"), WireChange(.setMemberRoles(roles)),
-      WireChange(.setChannel(terms)))
-    try chain.endEpoch()
-    let sealed = try chain.sealed([1], owner: "relative")
-    var send = RelaySend()
-    (send.sealed.attachment, send.sealed.keys) = (sealed.attachment, [sealed.ownerKey])
-    send.packet = .with {
-      ($0.version, $0.sourceChain, $0.destinationChain) = (1, terms.localChain, terms.remoteChain)
-      ($0.channel, $0.messageType, $0.sender, $0.recipient) = (terms.id, type, member, "clerk")
-      ($0.schema, $0.schemaVersion, $0.commitment) = (
-        FundContract.orderSchema, 1, sealed.commitment
-      )
-      ($0.timeoutMs, $0.policy, $0.purpose) = (chain.timeMs + TestChain.hour, "default", "-")
-      $0.body = RelayDocument.with { ($0.key, $0.version) = (key, 1) }.encoded.data
-    }
-    send.packet.businessKey = RelayContract.businessKey(of: send.packet) ?? ""
-    return Request(contract: "relay", method: "send", arguments: send.encoded, contents: [[1]])
-  }
-
   /// The call is carried out, and refused when it comes again.
   private mutating func expectOnce(
     _ member: String, _ request: Request, then code: String = "record.duplicate"
@@ -127,7 +95,7 @@ struct RareMethodTests {
     var call = AccountShareStanding()
     (call.account, call.kind, call.number) = (TestChain.tag(0x11), .black, "1")
     call.key = AccountContract.key(ofEntry: .black, "1", of: call.account, suite: chain.suite)
-    let send = try sending("standing.share", key: call.key, by: "desk")
+    let send = try chain.sending("standing.share", key: call.key, by: "desk")
     #expect(try chain.refusal("desk", send)?.hasSuffix(".no_decision") == true)
     let receipts = try chain.submit("desk", chain.call("account", "shareStanding", call), send)
     #expect(receipts.map(\.refused) == [nil, nil])
@@ -213,7 +181,41 @@ struct RareMethodTests {
     #expect(try chain.refusal("cashier", write) == "record.not_reader")
     try chain.given("treasurer", write)
     #expect(try chain.operations(TestChain.asset("fund", "B")).last == "write")
-    let send = try sending("payment.order", key: TestChain.name("B"), by: "treasurer")
+    let send = try chain.sending("payment.order", key: TestChain.name("B"), by: "treasurer")
     try expectOnce("treasurer", send, then: "fund.delivered")
+  }
+}
+
+extension TestChain {
+  /// Opens a channel to an external system, and lets a member send.
+  /// - Returns: That member's call that sends a document there.
+  mutating func sending(_ type: String, key: String, by member: String) throws -> Request {
+    var terms = WireChannelRecord()
+    (terms.id, terms.localChain, terms.messageTypes) = (
+      "out", genesis.chainID.bytes.data, [type]
+    )
+    (terms.window, terms.maxTimeoutMs) = (8, TestChain.day)
+    terms.lead(to: "system", through: "relative", suite: suite)
+    let roles = try WireMemberRoles.with {
+      ($0.member, $0.roles) = (member, try self.member(member).roles + ["sender"])
+    }
+    try givenDecision(
+      "out", .roles("relative", "router"), WireChange(.setMemberRoles(roles)),
+      WireChange(.setChannel(terms)))
+    try endEpoch()
+    let sealed = try self.sealed([1], owner: "relative")
+    var send = RelaySend()
+    (send.sealed.attachment, send.sealed.keys) = (sealed.attachment, [sealed.ownerKey])
+    send.packet = .with {
+      ($0.version, $0.sourceChain, $0.destinationChain) = (1, terms.localChain, terms.remoteChain)
+      ($0.channel, $0.messageType, $0.sender, $0.recipient) = (terms.id, type, member, "clerk")
+      ($0.schema, $0.schemaVersion, $0.commitment) = (
+        FundContract.orderSchema, 1, sealed.commitment
+      )
+      ($0.timeoutMs, $0.policy, $0.purpose) = (timeMs + TestChain.hour, "default", "-")
+      $0.body = RelayDocument.with { ($0.key, $0.version) = (key, 1) }.encoded.data
+    }
+    send.packet.businessKey = RelayContract.businessKey(of: send.packet) ?? ""
+    return Request(contract: "relay", method: "send", arguments: send.encoded, contents: [[1]])
   }
 }

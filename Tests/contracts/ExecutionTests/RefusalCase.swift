@@ -41,4 +41,5 @@ struct RefusalCase: CustomTestStringConvertible, Sendable {
     recording + wellFormedness + reimbursement + authorisation + uses + status + governance
     + changes + evidence + settlements + pairs + privacy + providers
     + publications + accounts + consents + archives + statements + claims + funds + fourEyes
+    + orders
 }

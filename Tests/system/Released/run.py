@@ -25,6 +25,7 @@ import harness
 import interface
 import moved
 import new_rules
+import older_data
 import self_test
 import stored_chains
 import stored_desks
@@ -44,6 +45,7 @@ PARTS = {
     "rules-chains": new_rules.chains,
     "legacy-province": successors.province,
     "legacy-chains": successors.chains,
+    "older-data": older_data.check,
     "copied": moved.copied,
     "succeeded": moved.succeeded,
     "desks": stored_desks.check,

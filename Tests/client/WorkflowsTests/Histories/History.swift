@@ -124,6 +124,8 @@ final class History {
       try await step.run()
     } catch LedgerClientFault.refused(let code, _, _, _) {
       outcome = code
+      // The bank reports again, since the order's packet will be settled.
+      if code == FundContract.underWay.name { world.tried.remove(name) }
     } catch LedgerClientFault.node(.refused(let report)) {
       outcome = report.code
     } catch LedgerClientFault.sealing {

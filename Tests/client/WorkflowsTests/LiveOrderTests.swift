@@ -1,0 +1,121 @@
+import BuiltinContracts
+import Clocks
+import Connector
+import Cryptography
+import Documents
+import Foundation
+import GatewayKit
+import LedgerModel
+import SwiftProtobuf
+import TestSupport
+import Testing
+import Wire
+import YilianGateway
+
+@testable import LedgerClient
+@testable import MemoryNation
+@testable import Workflows
+
+/// The order of batch B1 waits in a router's outbox, on its way to the mailbox of a bank's system.
+private struct QueuedOrder {
+  static let batch = "460000:B1"
+
+  let chain: MemoryChain
+  let gateway: YilianGateway
+  let mailbox: Mailbox
+  let document: GatewayDocument
+
+  init(rules: UInt64, book: RuleBook = BuiltinContracts.rules) async throws {
+    var members = try MemoryChain.fund()
+    try members.add("router", of: "audit-office", roles: ["router"])
+    chain = try MemoryChain("test-chain", of: members, rules: rules, safeguards: [])
+      .copy(rules: book)
+    var terms = WireChannelRecord()
+    (terms.id, terms.localChain) = ("pay", chain.ledger.genesis.chainID.bytes.data)
+    (terms.messageTypes, terms.window, terms.maxTimeoutMs) = (["payment.order"], 8, 86_400_000)
+    terms.lead(to: "pay", through: "router", suite: chain.ledger.suite)
+    try chain.decide([WireChange(.setChannel(terms))])
+    try await chain.approveAllowances(1)
+    try await chain.generate("B1", [MemoryChain.row(1)])
+    try await chain.approve(batch: "B1")
+    try await chain["treasurer"].order(
+      batch: Self.batch, as: .text, from: MemoryChain.payer,
+      over: Crossing(over: "pay", to: "cashier"), Decision(), checksPayees: true
+    ) { _, _ in }
+    let keys = chain["router"].identity
+    gateway = YilianGateway(
+      ledgers: [chain.ledger], channel: "pay", member: "router", signing: keys.signing,
+      sealing: keys.sealing, nowMs: chain.clock.nowMs)
+    mailbox = Mailbox("pay", store: MemoryChain.Store(), clock: chain.clock)
+    let page = try await gateway.documents(after: nil, limit: 1)
+    document = try #require(page.documents.first)
+  }
+
+  func deliver() async throws -> GatewayOutcome {
+    try await OrderGate(mailbox, askingFirst: gateway).deliver(document)
+  }
+
+  func report(_ status: FundPaymentState.Status) async throws -> String? {
+    try await refusal {
+      try await chain["bank"].report(
+        .one(("P1", status, "", "")), to: Self.batch, needsNumber: true)
+    }
+  }
+
+  /// The bank reports with a client of its own.
+  func failUnchecked() async throws {
+    let result = FundResult.with {
+      ($0.payment, $0.status, $0.amountFen) = ("460000:P1", .failed, 10_100)
+    }
+    try await chain["bank"].submit(
+      FundMethods.report { ($0.record, $0.results) = (Self.batch, [result]) })
+  }
+}
+
+/// A claim has at most one order that a bank may act on.
+@Suite struct LiveOrderTests {
+  @Test("A failure frees no claim while its order waits, and that order is paid")
+  func earlyFailure() async throws {
+    let order = try await QueuedOrder(rules: TestRules.atLeast(2))
+    for _ in 1...2 { #expect(try await order.report(.failed) == "fund.under_way") }
+    #expect(try await order.chain.claim("C1").status == .paying)
+    #expect(try await order.deliver() == .pending)
+    #expect(try await order.report(.paid) == nil)
+    #expect(try await !order.chain.payment("P1").hasUnapplied)
+    // The mailbox has it, so the gateway does not take it back.
+    #expect(try await order.deliver() == .pending)
+    let bounced = try await refusal {
+      _ = try await order.chain["bank"].correct(
+        ("P1", .bounced, "E1", ""), in: QueuedOrder.batch, Decision())
+    }
+    #expect(bounced == "fund.under_way")
+  }
+
+  @Test("An order that was settled by hand stays in no outbox, and its payment can fail")
+  func settledByHand() async throws {
+    let order = try await QueuedOrder(rules: TestRules.atLeast(2))
+    try await order.gateway.settle(order.document.id, as: .refused(.late))
+    #expect(try await order.deliver() == .refused(.withdrawn))
+    #expect(try await order.report(.failed) == nil)
+    #expect(try await order.chain.claim("C1").status == .approved)
+  }
+
+  @Test(
+    "The contract keeps the claim, or else the gateway keeps the order", arguments: [true, false])
+  func ownClient(isGuarded: Bool) async throws {
+    let book = isGuarded ? BuiltinContracts.rules : BuiltinContracts.rules.without(.liveOrders)
+    let order = try await QueuedOrder(rules: TestRules.atLeast(3), book: book)
+    try await order.failUnchecked()
+    #expect(try await order.chain.claim("C1").status == (isGuarded ? .paying : .approved))
+    #expect(try await order.chain.payment("P1").hasUnapplied == isGuarded)
+    #expect(try await order.deliver() == (isGuarded ? .pending : .refused(.withdrawn)))
+    #expect(try await order.mailbox.waiting().count == (isGuarded ? 1 : 0))
+  }
+
+  @Test("No order reaches a bank that has not compared")
+  func held() async throws {
+    let order = try await QueuedOrder(rules: TestRules.atLeast(3))
+    try await order.chain.comparison().begin()
+    #expect(try await order.deliver() == .refused(.withdrawn))
+  }
+}
