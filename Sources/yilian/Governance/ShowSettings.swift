@@ -36,7 +36,8 @@ struct ShowSettings: LedgerCommand {
   func run(on ledger: RemoteLedger) async throws {
     let settings = try await ledger.settings()
     let numbers = settings.wire.numbers
-    let states = Safeguard.allCases.map { ($0.rawValue, settings.safeguards.contains($0)) }
+    let known = Safeguard.all(in: max(2, settings.rulesVersion))
+    let states = known.map { ($0.rawValue, settings.safeguards.contains($0)) }
     let custodians = settings.safeguards.custodians
     let providers = settings.providers.records.map { ($0.name, $0.keyText) }
     let live = settings.providers.records.filter(\.liveFace).map(\.name)

@@ -18,6 +18,7 @@ from stored_chains import (
 )
 
 SAFEGUARDS = ["payees", "custodians", "registrars", "grounds", "listing"]
+LATER_SAFEGUARDS = ["patients", "staff"]
 GOVERNORS = [f"{name}-governor" for name in ("finance", "insurance", "insurer", "audit")]
 
 
@@ -119,9 +120,9 @@ def province():
     check_clients(secret("billing.token"))
 
 
-def check_safeguards():
+def check_safeguards(names=SAFEGUARDS):
     found = settings("province")
-    expect("all safeguards are on", found["safeguards"] == dict.fromkeys(SAFEGUARDS, True), found)
+    expect("all safeguards are on", found["safeguards"] == dict.fromkeys(names, True), found)
     custodian = {"organisation": "finance-bureau", "levels": 1, "registrars": ["insurance-bureau"]}
     expect("the custodian is named", found["custodians"] == [custodian], found)
 
@@ -144,23 +145,24 @@ def chains():
 
     national = "--dir chains/national"
     report = must(f"compliance report {national} --json")
+    known = SAFEGUARDS + LATER_SAFEGUARDS
     found = (report["rulesVersion"], report["safeguardsOff"])
-    expect("the third chain still has version 1", found == (1, SAFEGUARDS), found)
+    expect("the third chain still has version 1", found == (1, known), found)
     done = yilian(f"governance propose early --set payees=on {national} --as governor")
     is_explained = done.returncode == 1 and "--rules-version 2" in done.stderr
     expect("it must move before it has safeguards", is_explained, done.stderr)
 
 
 def new():
-    """The release's clients on a chain that begins with version 2 and all safeguards."""
+    """The release's clients on a chain that begins with the newest rules and all safeguards."""
     unpack("chains")
     shutil.rmtree("province")
     create = f"network create --nodes 1 --participants {ROOT}/genesis/province.json"
     must(f"{create} --dir first --rules-version 1")
     expect("version 1 writes no settings", "settings" not in read_json("first/genesis.json"))
-    must(f"{create} --dir province --desks finance --base-port 20100")
+    must(f"{create} --dir province --desks finance --base-port 20100 --all-safeguards")
     start("province")
-    check_safeguards()
+    check_safeguards(SAFEGUARDS + LATER_SAFEGUARDS)
     must("invoice import in/invoices --dir province")
     token = secret("desk-finance/first-token")
     eventually(lambda: web(FINANCE_DESK, "/v1/invoice?status=REVERSED", token)[1].get("records"))
