@@ -123,7 +123,11 @@ extension NodeCommand {
         throw Failure.usage("--block is '\(block)': use 64 hexadecimal digits")
       }
       let height = try NodeHome(URL(filePath: home, directoryHint: .isDirectory)).resume(at: hash)
+      try ResumedMark(home: URL(filePath: home)).write()
       Terminal.print("the node votes from its next start on, above height \(height)")
+      Terminal.print(
+        "lost blocks may have had payments: unless 'yilian network start' starts the chain, run "
+          + "'yilian chain compare --begin' before desks and routers start")
       Terminal.print("start it with: \(StartHint.command(home: home))")
     }
   }

@@ -16,8 +16,10 @@ extension FundContract {
   package static let holdsPerCall: Int = 256
 
   /// FU17. A governor of an organisation that pays or records invoices adds to the comparison.
+  /// A treasurer adds only banks.
   static let hold: Method = Method(
-    "hold", roles: [Governance.governor], arguments: FundHold.self, touches: { _ in [comparison] },
+    "hold", roles: [Governance.governor, treasurer], arguments: FundHold.self,
+    touches: { _ in [comparison] },
     derives: { call, _ in
       call.channels.prefix(holdsPerCall).flatMap { [Channel.asset($0), RelayContract.channel($0)] }
     },
@@ -25,6 +27,7 @@ extension FundContract {
       guard scope.standing.registers.letHold(scope.caller.organisation) else {
         throw Refusal(.otherRegister, field: "organisation", value: scope.caller.organisation)
       }
+      if !(call.channels + call.invoices).isEmpty { try scope.check(Governance.governor) }
       try call.banks.checkNames("banks", in: 0...holdsPerCall)
       try call.channels.checkNames("channels", in: 0...holdsPerCall)
       try call.invoices.checkNames("invoices", in: 0...holdsPerCall)

@@ -111,7 +111,9 @@ public final class Desk: Service {
       genesis: genesis, freshness: Freshness(maxAgeMs: 300_000, nowMs: nowMs)
     ).asked(by: Asker(nowMs: nowMs) { identity })
     self.ledger = ledger
-    watch = LogWatch(ledger, store: store, clock: clock, logger: logger)
+    watch = LogWatch(ledger, store: store, clock: clock, logger: logger) { [clock] in
+      try await Session(ledger, as: identity, clock: clock).holdOrdersAfterLoss()
+    }
     provider = try configuration.provider.map { try IdentityProvider($0, home: home) }
     // Left by a desk that was killed.
     try? FileManager.default.removeItem(at: incoming)

@@ -101,17 +101,6 @@ struct ChainsStatus: Encodable {
 
 // Links and channels.
 extension ChainsNetwork {
-  /// Compares a successor with its neighbours in the folder, and prints the holds that remain.
-  private func compare(_ chain: String, among ledgers: [String: RemoteLedger]) async throws {
-    guard let ledger = ledgers[chain] else { return }
-    let neighbours = manifest.chains.map(\.name)
-      .filter { !manifest.channels(between: chain, and: $0).isEmpty }.compactMap { ledgers[$0] }
-    let holds = try await ChainComparison.holds(
-      ofSuccessor: ledger, afterComparing: neighbours, clock: .system,
-      by: folder.chain(chain).governors)
-    for line in holds { Terminal.print("\(chain): \(line)") }
-  }
-
   /// On each chain, all governors decide together what is missing there of the manifest's links
   /// and channels.
   private func join() async throws {
@@ -125,7 +114,11 @@ extension ChainsNetwork {
           on: chain.name, among: ledgers, clock: .system, by: folder.chain(chain.name).governors
         ) { Terminal.print("\(chain.name): \($0.inShort), by decision \($1)") }
       }
-      for chain in manifest.chains { try await compare(chain.name, among: ledgers) }
+      let names = manifest.chains.map(\.name)
+      for chain in names {
+        let neighbours = names.filter { !manifest.channels(between: chain, and: $0).isEmpty }
+        try await folder.chain(chain).compare(with: neighbours.compactMap { ledgers[$0] })
+      }
     } catch {
       for ledger in ledgers.values { await ledger.connection.close() }
       throw error

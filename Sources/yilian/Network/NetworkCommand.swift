@@ -131,6 +131,7 @@ extension NetworkCommand {
           let nodes = try NetworkNodes(NetworkFolder(dir))
           try nodes.launch()
           try await nodes.waitUntilUp()
+          try await NetworkFolder(dir).compare(with: [])
           for desk in try DeskProcess.all(in: NetworkFolder(dir)) { try await desk.start() }
         }
       } catch {

@@ -1,9 +1,10 @@
 """A successor from older data pays nothing until it has compared; one from the newest goes on."""
 
+import re
 import shutil
 from pathlib import Path
 
-from harness import ROOT, eventually, expect, must, read_json, yilian
+from harness import ROOT, eventually, expect, must, yilian
 from successors import POSTED, refused, take_place
 
 AT_PAYER = "--dir net/beijing"
@@ -35,6 +36,7 @@ def check():
     Path("net/beijing").rename("lost")
     must("chain succeed --dir older --out net/beijing")
     after_the_loss()
+    resumed()
 
 
 def after_the_loss():
@@ -46,8 +48,10 @@ def after_the_loss():
     said = must("network start --dir net")
     expect("the start names the lost packet", "had sent 1 packets" in said, said)
     left = holds()
-    expect("the bank and finance are awaited", left == ["bank:bank", "channel:beijing-finance"], left)
-    node = read_json("net/finance/network.json")["nodes"][0]["url"]
+    expect(
+        "the bank and finance are awaited", left == ["bank:bank", "channel:beijing-finance"], left
+    )
+    node = re.search(r"http://[\d.:]+", must("network status --dir net/finance"))[0]
     finance = f"--chain net/finance/genesis.json --chain-node {node}"
     refused(f"chain compare {AT_PAYER} {finance}", "--waive")
     must(f"fund compare --no-orders {AT_PAYER}")
@@ -58,3 +62,16 @@ def after_the_loss():
     for posting in "V-2", "V-3":
         yilian(f"invoice post {POSTED} --amount 2.00 --posting {posting} {TO_FINANCE}")
     expect("the channel carries packets again", eventually(lambda: posted() == "3.00"), posted())
+
+
+def resumed():
+    """A copy of the folder takes the chain's place, and may be older."""
+    must("network stop --dir net")
+    Path("net/beijing").rename("original")
+    shutil.copytree("original", "net/beijing")
+    said = yilian(f"network start {AT_PAYER}").stderr
+    must("network stop --dir net")
+    for step in re.findall(r"^yilian (node resume .*)", said, re.MULTILINE):
+        must(step)
+    must(f"network start {AT_PAYER}")
+    expect("the start holds money", {"bank:bank", "channel:beijing-national"} <= set(holds()), said)

@@ -24,10 +24,16 @@ package final class LogWatch: Sendable {
   private let store: any FlowStore
   private let clock: ProgramClock
   private let logger: Logger
+  private let onLoss: @Sendable () async throws -> Void
   private let state: Mutex<State>
 
   /// Reads the store. Blocks.
-  package init(_ ledger: RemoteLedger, store: any FlowStore, clock: ProgramClock, logger: Logger) {
+  /// - Parameter onLoss: Runs before a restore is remembered, and again until it has succeeded.
+  package init(
+    _ ledger: RemoteLedger, store: any FlowStore, clock: ProgramClock, logger: Logger,
+    onLoss: @escaping @Sendable () async throws -> Void = {}
+  ) {
+    self.onLoss = onLoss
     self.ledger = ledger
     self.store = store
     self.clock = clock
@@ -93,6 +99,7 @@ package final class LogWatch: Sendable {
     guard end != former else { return end.position }
     var restores = restores
     if found.wentBack {
+      try await onLoss()
       restores.append(Restore(kept: found.place.position, formerSize: former.position))
       logger.error(
         "the ledger has lost records, as after a restore: following its log again",

@@ -6,11 +6,35 @@ internal import Wording
 
 // A bank's part in the comparison of a chain that may have lost records (funds.FU18).
 extension Session {
+  /// The employees' and the residents' insurance. A file names none, so batches of earlier rules
+  /// are looked for under these.
+  private static let mainInsurances: [String] = ["310", "390"]
+
   /// The holds of the chain. There are none before version 3 of the rules.
   package func comparison() async throws -> FundComparison {
     guard try await ledger.settings().has(.successorChecks) else { return FundComparison() }
     return try await ledger.message(FundComparison.self, of: FundContract.comparison).message
       ?? FundComparison()
+  }
+
+  /// Holds all orders if the member is a treasurer, who has seen that the chain lost records.
+  package func holdOrdersAfterLoss() async throws {
+    let (standing, member) = (try await ledger.standing(), try await member())
+    guard standing.settings.has(.successorChecks), member.roles.contains(FundContract.treasurer),
+      standing.registers.letHold(member.organisation)
+    else { return }
+    try await holdBanks()
+  }
+
+  func holdBanks() async throws {
+    let tellers = try await ledger.members().filter { $0.roles.contains(FundContract.bank) }
+    try await hold(tellers.map(\.organisation), as: \.banks)
+  }
+
+  func hold(_ names: [String], as field: WritableKeyPath<FundHold, [String]>) async throws {
+    for portion in Set(names).sorted().chunks(of: FundContract.holdsPerCall) {
+      try await submit(FundMethods.hold { $0[keyPath: field] = portion })
+    }
   }
 
   /// States, as the bank, all orders that it got in the time that the chain may have lost. An order
@@ -57,8 +81,7 @@ extension Session {
   {
     var (facts, regions) = (FundFacts(), Set<String>())
     (facts.bank, facts.date) = (try await member().organisation, (file.date ?? today).number)
-    // The file names no insurance: these are the employees' and the residents'.
-    for insurance in ["310", "390"] {
+    for insurance in Self.mainInsurances {
       facts.insurance = insurance
       regions.formUnion(try await self.regions(around: facts))
     }

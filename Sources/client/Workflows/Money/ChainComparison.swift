@@ -32,16 +32,18 @@ package struct ChainComparison {
     session = Session(decision.ledger.asked(by: asker), as: identity, clock: decision.clock)
   }
 
-  /// Compares a successor with several neighbours, and leaves any other chain as it is.
+  /// Compares a successor or a resumed chain with its neighbours, and leaves any other as it is.
   /// - Returns: A sentence for each difference, and for each hold that remains.
   package static func holds(
-    ofSuccessor ledger: RemoteLedger, afterComparing neighbours: [RemoteLedger],
+    on ledger: RemoteLedger, isResumed: Bool, afterComparing neighbours: [RemoteLedger],
     clock: ProgramClock, by governors: (RemoteLedger) async throws -> [Governor]
   ) async throws -> [Words] {
-    guard ledger.genesis.predecessor != nil, try await ledger.settings().has(.successorChecks)
+    guard isResumed || ledger.genesis.predecessor != nil,
+      try await ledger.settings().has(.successorChecks)
     else { return [] }
     let comparison = try await ChainComparison(
       JointDecision(on: ledger, clock: clock) { _ in }, by: governors(ledger), hours: 1)
+    if isResumed { try await comparison.begin() }
     var lines: [Words] = []
     for other in neighbours where try await !comparison.session.comparison().neighbours.isEmpty {
       lines += try await comparison.compare(with: other)
@@ -51,13 +53,14 @@ package struct ChainComparison {
 
   /// Holds money until every bank and every neighbour is compared.
   package func begin() async throws {
-    let tellers = try await session.ledger.members().filter { $0.roles.contains(FundContract.bank) }
-    try await hold(tellers.map(\.organisation), as: \.banks)
-    try await hold(channels(), as: \.channels)
+    try await session.holdBanks()
+    try await session.hold(channels(), as: \.channels)
   }
 
   /// Stops invoices: nothing more is posted on them, and their claims are not paid.
-  package func stop(invoices: [String]) async throws { try await hold(invoices, as: \.invoices) }
+  package func stop(invoices: [String]) async throws {
+    try await session.hold(invoices, as: \.invoices)
+  }
 
   /// Ends the holds of the channels to a neighbour that has seen nothing that this chain lacks.
   /// - Returns: A sentence for each channel that may have lost packets.
@@ -69,7 +72,10 @@ package struct ChainComparison {
     }
     // The neighbour's headers of a predecessor say nothing of a later restore.
     let events = try await ledger.trail(of: FundContract.comparison).fact?.events ?? []
-    let start = events.last { ["genesis", "hold"].contains($0.operation) }
+    let start = try events.last { event in
+      guard event.operation == "hold" else { return event.operation == "genesis" }
+      return try !FundHold(strict: event.details, limit: Limits.argumentBytes).channels.isEmpty
+    }
     let lost = try await other.records(lostBy: ledger.genesis)
     var differences: [Words] = []
     for own in try await session.comparison().neighbours
@@ -99,12 +105,6 @@ package struct ChainComparison {
     let annulment = try await decision.annul(
       state.record(of: hold), because: reason, hours: hours, by: governors)
     if let annulment { try await session.submit(annulment.plan) }
-  }
-
-  private func hold(_ names: [String], as field: WritableKeyPath<FundHold, [String]>) async throws {
-    for portion in Set(names).sorted().chunks(of: FundContract.holdsPerCall) {
-      try await session.submit(FundMethods.hold { $0[keyPath: field] = portion })
-    }
   }
 
   /// No asset lists the channels, but a decision opened each of them.

@@ -42,7 +42,7 @@ extension MemoryChain {
     try await lost.approveAllowances(2)
     let chain = try lost.copy(rules: book)
     try await lost.approve("B1", paying: MemoryChain.row(1))
-    try await chain.comparison().begin()
+    try await chain["treasurer"].holdOrdersAfterLoss()
     return (chain, try await lost.order("B1"))
   }
 
