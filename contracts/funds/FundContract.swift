@@ -5,7 +5,7 @@ internal import Wire
 ///
 /// A claim is in one payment at a time, and only the bank's word ends a payment that was ordered.
 ///
-/// Rules FU1 to FU13 are in docs/spec/36-funds.md; README.md lists methods, roles and codes.
+/// Rules FU1 to FU19 are in docs/spec/36-funds.md; README.md lists methods, roles and codes.
 public enum FundContract {
   /// What calls name, and the namespace of batches.
   public static let name = "fund"
