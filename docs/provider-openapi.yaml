@@ -48,6 +48,17 @@ paths:
                 number: {type: string, description: The identity number.}
                 name: {type: string}
                 phone: {type: string}
+                payee:
+                  type: object
+                  description: >-
+                    For an application. The SMS must show this holder and account, and say that its code lets a
+                    reimbursement be paid there. The code then counts only for a check with `terms.application`.
+                    In that outcome the provider sets `terms.purpose` to `payee:` and H(SALT:H(NAME:ACCOUNT)), where
+                    H is SHA-256 in lower-case hexadecimal. It must refuse an application's check that asks for such a purpose.
+                  required: [name, account]
+                  properties:
+                    name: {type: string}
+                    account: {type: string}
       responses:
         "200":
           description: The code is on its way.
@@ -129,7 +140,7 @@ components:
               detail: {type: string, description: The first 300 characters are shown to the operator.}
   schemas:
     Terms:
-      description: The provider copies these into its outcome. All are present; unused ones are empty.
+      description: The provider copies these into its outcome, except the purpose after a code with a `payee`. All are present; unused ones are empty.
       type: object
       required: [id, chain, account, grantee, purpose, authorisation, application]
       properties:

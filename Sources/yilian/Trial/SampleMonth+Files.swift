@@ -84,13 +84,17 @@ extension SampleMonth.Visit {
   /// The patient's application, with the code of the stand-in's SMS.
   var application: String? {
     guard course == .claimed else { return nil }
+    let account = "99000\(patient.phone)"
+    let challenge = StandInSMS.challenge(
+      patient.identityNumber, patient.phone,
+      showing: ShownPayee(name: patient.name, account: account))
     return """
       {"number": "YD-\(number)", "region": "\(patient.region)", "insurance": "\(patient.insurance)",
        "applicant": {"name": "\(patient.name)", "identityNumber": "\(patient.identityNumber)"},
        "invoices": ["\(code):\(number)"],
-       "payee": {"name": "\(patient.name)", "account": "99000\(patient.phone)"},
+       "payee": {"name": "\(patient.name)", "account": "\(account)"},
        "verify": {"means": "sms", "phone": "\(patient.phone)", "code": "\(StandInSMS.code)",
-        "challenge": "\(StandInSMS.challenge(patient.identityNumber, patient.phone))"}}
+        "challenge": "\(challenge)"}}
 
       """
   }

@@ -68,6 +68,8 @@ import Testing
     try await enter(own, Self.atCounter, nation)
     try await pass(own, nation)
     #expect(try await marks(nation) == [.changedPayee])
+    // No step can be left out, so this is the lowest version at which a batch must look for that.
+    #expect(try nation.claim(Self.atCounter, on: "hainan").head.version == 8)
   }
 
   @Test("A proxy needs the patient's act", arguments: [nil, "carrier", "sms"])
@@ -109,6 +111,22 @@ import Testing
     try await nation.settle()
     let papers = try await reviewer(nation.claimName(of: application), nation).inspect()
     #expect(papers.isWithoutPatient && papers.payee?.account == visit.account)
+  }
+
+  @Test("A clerk does not use the patient's code for another account", arguments: [false, true])
+  func otherAccountInSMS(showsPayee: Bool) async throws {
+    // A code without a payee is no evidence under `patients`; one with another payee never is.
+    let nation = try await nation(rules: showsPayee ? 2 : 3)
+    var application = try visit.application(in: "hainan", with: ["payee": Self.stranger])
+    var terms = nation["national"]["insurance"].newTerms()
+    terms.application = application.digest.hex
+    let own = ShownPayee(name: Visit.patientName, account: visit.account)
+    let check = try Provider.verify(
+      visit.person, terms, atMs: nation.time.nowMs, showing: showsPayee ? own : nil)
+    application.check = ApplicationCheck(outcome: check.outcome, salt: check.request.salt)
+    try await nation.send(application.sortedJSON(), asApplication: application.number, to: "hainan")
+    try await nation.settle()
+    try await expectTyping(nation.claimName(of: application), nation)
   }
 
   private func nation(rules: UInt64 = 3) async throws -> Nation {

@@ -1,6 +1,7 @@
 """Identity checks by a provider: the stand-in of a manifest, and one of another make."""
 
 import base64
+import hashlib
 import json
 import secrets
 import subprocess
@@ -127,6 +128,17 @@ class Checks(unittest.TestCase):
             except OSError:
                 continue
             self.assertFalse(any(trace in content for trace in traces), file)
+
+    def test_the_outcome_names_the_payee_that_the_sms_showed(self):
+        payee = {"holder": "周伟", "account": "6217000010012345678"}
+        sent = self.desk.done("/v1/identity/codes", WHO | PHONE | payee)
+        body = WHO | PHONE | {"means": "sms", "challenge": sent["challenge"], "code": "123456"}
+        answer = self.desk.done(CHECKS, body | {"application": "ab" * 32})
+        shown = hashlib.sha256(":".join(payee.values()).encode()).hexdigest()
+        salted = hashlib.sha256(f"{answer['check']['salt']}:{shown}".encode()).hexdigest()
+        self.assertTrue(answer["verified"])
+        self.assertEqual(answer["check"]["outcome"]["terms"]["purpose"], f"payee:{salted}")
+        self.assertFalse(self.desk.done(CHECKS, body)["verified"])
 
     def test_a_failed_check_is_recorded_and_allows_no_consent(self):
         number = self.request(self.nation.desk("province", "insurer"))

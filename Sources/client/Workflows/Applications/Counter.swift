@@ -19,7 +19,7 @@ package struct Counter: Sendable {
     package var payers: [String] = []
     /// Only of a checked application from another chain. Otherwise the reviewer types the payee.
     package var payee: (name: String, account: String)?
-    /// Whether that application's check needed nothing from the patient, as a carrier's does.
+    /// Whether no SMS showed the patient that payee.
     package var isWithoutPatient: Bool = false
     package var calculation: ClaimCalculation?
     /// The reason why there is no calculation.
@@ -184,7 +184,7 @@ package struct Counter: Sendable {
     let entry = try PayeeEntry(claim: name, name: payee.name, account: payee.account)
     if (try? await session.namePayee(entry, Decision(), replaces: false)) != nil {
       result.papers.payee = (payee.name, payee.account)
-      result.papers.isWithoutPatient = try await !session.isPatientsAct(application)
+      result.papers.isWithoutPatient = !application.isPayeeConfirmed
     }
     return result
   }

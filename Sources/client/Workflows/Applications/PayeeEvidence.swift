@@ -11,6 +11,13 @@ package import Wording
 // provider's check of the claim's own patient does.
 
 extension Application {
+  /// Whether its check says that the patient gave the code of an SMS which showed this payee.
+  var isPayeeConfirmed: Bool {
+    guard let check, check.outcome.signed.means == .sms else { return false }
+    let shown = ShownPayee(name: payee.name, account: payee.account)
+    return check.outcome.terms.purpose == ShownPayee.purpose(of: shown.digest, salt: check.salt)
+  }
+
   /// The application as a claim at the counter keeps it: without the payee that the handler typed.
   func jsonWithoutPayee() throws -> [UInt8] {
     var fields = try Self.fields(in: sortedJSON())
@@ -40,20 +47,18 @@ extension Application {
 }
 
 extension Session {
-  /// The application in a claim's content, if it came from another chain and is unchanged.
+  /// The application in a claim's content, if it came from another chain and is unchanged. The
+  /// patient must have confirmed its payee under `patients`, and wherever the SMS showed one.
   func arrivedApplication(in content: [UInt8], of name: String) async throws -> Application? {
     guard let application = try? Application(json: content), let check = application.check,
       ![ledger.genesis.lineageID.hex, ledger.genesis.chainID.hex]
         .contains(check.outcome.signed.chain),
       try await claim(name, madeFrom: application)?.facts.application.isEmpty == false
     else { return nil }
-    return application
-  }
-
-  /// Whether the patient took part in an application's check.
-  func isPatientsAct(_ application: Application) async throws -> Bool {
-    let providers = try await ledger.standing().settings.providers
-    return application.check?.outcome.signed.isPatientsAct(among: providers) ?? false
+    if application.isPayeeConfirmed { return application }
+    let isRequired = try await ledger.standing().settings.safeguards.contains(.patients)
+    let showedAnother = check.outcome.terms.purpose.hasPrefix(ShownPayee.purposePrefix)
+    return isRequired || showedAnother ? nil : application
   }
 
   /// Refuses a proxy unless the patient's own act names this holder and account.
@@ -62,7 +67,7 @@ extension Session {
     let file = try await content(of: asset, under: open([asset], for: "claim payee", by: person))
     guard let application = Application(file, paying: entry.name, entry.account),
       try await claim(entry.claim, madeFrom: application) != nil,
-      try await isPatientsAct(application)
+      application.isPayeeConfirmed
     else {
       throw Objection(
         "claim.no_proxy: the patient of \(entry.claim) has not named this holder and account with "
@@ -77,11 +82,10 @@ extension Session {
       !claim.facts.application.isEmpty || (try? Application(json: content)) != nil
     else { return nil }
     guard let application = try await arrivedApplication(in: content, of: record.key) else {
-      return "this content is not a checked application from another chain: read the payee in "
-        + "the patient's original papers"
+      return "this content is no evidence of the payee: read that in the patient's original papers"
     }
-    if try await isPatientsAct(application) { return nil }
-    return "the patient took no part in this application's check: ask the patient about the payee"
+    if application.isPayeeConfirmed { return nil }
+    return "no SMS showed the patient this application's payee: ask the patient about it"
   }
 
   /// The claim, if it was made from this application, and a provider checked its patient for that.

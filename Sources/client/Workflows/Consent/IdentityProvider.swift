@@ -70,10 +70,14 @@ package struct IdentityProvider: Sendable {
   package func close() async { await client.close() }
 
   /// Has the provider send a code to the person's phone.
-  package func sendCode(to phone: String, number: String, name: String) async throws -> SentCode {
+  package func sendCode(
+    to phone: String, number: String, name: String, showing payee: ShownPayee? = nil
+  ) async throws -> SentCode {
     try CheckEvidence.check([("person", number), ("name", name), ("phone", phone)])
+    try CheckEvidence.check([("holder", payee?.name), ("account", payee?.account)])
     var sent: SentCode = try await post(
-      CodeRequest(number: BlindIndex.normalised(number), name: name, phone: phone), to: "/v1/codes")
+      CodeRequest(number: BlindIndex.normalised(number), name: name, phone: phone, payee: payee),
+      to: "/v1/codes")
     sent.notice = sent.notice.map(Self.shown)
     return sent
   }
@@ -85,6 +89,9 @@ package struct IdentityProvider: Sendable {
     var expected = request.outcome(
       signed.outcome, by: signed.provider, standIn: signed.standIn, atMs: signed.timeMs)
     expected.signature = signed.signature
+    if !expected.application.isEmpty, signed.purpose.hasPrefix(ShownPayee.purposePrefix) {
+      expected.purpose = signed.purpose
+    }
     guard signed.signedText == expected.signedText else {
       throw wrongAnswer("it is about another check")
     }

@@ -10,6 +10,30 @@ package struct CodeRequest: Codable, Sendable {
   package var number: String
   package var name: String
   package var phone: String
+  package var payee: ShownPayee?
+}
+
+/// The holder and account that an SMS shows beside its code. The provider says so in the purpose of
+/// its outcome, so a clerk cannot use the patient's code for another account.
+package struct ShownPayee: Codable, Sendable {
+  /// Only the provider writes a purpose that begins so.
+  package static let purposePrefix: String = "payee:"
+
+  let name: String
+  let account: String
+
+  package init(name: String, account: String) {
+    self.name = name
+    self.account = account
+  }
+
+  /// The SHA-256 of `NAME:ACCOUNT`, in hexadecimal.
+  var digest: String { AccountSignedCheck.person(account, salt: name) }
+
+  /// The purpose for a payee's digest. Without the check's salt nobody can try accounts.
+  package static func purpose(of digest: String, salt: String) -> String {
+    purposePrefix + AccountSignedCheck.person(digest, salt: salt)
+  }
 }
 
 /// The provider has sent the code.

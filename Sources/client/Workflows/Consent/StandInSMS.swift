@@ -5,7 +5,10 @@ package enum StandInSMS {
   package static let code: String = "123456"
 
   /// A code fits only the person and the phone that it was asked for.
-  package static func challenge(_ number: String, _ phone: String) -> String {
-    String(AccountSignedCheck.person(number, salt: phone).prefix(32))
+  /// The stand-in remembers nothing, so the challenge ends with the digest of the payee, if any.
+  package static func challenge(_ number: String, _ phone: String, showing payee: ShownPayee? = nil)
+    -> String
+  {
+    String(AccountSignedCheck.person(number, salt: phone).prefix(32)) + (payee?.digest ?? "")
   }
 }

@@ -17,11 +17,16 @@ extension Desk {
     method: "POST", path: "/v1/identity/codes", name: "sendSmsCode",
     summary: "Has the provider send a code to a person's phone, for a check by SMS.",
     roles: [["registrar", "sender", "handler"]],
-    body: .fields(["person": .string, "name": .string, "phone": .string]),
+    body: .fields([
+      "person": .string, "name": .string, "phone": .string, "holder": .string, "account": .string,
+    ]),
     answer: .shape(["challenge": .string, "standIn": .boolean, "notice": .string]), once: .answer
   ) { desk, call in
+    let payee = try (call.fields["holder"] ?? call.fields["account"]).map { _ in
+      try ShownPayee(name: call.text("holder"), account: call.text("account"))
+    }
     let sent = try await desk.identityProvider().sendCode(
-      to: call.text("phone"), number: call.text("person"), name: call.text("name"))
+      to: call.text("phone"), number: call.text("person"), name: call.text("name"), showing: payee)
     desk.logger.info("had a code sent", metadata: ["operator": "\(call.user.name)"])
     return WebResponse(try JSON(encoding: sent))
   }

@@ -68,20 +68,28 @@ package struct StandInProvider: Service {
 
   private func sendCode(_ request: CodeRequest) -> SentCode {
     SentCode(
-      challenge: StandInSMS.challenge(request.number, request.phone), standIn: true,
+      challenge: StandInSMS.challenge(request.number, request.phone, showing: request.payee),
+      standIn: true,
       notice: "\(Self.notice) No SMS is sent: the code is \(StandInSMS.code).")
   }
 
   private func check(_ request: CheckRequest) throws -> CheckOutcome {
     let evidence = request.evidence
     try evidence.check()
+    let isOfApplication = !request.terms.application.isEmpty
+    guard !isOfApplication || !request.terms.purpose.hasPrefix(ShownPayee.purposePrefix) else {
+      throw Problem.invalid("purpose", "", remedy: "leave it out of the check of an applicant")
+    }
+    let sent = StandInSMS.challenge(evidence.number, evidence.phone ?? "")
+    let payee = isOfApplication ? String(evidence.challenge?.dropFirst(sent.count) ?? "") : ""
     let hasCode =
       evidence.knownMeans != .sms
       || evidence.code == StandInSMS.code
-        && evidence.challenge == StandInSMS.challenge(evidence.number, evidence.phone ?? "")
+        && evidence.challenge == sent + payee
     var check = request.outcome(
       hasCode && evidence.name != Self.failingName ? .verified : .failed, by: name, standIn: true,
       atMs: clock.nowMs())
+    if !payee.isEmpty { check.purpose = ShownPayee.purpose(of: payee, salt: request.salt) }
     do { try check.checkForm() } catch {
       throw Problem.invalid(error.field, .text(error.value), remedy: "correct \(error.field)")
     }

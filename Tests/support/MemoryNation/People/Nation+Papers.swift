@@ -61,8 +61,10 @@ extension Nation {
   func checked(_ application: Application, by means: String = "sms") throws -> Application {
     var (application, terms) = (application, self["national"]["insurance"].newTerms())
     terms.application = application.digest.hex
+    let payee = ShownPayee(name: application.payee.name, account: application.payee.account)
     let check = try Provider.verify(
-      application.applicant.identityNumber, terms, atMs: time.nowMs, means: means)
+      application.applicant.identityNumber, terms, atMs: time.nowMs, means: means,
+      showing: means == "sms" ? payee : nil)
     application.check = ApplicationCheck(outcome: check.outcome, salt: check.request.salt)
     return application
   }

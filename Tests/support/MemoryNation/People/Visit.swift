@@ -146,11 +146,13 @@ enum Provider {
 
   /// By default the person has entered the code of an SMS.
   static func verify(
-    _ person: String, _ terms: CheckTerms, atMs time: UInt64, means: String = "sms"
+    _ person: String, _ terms: CheckTerms, atMs time: UInt64, means: String = "sms",
+    showing payee: ShownPayee? = nil
   ) throws -> (outcome: CheckOutcome, request: CheckRequest) {
     let evidence = CheckEvidence(means: means, number: person, name: Visit.patientName)
     let request = CheckRequest(terms: terms, salt: randomBytes(16).hex, evidence: evidence)
     var check = request.outcome(.verified, by: try record().name, standIn: false, atMs: time)
+    if let payee { check.purpose = ShownPayee.purpose(of: payee.digest, salt: request.salt) }
     let text = check.signedText
     check.signature = try SMSuite().sign(text.span, with: key()).bytes.data
     return (CheckOutcome(check), request)

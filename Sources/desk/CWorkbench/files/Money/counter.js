@@ -201,7 +201,8 @@ export function counterPage(kind, { state }) {
     const { name, identityNumber: person } = body.applicant;
     const box = h('div');
     async function send() {
-      const { challenge } = await call('POST', '/identity/codes', { person, name, phone });
+      const { challenge } = await call('POST', '/identity/codes',
+        { person, name, phone, holder: body.payee.name, account: body.payee.account });
       const code = control({ name: 'code', type: 'string', title: t('验证码', 'Code'), required: true },
         undefined);
       fill(box, form([code], t('核验', 'Check'), async (/** @type {object} */ typed) => {

@@ -68,8 +68,8 @@ export function payeeSection(record, { payee, payers = [], withoutPatient }) {
     payee && isOthers(payee.name, payers) && payNothing('bad',
       t('户名与票据上的交款人不同。请查明原因再通过。',
         "The holder is not the invoice's payer. Find out why before you approve.")),
-    withoutPatient && payNothing('wait', t('本人没有参与这次核验。请向本人核实收款账户。',
-      'The patient took no part in the check. Ask the patient about the account.')),
+    withoutPatient && payNothing('wait', t('本人没有用短信确认过这个账户。请向本人核实。',
+      'The patient has not confirmed this account by SMS. Ask the patient about it.')),
     pairs([
       [t('票据上的交款人', 'Payer on the invoice'),
         payers.length > 0 && joined([...new Set(payers)].map(recorded))],
