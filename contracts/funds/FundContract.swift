@@ -36,7 +36,9 @@ public enum FundContract {
     name: name, date: { $0.facts.date },
     isInForce: { ![.returned, .revoked, .annulled].contains($0.status) },
     sums: [RecordSum("totalFen") { $0.totalFen }],
-    parties: [PartyList(name: "bank") { ($0.facts.bank, "\($0.facts.insurance):\($0.facts.date)") }],
+    parties: [
+      PartyList(name: "bank") { ($0.facts.bank, "\($0.facts.insurance):\($0.facts.date)") }
+    ],
     sameStaff: ClaimContract.sameStaff
   )
 

@@ -90,9 +90,9 @@ extension RecordKind {
             throw Refusal(Records.sameMember, field: "member", value: known.by)
           }
           // Programs correct subjects too, so no staff number is required.
-          let recorders = record.head.persons.of(RecordPerson.steps)
+          let recorder = record.head.persons.of(RecordPerson.steps).prefix(1)
           let named = record.head.persons.of(matter)
-          try scope.check(call.operator, isNoneOf: named.isEmpty ? Array(recorders.prefix(1)) : named)
+          try scope.check(call.operator, isNoneOf: named.isEmpty ? Array(recorder) : named)
           if record.head.hasOrigin {
             try record.head.checkOwner(scope.caller)
           } else {

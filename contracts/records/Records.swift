@@ -66,7 +66,8 @@ public enum Records {
   static let sameMember = Refusal.Code(
     "record.same_member", "a member other than the named one must do this")
   static let sameStaff = Refusal.Code(
-    "record.same_staff", "this staff number took an earlier step: another person must take this one")
+    "record.same_staff",
+    "this staff number took an earlier step: another person must take this one")
   package static let noStaff = Refusal.Code(
     "record.no_staff",
     "give --operator staff:NUMBER; at a desk, have a manager assign you a staff number")

@@ -37,7 +37,8 @@ struct DeskProcess {
   /// - Parameter needsStaff: The chain needs staff numbers, and the member's name serves as one.
   func create(
     for member: Participants.Member, posts: [Participants.Member], governor: String?,
-    nodes: [String], validators: [String: String], port: Int, provider: ProviderAccess?, needsStaff: Bool
+    nodes: [String], validators: [String: String], port: Int, provider: ProviderAccess?,
+    needsStaff: Bool
   ) throws {
     func configuration(of member: Participants.Member) -> DeskConfiguration {
       var configuration = DeskConfiguration(
@@ -64,7 +65,8 @@ struct DeskProcess {
     for (user, isProgram) in [("admin", false), ("system", true)] {
       let staff = needsStaff && posts.isEmpty && !isProgram ? number : nil
       let secret = try DeskOperator.add(
-        user, roles: isProgram ? daily : all, isProgram: isProgram, staff: staff, home: process.home)
+        user, roles: isProgram ? daily : all, isProgram: isProgram, staff: staff,
+        home: process.home)
       try keep(secret, in: isProgram ? "first-token" : "first-password")
     }
     guard !posts.isEmpty else { return }

@@ -168,7 +168,8 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
   private static func record(in packet: RelayPacket, rules: UInt64) throws(Refusal) -> State {
     guard let told = try? State(strict: packet.told.octets, limit: RelayContract.Limit.toldBytes),
       1...Records.Limit.version ~= told.head.version, State.Status.allCases.contains(told.status),
-      !told.hasLaterFields, told.head.persons.isEmpty, told.rulesNeeded <= rules, Kind.carries(told),
+      !told.hasLaterFields, told.head.persons.isEmpty, told.rulesNeeded <= rules,
+      Kind.carries(told),
       told.head.origin.contents.count <= Limits.attachmentsPerCall,
       told.head.origin.contents.allSatisfy({ $0.count == Digest.byteCount })
     else {

@@ -27,7 +27,7 @@ package struct BatchReview: Sendable {
   package let state: FundState
   /// The payments that are not stopped, the marked ones first.
   package let lines: [Line]
-  /// Claims that somebody reviewed without a staff number, so that only the keys are known to differ.
+  /// Claims that somebody reviewed without a staff number: only the keys are known to differ.
   package let unnumbered: Int
 }
 

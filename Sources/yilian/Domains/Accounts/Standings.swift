@@ -91,7 +91,8 @@ struct EndStanding: AsyncParsableCommand {
 
   func run() async throws {
     try await account.run(
-      .end(standing.entry(), reason: reason), by: staff.person, done: "ended \(standing.kind) \(standing.number)")
+      .end(standing.entry(), reason: reason), by: staff.person,
+      done: "ended \(standing.kind) \(standing.number)")
   }
 }
 
@@ -106,7 +107,8 @@ struct MoveEnrolment: AsyncParsableCommand {
   var to: String
 
   func run() async throws {
-    try await account.run(.move(toEnrolment: to), by: staff.person, done: "moved to enrolment \(to)")
+    try await account.run(
+      .move(toEnrolment: to), by: staff.person, done: "moved to enrolment \(to)")
   }
 }
 

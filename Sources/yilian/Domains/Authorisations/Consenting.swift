@@ -81,7 +81,8 @@ struct RequestAuthorisation: SessionCommand {
     let plan = try await session.requestConsent(
       number, scope.facts(custodian: custodian, levels: levels), code: digest,
       namesOutlet: scope.outlet != nil, namesLevels: levels > 0)
-    try await begin(number, session.naming(staff.person, in: plan), in: session, done: "asked: authorisation \(number)", json: json)
+    let named = try await session.naming(staff.person, in: plan)
+    try await begin(number, named, in: session, done: "asked: authorisation \(number)", json: json)
   }
 }
 
@@ -120,7 +121,8 @@ struct AcceptAuthorisation: RegistrarCommand {
         return person.map(AccountOwner.person) ?? .unit(unit ?? "")
       }
     }
-    try await options.run(session.naming(staff.person, in: plan), in: session, done: "granted \(number)")
+    try await options.run(
+      session.naming(staff.person, in: plan), in: session, done: "granted \(number)")
     if !options.json { for record in records { Terminal.print("\(record)") } }
   }
 }
