@@ -49,7 +49,7 @@ public enum InvoiceContract {
     methods: [
       reservingPutBlue, namingPutRed.reachingClaims, putDetail, print, exchangePaper, lock, unlock,
       post.postingCompared, unpost, annul.reachingClaims,
-      ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply,
+      ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply, stateFunds,
     ] + invoices.common, codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown],
     assets: invoices.assets + messageAssets + [questions, names] + matchAssets,
     registers: [(name, issuer)],

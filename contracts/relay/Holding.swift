@@ -90,18 +90,7 @@ extension Method {
         guard let packet = RelayContract.arriving(call.proof.octets).first,
           let origin = scope.originToAsk(about: packet)
         else { return }
-        var trial = scope
-        do throws(Refusal) {
-          try trial.sendOnward(packet, to: origin)
-          try trial.hold(packet)
-          scope = trial
-        } catch {
-          // The packet fails, and its source takes it back: no refusal may stop a channel.
-          try scope.revise(RelayContract.received(packet.channel, packet.sequence)) {
-            (record: inout RelayReceivedPacket) in
-            record.outcome.result = Array(error.code.name.utf8).data
-          }
-        }
+        try scope.passOn(packet, to: origin)
       })
   }
 
@@ -133,6 +122,13 @@ extension Method {
 
   private static func assets(passing packet: RelayPacket, _ state: AssetLookup) -> [AssetID] {
     guard let origin = packet.copy(in: { state($0)?.value })?.origin else { return [] }
+    return assets(passing: packet, to: origin, state)
+  }
+
+  /// The assets of an onward packet.
+  static func assets(passing packet: RelayPacket, to origin: RecordOrigin, _ state: AssetLookup)
+    -> [AssetID]
+  {
     let (id, terms) = (origin.channel, Channel.asset(origin.channel))
     // The channel's counter is loaded with its terms.
     let next = state(terms).map { _ in [RelayContract.sent(id, RelayContract.next(id, state))] }
@@ -170,10 +166,8 @@ extension CallScope {
   /// A copy takes such a packet only from its origin. So the packet has just passed every other
   /// check, and failed as not shared.
   fileprivate func originToAsk(about packet: RelayPacket) -> RecordOrigin? {
-    let asset = RelayContract.received(packet.channel, packet.sequence)
     guard let type = RelayContract.messageType(packet.messageType) as? any PassedMessage.Type,
-      let outcome = value(of: asset, as: RelayReceivedPacket.self)?.outcome,
-      outcome.failure == .effect, outcome.result.elementsEqual(RelayContract.notShared.name.utf8),
+      hasFailed(packet, with: RelayContract.notShared),
       let head = packet.copy(in: { bytes(of: $0) }), mayPassOn(head),
       let share = type.passedCopy(packet).flatMap({ value(of: $0, as: RelaySentMessage.self) }),
       share.status == .underWay || share.status == .delivered
@@ -181,15 +175,41 @@ extension CallScope {
     return head.origin
   }
 
-  /// Sends the onward packet over the channel that brought the copy, to the member who shared it.
-  fileprivate mutating func sendOnward(_ held: RelayPacket, to origin: RecordOrigin)
+  /// Whether the message type refused the packet that was just received, with this code.
+  func hasFailed(_ packet: RelayPacket, with code: Refusal.Code) -> Bool {
+    let asset = RelayContract.received(packet.channel, packet.sequence)
+    guard let outcome = value(of: asset, as: RelayReceivedPacket.self)?.outcome else { return false }
+    return outcome.failure == .effect && outcome.result.elementsEqual(code.name.utf8)
+  }
+
+  /// Holds the packet that was just received, and asks the origin.
+  /// - Parameter recipient: `nil` for the member who shared the copy.
+  mutating func passOn(_ packet: RelayPacket, to origin: RecordOrigin, recipient: String? = nil)
+    throws(Refusal)
+  {
+    var trial = self
+    do throws(Refusal) {
+      try trial.sendOnward(packet, to: origin, recipient)
+      try trial.hold(packet)
+      self = trial
+    } catch {
+      // The packet fails, and its source takes it back: no refusal may stop a channel.
+      try revise(RelayContract.received(packet.channel, packet.sequence)) {
+        (record: inout RelayReceivedPacket) in
+        record.outcome.result = Array(error.code.name.utf8).data
+      }
+    }
+  }
+
+  /// Sends the onward packet over the origin's channel.
+  private mutating func sendOnward(_ held: RelayPacket, to origin: RecordOrigin, _ recipient: String?)
     throws(Refusal)
   {
     var packet = held.onward(to: origin)
     let terms = try openTerms(packet.channel)
     let share = RelayContract.received(origin.channel, origin.sequence)
     guard !terms.leadsToPlace, terms.messageTypes.contains(packet.messageType),
-      let sharer = value(of: share, as: RelayReceivedPacket.self)?.packet.sender
+      let sharer = recipient ?? value(of: share, as: RelayReceivedPacket.self)?.packet.sender
     else {
       throw Refusal(RelayContract.messageType, field: "packet.message_type", value: terms.id)
     }

@@ -20,6 +20,8 @@ protocol MessageType: Sendable {
 
   /// What packets and channels call it; at most `RelayContract.Limit.messageTypeBytes` bytes.
   static var name: String { get }
+  /// The first version of the rules that knows it.
+  static var since: UInt64 { get }
   /// Whether a packet's content becomes that of the record that it is about, if it is about one.
   static var bringsRecordContent: Bool { get }
   /// R13. The key that a packet with this public part has.
@@ -65,6 +67,8 @@ protocol MessageType: Sendable {
 }
 
 extension MessageType {
+  static var since: UInt64 { 1 }
+
   static var bringsRecordContent: Bool { true }
 
   /// What the source says of the matter beside the public part, as its state is at this moment.

@@ -132,7 +132,7 @@ extension CallScope {
     _ packet: RelayPacket, _ sealed: RelaySealed, _ terms: WireChannelRecord, isWhole: Bool
   ) throws(Refusal) -> (failure: RelayFailure, result: [UInt8]) {
     guard let type = RelayContract.messageType(packet.messageType),
-      terms.messageTypes.contains(type.name)
+      terms.messageTypes.contains(type.name), type.since <= rules
     else { return (.messageType, []) }
     // Before anything is kept under a name that the packet chose.
     do { try packet.checkForm() } catch { return (.body, []) }

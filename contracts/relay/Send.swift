@@ -34,7 +34,8 @@ extension RelayContract {
       guard packet.sender.utf8.elementsEqual(scope.caller.id.utf8) else {
         throw Refusal(malformed, field: "packet.sender", value: packet.sender)
       }
-      guard let type = messageType(packet.messageType), terms.messageTypes.contains(type.name)
+      guard let type = messageType(packet.messageType), terms.messageTypes.contains(type.name),
+        type.since <= scope.rules
       else {
         throw Refusal(messageType, field: "packet.message_type", value: packet.messageType)
       }

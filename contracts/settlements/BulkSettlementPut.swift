@@ -12,11 +12,17 @@ struct BulkSettlementPut: Sendable {
   /// Whether it is the twin of the method that `SettlementContract.reserving` gives.
   private let isReserving: Bool
   private let keepsPersons: Bool
+  private let needsOrigin: Bool
+  /// The encoded pair of a settlement that has met no invoice.
+  private let pair: [UInt8]
 
   static func form(in rules: UInt64) -> BulkForm {
+    var pair = SettlementPair()
+    pair.needsOrigin = rules >= RuleChange.originReservations.since
     let method = Self(
       isReserving: rules >= RuleChange.reservations.since,
-      keepsPersons: rules >= RuleChange.persons.since)
+      keepsPersons: rules >= RuleChange.persons.since,
+      needsOrigin: pair.needsOrigin, pair: pair.encoded)
     return BulkForm(
       inVersion: { form(in: $0) },
       name: { method.nameAssets(of: SettlementPutView($0), in: &$1) },
@@ -61,6 +67,8 @@ struct BulkSettlementPut: Sendable {
       !isReserving || draft.subjects.bytes.isEmpty || call.caller.member.isKeeper,
       call.mayRecord(draft.name, of: Self.kind, in: draft.region),
       call.caller.scope.otherPayer(of: facts.institution.text, than: draft.name.text) == nil,
+      !needsOrigin || facts.invoice.isEmpty
+        || call.caller.scope.standing.registers.origin(ofInvoice: facts.invoice.text) == nil,
       call.brings(draft, owner: owner, in: table)
     else { return false }
 
@@ -69,7 +77,7 @@ struct BulkSettlementPut: Sendable {
     table.append(
       to: settlement, operation,
       value: table.write {
-        put.writeState(by: caller, of: organisation, hasPair: isReserving, to: &$0)
+        put.writeState(by: caller, of: organisation, pair: isReserving ? pair : nil, to: &$0)
       },
       closed: table.write(draft.subjects, by: caller),
       details: table.write { put.writeDetails(to: &$0) }, by: call.cause)
@@ -90,13 +98,13 @@ struct BulkSettlementPut: Sendable {
 
 extension SettlementPutView {
   fileprivate func writeState(
-    by member: String, of organisation: String?, hasPair: Bool, to state: inout WireWriter
+    by member: String, of organisation: String?, pair: [UInt8]?, to state: inout WireWriter
   ) {
     state.nested(SettlementStateField.head) {
       draft.writeHead(by: member, of: organisation, to: &$0)
     }
     state.span(SettlementStateField.facts, facts.bytes)
-    if hasPair { state.nested(SettlementStateField.pair) { _ in } }
+    if let pair { state.span(SettlementStateField.pair, pair.span) }
   }
 
   fileprivate func writeDetails(to put: inout WireWriter) {

@@ -75,10 +75,11 @@ extension CallScope {
   /// an invoice's region may also free that invoice from another region's settlement.
   fileprivate func settlement(toDecide call: SettlementDecide) throws(Refusal) -> Settling {
     try call.checkReason()
-    guard call.verdict == .accept || call.verdict == .release else {
+    let isWaiver = call.verdict == .waive && has(.originReservations)
+    guard call.verdict == .accept || call.verdict == .release || isWaiver else {
       throw Refusal(Records.malformed, field: "verdict", value: "\(call.verdict.rawValue)")
     }
-    guard InvoiceContract.isName(call.invoice) || call.invoice.isEmpty && call.verdict == .accept
+    guard InvoiceContract.isName(call.invoice) || call.invoice.isEmpty && call.verdict != .release
     else { throw Refusal(Records.malformed, field: "invoice", value: call.invoice) }
     var name = call.record
     if call.verdict == .release, let invoice = invoice(spelt: call.invoice),
@@ -101,6 +102,8 @@ extension CallScope {
     var settlement = before
     if call.verdict == .release {
       try release(&settlement, from: call.invoice)
+    } else if call.verdict == .waive {
+      try waive(&settlement)
     } else if !call.invoice.isEmpty {
       try accept(&settlement, with: call.invoice)
     } else if settlement.state.pair.differing == [PairFault.numberTwice.rawValue] {
@@ -136,10 +139,11 @@ extension CallScope {
       throw Refusal(SettlementContract.otherInvoice, field: "invoice", value: state.partner)
     }
     if let fault = state.facts.sharesFault { throw fault }
-    if state.pair.refusedAtOrigin { throw invoice.hasNoRoom(for: state.facts.pooledFen) }
-    var link = invoice.reservation(by: settlement)
+    let share = state.facts.pooledFen + otherFunds(of: state)
+    if state.pair.refusedAtOrigin { throw invoice.hasNoRoom(for: share) }
+    var link = invoice.reservation(by: settlement, otherFunds(of: state))
     guard !link.differing.contains("postings") else {
-      throw invoice.hasNoRoom(for: state.facts.pooledFen)
+      throw invoice.hasNoRoom(for: share)
     }
     link.accepted = link.differing
     link.differing = []
@@ -157,8 +161,10 @@ extension CallScope {
     let invoice = invoice(spelt: name)
     let isLinked = invoice?.link.settlement == settlement.name
     let isPartner = InvoiceContract.tenDigitSpelling(of: state.partner) == spelling
+    // Z16. Clients take such an invoice for the settlement's own, unless it is released.
+    let isAlike = has(.originReservations) && invoice?.facts.amountFen == state.facts.totalFen
     guard
-      isLinked || isPartner || InvoiceContract.tenDigitSpelling(of: state.namedInvoice) == spelling
+      isLinked || isPartner || isAlike || InvoiceContract.tenDigitSpelling(of: state.namedInvoice) == spelling
     else { throw Refusal(SettlementContract.otherInvoice, field: "invoice", value: name) }
     if isPartner, let claim = state.claims.first {
       throw Refusal(SettlementContract.claimed, field: "claim", value: claim)

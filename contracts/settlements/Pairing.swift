@@ -60,6 +60,7 @@ extension CallScope {
   /// - Parameter former: The settlement of the record whose place the invoice has taken.
   mutating func reserve(for facts: InvoiceFacts, formerly former: String = "") throws(Refusal) {
     let name = facts.name
+    try takeEarlyUpload(for: name)
     let waiting = value(of: InvoiceContract.nameAsset(name), as: InvoiceSharedName.self)?
       .settlements
     let number = SettlementContract.number(statedBy: facts)
@@ -82,12 +83,21 @@ extension CallScope {
     guard let state = settlementInForce(name) else { return }
     var settlement = Settling(name: name, state: state)
     if !state.hasPair { settlement.state.pair = SettlementPair() }
+    let asset = SettlementContract.settlements.asset(name)
+    let isNew =
+      has(.originReservations) && pending.contains { $0.asset == asset && $0.operation == "put" }
+    if isNew {
+      let number = SettlementContract.number(of: name, at: state.facts.institution)
+      let taken = value(of: number, as: SettlementNumber.self) ?? SettlementNumber()
+      settlement.state.pair.needsOrigin = true
+      settlement.state.pair.numberTaken = !taken.copy.isEmpty || !taken.chain.isEmpty
+    }
     try findInvoice(for: &settlement, offered: offered)
     // The share is paid once, but nobody knows yet of which invoice.
     if let second = recordedInvoice(offered), settlement.state.partner != offered,
       second.isLive, belongs(second, to: settlement), isFree(second, for: name)
     {
-      var link = second.reservation(by: settlement)
+      var link = second.reservation(by: settlement, otherFunds(of: settlement.state))
       link.differing = [PairFault.otherInvoice.rawValue]
       try set(link, of: second)
     }
@@ -104,12 +114,20 @@ extension CallScope {
     let known = recordedInvoice(state.partner)
     let isPaired = known?.link.settlement == name
     let agrees = isPaired && !state.invoice.isEmpty
+    if state.pair.numberTaken, !state.pair.distinct {
+      return settlement.hold(isPaired ? state.partner : "", .numberTwice)
+    }
     if state.pair.refusedAtOrigin, isPaired {
       return settlement.hold(state.partner, .refusedAtOrigin)
     }
     settlement.state.pair.refusedAtOrigin = false
     // No later record takes an agreeing pair out of its month.
-    if agrees, known?.isLive == true {
+    if agrees, let known, known.isLive {
+      if case let fen = otherFunds(of: state), fen != known.link.otherFundsFen {
+        var link = known.link
+        (link.otherFundsFen, link.reserved) = (fen, true)
+        try set(link, of: known)
+      }
       return settlement.note(state.invoice, differing: [], agrees: true)
     }
     let isFirst = taken.settlement == name
@@ -143,6 +161,10 @@ extension CallScope {
       }
       return settlement.hold(invoice.facts.name, invoice.isLive ? .otherSettlement : .invoiceEnded)
     }
+    if state.pair.needsOrigin, state.pair.refusedAtOrigin, !state.namedInvoice.isEmpty {
+      settlement.state.pair.refusedAtOrigin = true
+      return settlement.hold("", .refusedAtOrigin)
+    }
     settlement.note(
       "", differing: state.facts.sharesFault == nil ? [] : [PairFault.shares.rawValue])
   }
@@ -150,7 +172,7 @@ extension CallScope {
   private mutating func pair(
     _ settlement: inout Settling, with invoice: InvoiceState, named: InvoiceState?
   ) throws(Refusal) {
-    var link = invoice.reservation(by: settlement)
+    var link = invoice.reservation(by: settlement, otherFunds(of: settlement.state))
     let namesOther = named.map { $0.isLive && $0.facts.name != invoice.facts.name }
     if namesOther ?? !settlement.state.namedInvoice.isEmpty {
       link.differing.append(PairFault.otherInvoice.rawValue)
@@ -185,7 +207,7 @@ extension CallScope {
       settlementInForce(name).map { InvoiceContract.nameAsset($0.namedInvoice) } != asset
     }
     let institutions = shared.settlements.map { settlementInForce($0)?.facts.institution }
-    guard !institutions.contains(settlement.state.facts.institution),
+    guard !shared.hasUpload, !institutions.contains(settlement.state.facts.institution),
       institutions.count < SettlementContract.waitingMax
     else { return false }
     shared.settlements.append(settlement.name)
@@ -224,19 +246,21 @@ extension CallScope {
   mutating func store(
     _ settlement: Settling, _ operation: String, details: some WireMessage
   ) throws(Refusal) {
-    let (kind, state) = (SettlementContract.settlements, settlement.state)
+    let kind = SettlementContract.settlements
     let asset = kind.asset(settlement.name)
-    guard let before = value(of: asset, as: SettlementState.self), before != state else { return }
+    guard let before = value(of: asset, as: SettlementState.self) else { return }
+    let state = awaitingOrigin(settlement.state, after: before)
+    guard before != state else { return }
     if pending.contains(where: { $0.asset == asset }) {
       try revise(asset) { (value: inout SettlementState) in value = state }
     } else {
       try append(to: asset, operation, value: state, details: details)
     }
-    guard before.isHeld != state.isHeld else { return }
+    guard before.isLeftOut != state.isLeftOut else { return }
     let amounts = kind.sums.map { $0.fen(state.facts) }
     try change(
-      SettlementContract.held(state.facts), state.isHeld ? "hold" : "count", asset,
-      from: before.isHeld ? amounts : nil, to: state.isHeld ? amounts : nil)
+      SettlementContract.held(state.facts), state.isLeftOut ? "hold" : "count", asset,
+      from: before.isLeftOut ? amounts : nil, to: state.isLeftOut ? amounts : nil)
   }
 }
 
@@ -249,11 +273,13 @@ extension InvoiceState {
   }
 
   /// Z5 for a reservation. A copy also counts what its origin told of postings.
-  func reservation(by settlement: Settling) -> InvoiceLink {
+  func reservation(by settlement: Settling, _ otherFundsFen: Int64) -> InvoiceLink {
     let facts = settlement.state.facts
     var link = link(to: facts, named: settlement.name)
     link.reserved = true
-    if facts.pooledFen > max(0, self.facts.amountFen - max(0, use.postedFen)),
+    link.otherFundsFen = otherFundsFen
+    let left = max(0, self.facts.amountFen - max(postedFen, use.postedFen))
+    if facts.pooledFen + otherFundsFen > left,
       !link.differing.contains("postings")
     {
       link.differing.append("postings")

@@ -135,7 +135,7 @@ extension [AssetID] {
 
 extension SettlementState {
   /// Whether it has a field that version 1 of the rules does not know.
-  public var hasLaterFields: Bool { hasPair }
+  public var hasLaterFields: Bool { hasPair || unfundedFen != 0 }
 
   /// Whether it counts in no month and no claim until a difference is decided or gone.
   public var isHeld: Bool { !pair.differing.isEmpty }

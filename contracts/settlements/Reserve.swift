@@ -27,15 +27,18 @@ extension SettlementContract {
       in: 2, type,
       derives: { call, state in
         guard let settlement = settlements.record(in: state(settlements.asset(call.record))),
-          settlement.isHeld
+          settlement.isLeftOut
         else { return [] }
         return [held(settlement.facts), InvoiceContract.invoices.asset(settlement.pair.invoice)]
       },
       perform: { (call, scope, former) throws(Refusal) in
         try former(&scope)
         guard let state = scope.value(of: settlements.asset(call.record), as: SettlementState.self),
-          state.isHeld
+          state.isLeftOut
         else { return }
+        guard state.isHeld else {
+          return try scope.store(Settling(name: call.record, state: state), end.name, details: call)
+        }
         if let invoice = scope.recordedInvoice(state.pair.invoice),
           invoice.link.settlement == call.record
         {

@@ -36,7 +36,7 @@ public enum SettlementContract {
       end("void", [.settled], to: .void),
       end("revoke", valid, to: .revoked),
       end("refund", valid, to: .refunded),
-      reservingLink, reserve, decide, confirmDecision, compareCopy,
+      reservingLink, waivedReserve, decide, waivingDecision, compareCopy, stateFunds, route,
       releasing(
         settlements.annul(besides: { _, state, _ in invoice(of: state) }, effect: freeInvoice),
         RecordAnnul.self
@@ -45,9 +45,9 @@ public enum SettlementContract {
     ] + settlements.common,
     codes: [
       sharesDiffer, otherInvoice, posted, claimed, known, unknown, shareOutside, exceedsInvoice,
-      notProposed, notReserved,
+      notProposed, notReserved, noRoute, noWaiver,
     ],
-    assets: settlements.assets + reservationAssets
+    assets: settlements.assets + reservationAssets + originAssets
       + ["settlement.sent", "settlement.received"].map { namespace in
         .restricted(namespace, permits: { $0.asker.carriesPackets })
       },
@@ -55,7 +55,7 @@ public enum SettlementContract {
     registers: [(name, settler), (Standing.institution, "")],
     messages: [
       UploadMessage.self, UploadRevocation.self, DocumentMessage<VoucherReport>.self,
-      DocumentMessage<VoucherQuery>.self, RecordMessage<SettlementShare>.self,
+      DocumentMessage<VoucherQuery>.self, RecordMessage<SettlementShare>.self, ReserveMessage.self,
     ])
 
   /// Z6. An institution's lists say what it is paid each month, so only the places of the agency
@@ -115,6 +115,12 @@ public enum SettlementContract {
   static let notProposed = Refusal.Code(
     "settlement.not_proposed",
     "no settler has proposed this since the last comparison: 'yilian settlement decide'")
+  static let noRoute: Refusal.Code = Refusal.Code(
+    "settlement.no_route",
+    "the hub knows no way to the invoice's origin: its desk needs the flow 'passing' and that link")
+  static let noWaiver: Refusal.Code = Refusal.Code(
+    "settlement.no_waiver",
+    "its origin takes reservations, or it waits for none: 'yilian settlement reserve' says why")
   static let notReserved = Refusal.Code(
     "settlement.not_reserved", "have it compared first: 'yilian settlement reserve'")
 }

@@ -172,6 +172,12 @@ private enum Sample {
   ) -> any Message {
     switch type {
     case is InvoiceState.Type: return invoice(&random, underWay: true)
+    case is SettlementReservationState.Type:
+      var state = SettlementReservationState()
+      let packet = packet(&random)
+      (state.channel, state.sequence) = (packet.channel, packet.sequence)
+      (state.underWay, state.asked.ends) = (random.pick([true, false]), random.pick([true, false]))
+      return state
     case is SettlementUploadState.Type:
       var state = SettlementUploadState()
       state.facts.id = random.pick(["S1", "S2"])

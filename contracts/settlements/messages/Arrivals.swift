@@ -33,6 +33,10 @@ extension Method {
         // No refusal may stop a channel: `reserve` can make up for it.
         var trial = scope
         do throws(Refusal) {
+          if scope.has(.originReservations), let channel = arriving(call).first?.channel {
+            let reserves = try scope.terms(channel).carriesReservations
+            try trial.revise(asset) { (copy: inout InvoiceState) in copy.originReserves = reserves }
+          }
           try trial.noteSpelling(facts.name)
           try trial.reserve(for: facts, formerly: before?.link.settlement ?? "")
           scope = trial
@@ -59,6 +63,14 @@ extension RelayPacket {
   }
 }
 
+extension InvoiceUpload {
+  /// Whether it is the share that an upload names. A reservation may have made it.
+  fileprivate func covers(_ settlement: SettlementUpload, of packet: RelayPacket) -> Bool {
+    id == settlement.id && chain == packet.sourceChain
+      && [pooledFen, pooledFen + otherFundsFen].contains(settlement.amountFen)
+  }
+}
+
 extension CallScope {
   /// Z10. An uploaded settlement's amount is the fund's share, which no unit can post.
   mutating func reserveShare(
@@ -66,6 +78,7 @@ extension CallScope {
   ) throws(Refusal) {
     guard rules > 1 else { return }
     try checkKeptHere(before)
+    if has(.originReservations), before.upload.covers(settlement, of: packet) { return }
     let linked = before.link.settlement
     guard !before.hasUpload, linked.isEmpty || linked.hasSuffix(":\(settlement.id)") else {
       throw Refusal(
@@ -85,7 +98,8 @@ extension CallScope {
   /// Z10. A revoked settlement's share is free.
   mutating func freeShare(of settlement: SettlementUpload, _ packet: RelayPacket) throws(Refusal) {
     guard rules > 1, var invoice = value(of: settlement.asset, as: InvoiceState.self),
-      invoice.upload.id == settlement.id, invoice.upload.chain == packet.sourceChain
+      invoice.upload.id == settlement.id, invoice.upload.chain == packet.sourceChain,
+      !has(.originReservations) || invoice.upload.covers(settlement, of: packet)
     else { return }
     invoice.clearUpload()
     try append(to: settlement.asset, "unsettle", value: invoice, details: packet.step)

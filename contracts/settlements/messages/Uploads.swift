@@ -16,7 +16,9 @@ extension Method {
         guard let upload = call.packet.upload, let settlement = scope.settlement(linkedTo: upload)
         else { return }
         let (name, share) = (settlement.name, settlement.state.facts.pooledFen)
-        let isOwn = name.hasSuffix(":\(upload.id)") && upload.amountFen == share
+        let state = settlement.state
+        let shares = [share, share + scope.otherFunds(of: state), state.pair.reservedFen]
+        let isOwn = name.hasSuffix(":\(upload.id)") && shares.contains(upload.amountFen)
         // The true share is never revoked while it is paid, and no other takes its place.
         guard isOwn == (call.packet.messageType == UploadMessage.name) else {
           throw Refusal(
@@ -32,27 +34,46 @@ extension Method {
       in: 2, RelayAcknowledge.self,
       derives: { call, state in
         RelayContract.answered(call.proof.octets).compactMap(\.upload).flatMap { upload in
-          let linked = InvoiceContract.invoices.record(in: state(upload.asset))?.link.settlement
-          return SettlementContract.assets(linkedTo: upload, state)
-            + SettlementContract.assets(comparing: linked ?? "", state)
+          SettlementContract.assets(answering: upload, state)
         }.distinct
       },
       perform: { (call, scope, acknowledge) throws(Refusal) in
         try acknowledge(&scope)
         guard let packet = RelayContract.answered(call.proof.octets).first,
-          packet.messageType == UploadMessage.name, let upload = packet.upload,
+          packet.messageType == UploadMessage.name,
           let sent = scope.value(
             of: RelayContract.sent(packet.channel, packet.sequence), as: RelaySentPacket.self),
           sent.packet.encoded == packet.encoded
         else { return }
-        // No refusal may keep a packet from being settled.
-        var trial = scope
-        if (try? trial.take(sent.outcome, of: upload)) != nil { scope = trial }
+        scope.takeOutcome(of: sent)
+      })
+  }
+
+  /// `relay.settle`, which does the same with a gateway's word.
+  var answeringUploads: Method {
+    amended(
+      in: RuleChange.originReservations.since, RelaySettle.self,
+      derives: { call, state in
+        state(RelayContract.sent(call.channel, call.sequence)).decoded(as: RelaySentPacket.self)?
+          .packet.upload.map { SettlementContract.assets(answering: $0, state).distinct } ?? []
+      },
+      perform: { (call, scope, settle) throws(Refusal) in
+        try settle(&scope)
+        let asset = RelayContract.sent(call.channel, call.sequence)
+        guard let sent = scope.value(of: asset, as: RelaySentPacket.self) else { return }
+        scope.takeOutcome(of: sent)
       })
   }
 }
 
 extension SettlementContract {
+  fileprivate static func assets(answering upload: SettlementUpload, _ state: AssetLookup)
+    -> [AssetID]
+  {
+    let linked = InvoiceContract.invoices.record(in: state(upload.asset))?.link.settlement
+    return assets(linkedTo: upload, state) + assets(comparing: linked ?? "", state)
+  }
+
   fileprivate static func assets(linkedTo upload: SettlementUpload, _ state: AssetLookup)
     -> [AssetID]
   {
@@ -75,7 +96,19 @@ extension CallScope {
     return settlementInForce(name).map { Settling(name: name, state: $0) }
   }
 
-  fileprivate mutating func take(_ outcome: RelayAcknowledgement, of upload: SettlementUpload)
+  fileprivate mutating func takeOutcome(of sent: RelaySentPacket) {
+    guard sent.packet.messageType == UploadMessage.name, let upload = sent.packet.upload else {
+      return
+    }
+    // Only the origin's answer says anything about the share.
+    let origin = value(of: upload.asset, as: InvoiceState.self)?.head.origin.chain
+    guard !has(.originReservations) || origin == sent.packet.destinationChain else { return }
+    // No refusal may keep a packet from being settled.
+    var trial = self
+    if (try? trial.take(sent.outcome, of: upload)) != nil { self = trial }
+  }
+
+  private mutating func take(_ outcome: RelayAcknowledgement, of upload: SettlementUpload)
     throws(Refusal)
   {
     let codes = [SettlementContract.exceedsInvoice, SettlementContract.otherInvoice]
@@ -84,6 +117,11 @@ extension CallScope {
     guard isRefused || outcome.failure == .none, var settlement = settlement(linkedTo: upload),
       settlement.name.hasSuffix(":\(upload.id)")
     else { return }
+    if has(.originReservations) {
+      guard !settlement.state.pair.reservedAtOrigin else { return }
+      settlement.state.pair.reservedInvoice = ""
+      settlement.state.pair.reservedFen = isRefused ? 0 : upload.amountFen
+    }
     settlement.state.pair.refusedAtOrigin = isRefused
     settlement.state.pair.reservedAtOrigin = !isRefused
     try store(settlement, "link", details: SettlementLink(settlement.name, upload.asset.key))

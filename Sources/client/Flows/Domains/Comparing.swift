@@ -22,6 +22,9 @@ extension Rule {
 }
 
 extension FlowContext {
+  /// The detail of a job about a settlement whose invoice a person must name.
+  private static let unnamed: String = "unnamed"
+
   /// Has copies of settlements compared, and keeps one to-do for each pair that differs. The
   /// contract compares the chain's own settlements as the second record of a pair arrives.
   var comparing: Follower {
@@ -40,6 +43,14 @@ extension FlowContext {
           try await todos.remove(job)
         }
       }
+      let attributed = events.filter {
+        ["put", "putBlue", "adopt", "attribute", "confirmPayer", "confirmDecision"]
+          .contains($0.event.operation)
+      }
+      for pair in try await session.linkCertain(session.likelyPairs(among: attributed.assets)) {
+        let job = Job(.compare, [Settlements.asset(pair.name)], details: [Self.unnamed: "true"])
+        try await leave(job, because: pair.obstacle)
+      }
     }
   }
 
@@ -55,7 +66,16 @@ extension FlowContext {
   }
 
   fileprivate func difference(of job: Job) async throws -> Obstacle? {
-    try await session.visible(job.assets).values.first?.difference
+    guard job.details[Self.unnamed] == nil else {
+      return try await session.likelyPairs(among: job.assets).first?.obstacle
+    }
+    return try await session.visible(job.assets).values.first?.difference
+  }
+}
+
+extension LikelyPair {
+  fileprivate var obstacle: Obstacle {
+    Obstacle("compare.unnamed", status: 409, field: "record", value: name, remedy: "\(words)")
   }
 }
 

@@ -9,8 +9,11 @@ extension Flow {
   static let passing: Flow = Flow(name: "passing", rules: [.passDocument]) { context in
     [
       context.follower("passing", of: PacketNamespace.both) { events in
-        let arrived = try await context.arrivedPackets(in: events).compactMap(
-          \.1.packet.passedDocument)
+        let packets = try await context.arrivedPackets(in: events).map(\.1.packet)
+        if packets.contains(where: { $0.messageType == SettlementContract.reservationType }) {
+          try await context.session.route(over: context.waysToPartners)
+        }
+        let arrived = packets.compactMap(\.passedDocument)
         let refused = try await context.failedPackets(in: events).compactMap(\.passedDocument)
         let end = context.clock.steadyMs() + routersTimeMs
         for (_, document) in arrived + refused {

@@ -38,9 +38,10 @@ extension FlowContext {
     guard let crossing = toFinance, let channel = rules[.finance]?.channel else {
       return []
     }
-    let uploads = follower("sync-settlements", of: [Settlements.name, SettledShare.uploads]) {
-      events in
+    let namespaces: Set = [Settlements.name, SettledShare.uploads, Self.reservationStates]
+    let uploads = follower("sync-settlements", of: namespaces) { events in
       let changed = events.withoutOpenings.filter { $0.event.operation != "send" }
+      try await reserveShares(of: changed.assets)
       let shares = try await session.visible(changed.assets).values.compactMap(SettledShare.init)
       let steps = try await session.uploadSteps(for: shares, over: crossing)
       try await take(steps.map { (Job(uploading: $0), $1) }, over: channel)
@@ -59,6 +60,10 @@ extension FlowContext {
 
   fileprivate func steps(of job: Job) async throws -> [SyncStep] {
     guard let crossing = toFinance else { throw Obstacle.turnedOff("partners", "finance") }
+    if job.assets.last?.namespace == Settlements.name {
+      try rules.checkRuns("sync")
+      return try await reservations(of: job.assets).map(\.step)
+    }
     guard let value = try await session.visible(job.assets).values.first,
       try ledger.invoiceState(value.value).head.origin.channel == rules[.finance]?.channel
     else { return [] }

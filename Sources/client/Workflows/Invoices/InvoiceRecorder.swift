@@ -154,8 +154,10 @@ package struct InvoiceRecorder: Sendable {
     let completed = try await complete(batch)
     let calls = completed.puts + completed.forms
     let links = ledger.mayHaveUnreserved ? await ledger.links(of: batch.map(\.invoice)) : []
+    let funds = try await ledger.statingFunds(
+      of: batch.filter { $0.invoice.otherFundsFen > 0 }.map(\.invoice))
     let receipts = try await ledger.submit(
-      calls.map(\.call) + links, attachments: calls.flatMap(\.attachments), by: identity)
+      calls.map(\.call) + funds + links, attachments: calls.flatMap(\.attachments), by: identity)
     let outcomes = zip(batch, receipts).map { ($0, ReceiptOutcome($1)) }
     for start in stride(from: 0, to: outcomes.count, by: Self.openedCount) {
       await note(outcomes[start...].prefix(Self.openedCount), &done)
@@ -291,6 +293,8 @@ package struct InvoiceRecorder: Sendable {
       invoice, file: reading.bytes, owner: owner, index: index, signed: .notSigned, by: identity)
     let addition = Addition(file: reading.file, content: content, call: call)
     var row = try await submit([addition], .recorded)[0]
+    let funds = try await ledger.statingFunds(of: [invoice])
+    if !funds.isEmpty { _ = try await ledger.submit(funds, by: identity) }
     row.notes = invoice.notes.map(\.description)
     row.notes.append("\(named.form): recorded without \(named.missing.joined(separator: ", "))")
     return row

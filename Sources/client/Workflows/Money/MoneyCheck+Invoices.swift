@@ -16,7 +16,7 @@ extension MoneyCheck {
         .map(Settlements.asset)
     ).filter { _, settlement in
       let facts = settlement.facts
-      return settlement.isHeld && facts.institution == month.institution
+      return settlement.isLeftOut && facts.institution == month.institution
         && facts.insurance == insurance && facts.date / 100 == period
     }
     var (counts, taken) = (ComparisonCounts(), Set<String>())
@@ -78,7 +78,9 @@ extension MoneyCheck {
 
   private mutating func skip(_ pair: SettlementPairing) {
     let settlement = "settlement/\(pair.name)"
-    if pair.invoiceName.isEmpty {
+    if let wait = pair.settlement.wait(named: pair.name) {
+      skip(settlement, words: wait)
+    } else if pair.invoiceName.isEmpty {
       skip(settlement, words: "no invoice of it was found on this chain")
     } else {
       skip(

@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
+internal import Wire
 internal import Wording
 
 extension Session {
@@ -31,7 +32,7 @@ extension Session {
     let settlements = try await ledger.read(
       SettlementState.self, ledger.listed(in: [list]).map(Settlements.asset)
     ).filter { _, state in
-      state.isInForce && (!state.hasPair || state.invoice.isEmpty)
+      state.isInForce && (!state.hasPair || state.invoice.isEmpty || state.pair.awaitsOrigin)
     }
     try await compareAgain(ledger.pairs(of: settlements).filter(\.isComparedAgain))
   }
@@ -43,11 +44,47 @@ extension Session {
   }
 }
 
+extension RemoteLedger {
+  /// The settlements that another chain has recorded too, with the cause in words. Version 3 of
+  /// the rules holds back the one that comes second.
+  func recordedTwice(among pairs: [SettlementPairing]) async throws -> [String: Words] {
+    let open = pairs.filter {
+      let pair = $0.settlement.pair
+      return !$0.settlement.isLeftOut && !pair.reservedAtOrigin && !pair.numberReserved
+        && !pair.distinct && !pair.waived
+    }
+    guard !open.isEmpty,
+      try await registers().registers.records.contains(where: {
+        $0.kind == Settlements.name && !$0.chain.isEmpty
+      })
+    else { return [:] }
+    let names = try await messages(
+      SettlementNumber.self,
+      of: open.map { SettlementContract.number(of: $0.name, at: $0.settlement.facts.institution) }
+    ).map { $0?.copy ?? "" }
+    let copies = Dictionary(
+      uniqueKeysWithValues: try await read(
+        SettlementState.self, names.filter { !$0.isEmpty }.map(Settlements.asset)))
+    var causes: [String: Words] = [:]
+    for (pair, name) in zip(open, names) {
+      guard let copy = copies[name], copy.isInForce,
+        copy.facts.totalFen == pair.settlement.facts.totalFen
+      else { continue }
+      causes[pair.name] =
+        "another province has recorded settlement \(pair.name) as \(name): revoke one of the two"
+    }
+    return causes
+  }
+}
+
 extension SettlementPairing {
   fileprivate var isLinked: Bool { !settlement.invoice.isEmpty }
 
   /// Whether a reservation may change how it stands.
   var isComparedAgain: Bool {
-    !settlement.hasPair || !isLinked && (settlement.isHeld || invoice != nil)
+    // A waiver of its channel may cover it.
+    let mayBeWaived = settlement.pair.olderOrigin || invoice?.originReserves == false
+    return !settlement.hasPair || !isLinked && (settlement.isHeld || invoice != nil)
+      || isUnknownAtOrigin && mayBeWaived
   }
 }

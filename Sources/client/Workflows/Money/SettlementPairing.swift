@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import LedgerClient
 internal import LedgerModel
+internal import Wire
 
 /// A settlement in force with its invoice, whether the ledger has linked them or not.
 struct SettlementPairing: Sendable {
@@ -8,6 +9,8 @@ struct SettlementPairing: Sendable {
   let settlement: SettlementState
   /// `nil` if this chain has none.
   var invoice: InvoiceState?
+  /// Whether it has no invoice here, and another chain must reserve its share or its number.
+  var isOfOtherChain: Bool = false
 
   /// The invoice that it names or was compared with; empty if there is none.
   var invoiceName: String {
@@ -32,9 +35,9 @@ struct SettlementPairing: Sendable {
 
   /// Whether the invoice's own chain may still let others post the fund's share.
   var isUnknownAtOrigin: Bool {
-    guard let invoice, invoice.head.hasOrigin else { return false }
-    return settlement.facts.pooledFen > invoice.facts.settled.pooledFen
-      && !settlement.pair.reservedAtOrigin
+    settlement.pair.awaitsOrigin
+      || (invoice?.head.hasOrigin ?? isOfOtherChain)
+        && settlement.lacksReservation(of: settlement.uploadedFen, on: invoice)
   }
 
   /// The differences that a settler and a reviewer accepted.
@@ -62,7 +65,34 @@ extension Books {
     for case (let index, let person?) in zip(unpaired, persons) {
       pairs[index].invoice = try await invoice(naming: pairs[index], of: person)
     }
+    try await findOrigins(of: &pairs)
     return pairs
+  }
+
+  private func findOrigins(of pairs: inout [SettlementPairing]) async throws {
+    guard pairs.contains(where: { $0.invoice == nil }),
+      let bytes = try await bytes(of: [Registers.asset]).first ?? nil
+    else { return }
+    let registers = try Registers(decoding: bytes)
+    var routed: [[UInt8]: Bool] = [:]
+    for index in pairs.indices where pairs[index].invoice == nil {
+      let (settlement, pair) = (pairs[index].settlement, pairs[index].settlement.pair)
+      guard let neighbour = registers.origin(of: settlement)?.source else { continue }
+      if !settlement.paidInvoice.isEmpty {
+        pairs[index].isOfOtherChain = true
+      } else if pair.needsOrigin, !pair.numberReserved, !pair.olderOrigin {
+        if routed[neighbour] == nil {
+          routed[neighbour] = try await sendsReservations(to: neighbour)
+        }
+        pairs[index].isOfOtherChain = routed[neighbour] == true
+      }
+    }
+  }
+
+  private func sendsReservations(to chain: [UInt8]) async throws -> Bool {
+    let routes = try await read(SettlementRoute.self, [SettlementContract.route(to: chain)])
+    return try await read(WireChannelRecord.self, routes.map { Channel.asset($0.value.channel) })
+      .contains(where: \.value.carriesReservations)
   }
 
   private func invoices(_ names: [String]) async throws -> Named<InvoiceState> {

@@ -31,13 +31,18 @@ package struct MonthRow: Sendable {
   /// Under older rules, which set nothing off: an earlier month that was claimed too high.
   var owedMonth: InstitutionMonth?
   package private(set) var pairs: ComparisonCounts = ComparisonCounts()
-  /// Settlements in the claim whose fund share the invoice's own chain does not know.
+  /// Settlements whose fund share the invoice's own chain does not know.
   package private(set) var unknownAtOrigin: Int = 0
   package private(set) var findings: [Finding] = []
   /// Whether the command took a step with its claim.
   package internal(set) var isChanged: Bool = false
   /// Why the command left its claim as it was, or made none.
   package internal(set) var refusal: Words?
+
+  /// Those of `unknownAtOrigin` that are in the claim, and the first of them.
+  private var unreserved: (count: Int, first: String)?
+  /// Why a share in the claim might be paid twice.
+  var doubt: Words?
 
   init(_ month: InstitutionMonth) { self.month = month }
 
@@ -82,9 +87,9 @@ package struct MonthRow: Sendable {
 
   /// Why the claim cannot be approved yet; `nil` if all chains know the fund's shares.
   var unknownShares: Words? {
-    guard let first = findings.first(where: { $0.verdict == .unknownAtOrigin }) else { return nil }
-    return "the invoices' own chain does not know the fund's share of \(unknownAtOrigin) "
-      + "settlements, such as \(first.settlement): wait for its answer, or run 'settlement upload'"
+    guard let (count, first) = unreserved else { return doubt }
+    return "the invoices' own chain does not know the fund's share of \(count) "
+      + "settlements, such as \(first): wait for its answer, or run 'settlement upload'"
   }
 
   /// Counts a settlement in force.
@@ -105,9 +110,12 @@ package struct MonthRow: Sendable {
     }
     guard reserves, !pair.settlement.isHeld, pair.isUnknownAtOrigin else { return }
     unknownAtOrigin += 1
+    let wait = pair.settlement.wait(named: pair.name)
+    if wait == nil { unreserved = ((unreserved?.count ?? 0) + 1, unreserved?.first ?? pair.name) }
+    let reason: Words = "the invoice's own chain has not reserved the fund's share"
     note(
       .unknownAtOrigin, pair, number: unknownAtOrigin,
-      words: "the invoice's own chain has not reserved the fund's share")
+      words: wait ?? reason)
   }
 
   private mutating func note(

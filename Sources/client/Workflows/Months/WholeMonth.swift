@@ -111,11 +111,13 @@ package struct WholeMonth: Sendable {
     try await read(claims: parties.flatMap(\.claims), into: &rows)
     try await readDebts(into: &rows)
     var moved: Set<Int> = []
-    try await readPairs(of: parties, into: &rows, reserves: reserves) { pairs, places in
+    try await readPairs(of: parties, into: &rows, reserves: reserves) { pairs, places, likely in
       guard comparingAgain, reserves else { return }
       let due = zip(pairs, places).filter { $0.0.isComparedAgain }
-      moved.formUnion(due.map(\.1))
+      let unnamed = Set(likely.map(\.name))
+      moved.formUnion((due + zip(pairs, places).filter { unnamed.contains($0.0.name) }).map(\.1))
       do {
+        try await session.linkCertain(likely)
         try await session.compareAgain(due.map(\.0))
       } catch let fault as LedgerClientFault {
         // The pairs then stand as they did, and the rows name them.
@@ -162,7 +164,7 @@ package struct WholeMonth: Sendable {
   /// - Parameter seen: Told each batch of pairs, with the places of their rows.
   private func readPairs(
     of parties: [Party], into rows: inout [MonthRow], reserves: Bool,
-    seen: ([SettlementPairing], [Int]) async throws -> Void
+    seen: ([SettlementPairing], [Int], [LikelyPair]) async throws -> Void
   ) async throws {
     let places = Self.places(of: rows)
     var known: Set<String> = []
@@ -173,8 +175,15 @@ package struct WholeMonth: Sendable {
           .filter { places[[$1.facts.institution, $1.facts.insurance]] != nil }
         let pairs = try await ledger.pairs(of: settlements)
         let own = settlements.compactMap { places[[$1.facts.institution, $1.facts.insurance]] }
-        for (pair, place) in zip(pairs, own) { rows[place].add(pair, reserves: reserves) }
-        try await seen(pairs, own)
+        let alone = pairs.filter { reserves && $0.invoice == nil }
+        let likely = try await ledger.likelyPairs(of: alone.map { ($0.name, $0.settlement) })
+        var doubts = try await ledger.recordedTwice(among: reserves ? pairs : [])
+        for pair in likely { doubts[pair.name] = pair.words }
+        for (pair, place) in zip(pairs, own) {
+          rows[place].add(pair, reserves: reserves)
+          if let doubt = doubts[pair.name] { rows[place].doubt = doubt }
+        }
+        try await seen(pairs, own, likely)
       }
     }
     try await read(parties.flatMap(\.settlements))

@@ -26,6 +26,11 @@ extension Session {
   /// The same for a packet that the hub could not pass on, which its destination has not seen.
   private static let hubPauseMs: UInt64 = 30_000
 
+  /// Whether a packet failed at the hub, and not at its destination.
+  static func isHubsCode(_ code: String) -> Bool {
+    code.hasPrefix("relay.") || code.hasSuffix(".no_route")
+  }
+
   /// The newest packet that used a business key; `nil` if none did.
   func lastPacket(of type: String, key: String) async throws -> RelaySentPacket? {
     guard let use = try await ledger.sentPacket(of: type, key: key) else { return nil }
@@ -47,7 +52,7 @@ extension Session {
   /// - Returns: `nil` for a timeout, which is no refusal, and once the pause is over.
   func refusal(_ failure: RelayFailure, _ result: [UInt8], sentMs: UInt64) -> String? {
     let code = String(decoding: result, as: UTF8.self)
-    let pause = code.hasPrefix("relay.") ? Self.hubPauseMs : Self.refusalPauseMs
+    let pause = Self.isHubsCode(code) ? Self.hubPauseMs : Self.refusalPauseMs
     guard ![.none, .timedOut].contains(failure), clock.nowMs() < sentMs + pause else { return nil }
     return failure == .effect && !code.isEmpty
       ? code : "packet." + Schema.name(ofStatus: "\(failure)").lowercased()

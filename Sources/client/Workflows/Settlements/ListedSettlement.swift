@@ -44,7 +44,8 @@ extension Session {
   /// Opens the chosen settlements that the member may read, and takes their funds' sums. The
   /// ledger records that, as it does every opening.
   func readFunds(
-    of settlements: inout [ListedSettlement], where isNeeded: (ListedSettlement) -> Bool
+    of settlements: inout [ListedSettlement], for purpose: String = "settlement reconcile",
+    where isNeeded: (ListedSettlement) -> Bool
   ) async {
     let readable = settlements.indices.filter {
       isNeeded(settlements[$0])
@@ -53,7 +54,7 @@ extension Session {
     do {
       for places in readable.chunks(of: AuthorisationContract.Limit.records) {
         let use = try await open(
-          places.map { settlements[$0].asset }, for: "settlement reconcile", by: nil)
+          places.map { settlements[$0].asset }, for: purpose, by: nil)
         for place in places {
           try await settlements[place].take(content(of: settlements[place].asset, under: use))
         }

@@ -36,7 +36,7 @@ extension ComparisonCounts {
 
 extension Session {
   /// Calls under one signature: their derived assets fit an organisation's share of a block.
-  private static let reservationsAtOnce: Int = 256
+  static let reservationsAtOnce: Int = 256
 
   /// Has a settlement, an invoice or both make their reservations, and be compared again.
   package func reserve(settlement: String, invoice: String) -> Plan {
@@ -83,7 +83,7 @@ extension Session {
     _ decision: Decision
   ) async throws -> Plan {
     let settlement = try await ledger.existing(SettlementState.self, Settlements.asset(name))
-    let known = settlement.partner.isEmpty ? settlement.namedInvoice : settlement.partner
+    let known = settlement.paidInvoice
     let isOfNumber = settlement.pair.differing == [PairFault.numberTwice.rawValue]
     return SettlementMethods.decide {
       $0.fill(verdict, name, invoice ?? (isOfNumber ? "" : known), decision)
@@ -115,8 +115,8 @@ extension Session {
     if revokes, let upload = try await uploaded(settlement: name, over: crossing) {
       return try await packet("settlement.revoke", upload, over: crossing)
     }
-    let named = settlement.partner.isEmpty ? settlement.namedInvoice : settlement.partner
-    let invoice = named.split(separator: ":").map(String.init)
+    if let plan = try await reservation(of: settlement, named: name, over: crossing) { return plan }
+    let invoice = settlement.paidInvoice.split(separator: ":").map(String.init)
     guard invoice.count == 2 else {
       throw Objection("\(name) has no invoice: name it with 'yilian settlement link'")
     }
@@ -125,7 +125,7 @@ extension Session {
     upload.unit = try await member().organisation
     upload.code = invoice[0]
     upload.number = invoice[1]
-    upload.amountFen = settlement.facts.pooledFen
+    upload.amountFen = settlement.uploadedFen
     let type = revokes ? "settlement.revoke" : "settlement.upload"
     return try await packet(type, upload, over: crossing)
   }
@@ -133,11 +133,21 @@ extension Session {
   /// Revokes the upload of a settlement that has ended.
   /// - Returns: `nil` if it is in force, or the other chain has no upload of it.
   package func revokeUpload(of name: String, over crossing: Crossing) async throws -> PacketName? {
-    guard try await !ledger.existing(SettlementState.self, Settlements.asset(name)).isInForce,
-      let upload = try await uploaded(settlement: name, over: crossing)
+    guard try await !ledger.existing(SettlementState.self, Settlements.asset(name)).isInForce
     else { return nil }
+    guard let upload = try await uploaded(settlement: name, over: crossing) else {
+      guard let end = try await dueReservations(of: [name], over: [crossing]).first else {
+        return nil
+      }
+      return try await send(end.plan).name
+    }
     return try await send(packet("settlement.revoke", upload, over: crossing)).name
   }
+}
+
+extension SettlementState {
+  /// The amount of its upload. Versions 1 and 2 of the rules take only the pooled share.
+  var uploadedFen: Int64 { pair.needsOrigin ? fundsFen : facts.pooledFen }
 }
 
 extension SettlementDecide {

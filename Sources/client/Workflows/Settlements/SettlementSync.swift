@@ -57,7 +57,7 @@ extension Session {
     var numbers: Set<String> = []
     for (share, sent) in zip(shares, sent) {
       let due = [share.invoice, sent?.facts.invoice ?? ""].compactMap { paid[$0] }
-        .first { $0.upload.id == share.number }
+        .first { $0.upload.id == share.number && $0.needsUpload }
       var (upload, type) = (due?.upload, Self.uploadType)
       var isBlocked = false
       switch sent?.status {
@@ -102,6 +102,8 @@ extension Session {
   private struct PaidShare {
     let upload: SettlementUpload
     let isUsable: Bool
+    /// Whether no reservation takes the upload's place.
+    let needsUpload: Bool
     /// Whether the fund paid more than the invoice states, which its chain keeps free anyway.
     let exceedsStated: Bool
   }
@@ -115,6 +117,7 @@ extension Session {
       .filter { $0.head.origin.channel == channel && !$0.link.settlement.isEmpty }
     let settlements = try await ledger.messages(
       SettlementState.self, of: invoices.map { Settlements.asset($0.link.settlement) })
+    let reserves = try await ledger.reserves(over: channel)
     var shares: [String: PaidShare] = [:]
     for case (let invoice, let settlement?) in zip(invoices, settlements) {
       var upload = SettlementUpload()
@@ -122,11 +125,12 @@ extension Session {
       upload.unit = unit
       upload.code = invoice.facts.code
       upload.number = invoice.facts.number
-      upload.amountFen = settlement.facts.pooledFen
+      upload.amountFen = settlement.uploadedFen
       guard settlement.isInForce, settlement.partner == upload.invoice, upload.amountFen > 0
       else { continue }
       shares[upload.invoice] = PaidShare(
         upload: upload, isUsable: invoice.status == .recorded,
+        needsUpload: (!reserves || settlement.pair.olderOrigin) && !settlement.pair.waived,
         exceedsStated: upload.amountFen > invoice.facts.settled.pooledFen)
     }
     return shares

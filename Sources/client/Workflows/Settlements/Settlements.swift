@@ -88,6 +88,13 @@ package enum Settlements: RecordDomain {
           Transaction.Call(contract: Settlements.name, method: "link", arguments: link.encoded)
         ]
       }
+      if let fen = settlement.otherFunds?.rawValue, fen != max(0, put.facts.otherFen) {
+        var funds = SettlementStateFunds()
+        (funds.record, funds.otherFen, funds.otherFundsFen) = (name, put.facts.otherFen, fen)
+        // Versions 1 and 2 of the rules refuse it, which leaves the settlement as it is.
+        record.further.append(
+          Transaction.Call(contract: Settlements.name, method: "stateFunds", arguments: funds.encoded))
+      }
       return record
     }
 

@@ -23,7 +23,9 @@ extension Kind {
       kind.furtherRoutes = [Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute]
     case Settlements.name:
       (kind.importer, kind.hasLayout) = (.settlements, true)
-      kind.steps = steps.map(\.revokingUpload)
+      // Imports and flows make these calls.
+      kind.steps = steps.filter { !["stateFunds", "route"].contains($0.method.name) }
+        .map(\.revokingUpload)
       kind.furtherRoutes += [Desk.uploadRoute]
     case Claims.name:
       (kind.importer, kind.roles) = (Importer(withTables: Claims.self), Self.money)
@@ -42,7 +44,7 @@ extension Kind {
       // These are about questions to a keeper, not about an invoice.
       // Only opening an invoice checks its evidence, so only that confirms it. The fund's share
       // comes from the sealed file, and is never typed.
-      let withoutRoute = ["ask", "reply", "confirmEvidence", "supply"]
+      let withoutRoute = ["ask", "reply", "confirmEvidence", "supply", "stateFunds"]
       kind.steps = steps.filter { !withoutRoute.contains($0.method.name) }.map(\.crossing)
         .map(\.tellingGrants)
       kind.furtherRoutes = [Desk.invoiceClaimsRoute]

@@ -24,6 +24,7 @@ extension FieldReader {
     }
     let base = parts.reduce(0) { $0 + Int128($1?.rawValue ?? 0) }
     let gap = Int128(total.rawValue) - base
+    let named = funds
     funds = Self.funds(funds, filling: gap)
     let rest = funds.reduce(gap) { $0 - Int128($1.amount.rawValue) }
     let (selfPaid, selfFunded) = (try amount(.selfPaid), try amount(.selfFunded))
@@ -34,12 +35,38 @@ extension FieldReader {
         values.note(node, "not counted, since the ways of payment do not make the total with it")
       }
     }
-    return Invoice.Payment(
+    var payment = Invoice.Payment(
       settlementID: settlementID, settlementDate: try date(.settlementDate)?.date,
       pooledFund: parts[0] ?? .zero, account: parts[1] ?? .zero, cash: parts[2] ?? .zero,
       other: parts[3] ?? .zero, furtherFunds: funds,
       unexplained: Fen(rawValue: Int64(truncatingIfNeeded: rest)),
       selfPaid: selfPaid, selfFunded: selfFunded)
+    if total > .zero {
+      let isOwnPartStated = parts[1] != nil && payment.cash > .zero
+      payment.otherFunds = Self.otherFunds(of: payment, named, countsRest: isOwnPartStated)
+    }
+    return payment
+  }
+
+  /// All that others paid is funds' money, but for what the file names as an account's or as the
+  /// institution's.
+  /// - Parameters:
+  ///   - named: All funds of the file, also those that are a share of the four parts.
+  ///   - countsRest: An unexplained rest cannot be the patient's.
+  private static func otherFunds(
+    of payment: Invoice.Payment, _ named: [Invoice.Fund], countsRest: Bool
+  ) -> Fen {
+    func sum(_ lines: [Invoice.Fund], _ funds: [Fund?]) -> Int128 {
+      lines.filter { funds.contains(Fund(name: $0.name)) }
+        .reduce(0) { $0 + Int128($1.amount.rawValue) }
+    }
+    let others: [Fund?] = [.serious, .civil, .aid, .other]
+    let within = named.filter { !payment.furtherFunds.contains($0) }
+    let (other, rest) = (Int128(payment.other.rawValue), Int128(payment.unexplained.rawValue))
+    let accounts = max(0, sum(within, [.account]) - Int128(payment.account.rawValue))
+    let unnamed = other + (countsRest ? rest : 0) - accounts - sum(within, [nil])
+    let fen = sum(payment.furtherFunds, others) + max(0, unnamed, min(sum(within, others), other + rest))
+    return Fen(rawValue: Int64(clamping: max(0, fen)))
   }
 
   /// The funds that paid beside the four parts: as many as make what is missing. The others are

@@ -5,12 +5,13 @@ extension FundShare {
     case pool, otherFund, account, institution
   }
 
-  /// Provinces divide a national code by its last two digits.
   var payer: Payer {
-    let code = fund ?? ""
-    if code.hasPrefix("3101") || code.hasPrefix("3901") { return .pool }
-    if code.hasPrefix("3102") { return .account }
-    return ["999996", "999997"].contains(code) ? .institution : .otherFund
+    switch Fund(code: fund ?? "") {
+    case .pooled: .pool
+    case .serious, .civil, .aid, .other: .otherFund
+    case .account: .account
+    case nil: .institution
+    }
   }
 }
 
@@ -34,6 +35,15 @@ extension Settlement {
       return amounts(of: [.pool]).sum.fen
     }
     return shares.fund == .zero || shares.fund == nil && isAccountedFor ? .zero : nil
+  }
+
+  /// What funds paid beside the pooled one, without accounts; `nil` if the message leaves it open.
+  package var otherFunds: Fen? {
+    guard let stated = shares.fund, let pooled = pooledFund else { return nil }
+    // The stated sum may include lines that are no fund's.
+    let lines = amounts(of: [.pool, .otherFund])
+    let all = lines.isEmpty ? stated : min(stated, lines.sum.fen ?? stated)
+    return Fen(rawValue: Int64(clamping: max(0, Int128(all.rawValue) - Int128(pooled.rawValue))))
   }
 
   /// The label of a share that the message leaves out, and that need not be zero.

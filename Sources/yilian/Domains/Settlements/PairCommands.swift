@@ -30,6 +30,7 @@ struct ReserveSettlement: RecordCommand {
       throw Failure.refused("they differ: \(difference)")
     }
     guard !json else { return }
+    if let wait = state.wait(named: name.record) { Terminal.print("held back", wait) }
     if state.invoice.isEmpty {
       Terminal.print("not compared", "no invoice of it was found on this chain")
     } else {
@@ -40,14 +41,18 @@ struct ReserveSettlement: RecordCommand {
 
 /// The decision that a settler proposes, and a reviewer repeats.
 struct VerdictOptions: ParsableArguments {
-  @Argument(help: "accept: they are a pair, and the settlement counts. release: they are no pair.")
+  @Argument(
+    help: """
+      accept: they are a pair, and the settlement counts. release: they are no pair. waive: it \
+      counts although the invoice's origin takes no reservation.
+      """)
   var verdict: String
   @Option(help: "The invoice, as CODE:NUMBER. (default: the one that the settlement has or names)")
   var invoice: String?
   @OptionGroup var why: ReasonOptions
 
   func value() throws -> SettlementDecide.Verdict {
-    try choice(verdict, "VERDICT", of: [SettlementDecide.Verdict.accept, .release])
+    try choice(verdict, "VERDICT", of: [SettlementDecide.Verdict.accept, .release, .waive])
   }
 }
 

@@ -1,0 +1,145 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import Wire
+package import Wording
+
+// Z16. A settlement and an invoice of which neither names the other are found by their person, day
+// and total. Only holders of the index key can do that, so no contract does.
+
+/// A settlement without an invoice, and the invoices that may be its own.
+package struct LikelyPair: Sendable {
+  /// The most days between a settlement and the issue of its invoice.
+  fileprivate static let daysMax: Int = 7
+
+  package let name: String
+  let settlement: SettlementState
+  let invoices: [InvoiceState]
+
+  /// The cause and the next step, while no invoice is linked.
+  package var words: Words {
+    let names = invoices.prefix(4).map(\.asset.key).joined(separator: ", ")
+    return "settlement \(name) has the person and total of invoice \(names): name its invoice with "
+      + "'settlement link', or release a wrong one with 'settlement decide'"
+  }
+
+  /// The only invoice of the same day and institution, if it says nothing of who paid.
+  fileprivate var certain: InvoiceState? {
+    let same = invoices.filter { $0.facts.issueDate == settlement.facts.date }
+    guard same.count == 1, let facts = same.first?.facts, !facts.hasSettled,
+      facts.institution == settlement.facts.institution
+    else { return nil }
+    return same.first
+  }
+}
+
+extension InvoiceState {
+  /// Whether it is in force, and neither states nor has a settlement.
+  var lacksSettlement: Bool {
+    status == .recorded && !isRed && !hasLink && !hasUpload && facts.settled.id.isEmpty
+      && facts.settled.pooledFen == 0
+  }
+
+  /// Whether a settlement of the same person may have paid a part of it. Finance and insurance may
+  /// know an institution by different codes, so those are not compared.
+  func isLike(_ settlement: SettlementState) -> Bool {
+    guard facts.amountFen == settlement.facts.totalFen, !settlement.isReleased(from: asset.key),
+      let issued = CalendarDate(number: facts.issueDate),
+      let settled = CalendarDate(number: settlement.facts.date)
+    else { return false }
+    return abs(issued.daysSince1970 - settled.daysSince1970) <= LikelyPair.daysMax
+  }
+}
+
+extension SettlementState {
+  /// Whether this chain pays it, and no invoice counts its share.
+  var lacksInvoice: Bool {
+    isInForce && !isHeld && !head.hasOrigin && paidInvoice.isEmpty && fundsFen > 0
+  }
+}
+
+extension RemoteLedger {
+  /// For each record, the records of another kind that its person has in the years around a day.
+  /// A member without the index key finds none.
+  func records<Value: WireMessage>(
+    _ type: Value.Type, of kind: String, beside records: [(asset: AssetID, day: UInt32)]
+  ) async throws -> [Named<Value>] {
+    guard !records.isEmpty else { return [] }
+    let lists = try await zip(records, allValues(of: records.map(\.asset))).map { record, value in
+      guard let tag = value?.subjects?.subjects.first(where: { $0.part == .person })?.tag.octets
+      else { return [AssetID]() }
+      let (year, month) = (record.day / 10_000, record.day / 100 % 100)
+      let years = [year] + (month == 1 ? [year &- 1] : month == 12 ? [year + 1] : [])
+      return years.map { Records.list(of: kind, tag: tag, year: $0) }
+    }
+    var found: [AssetID: Named<Value>] = [:]
+    do {
+      for case let list? in try await allValues(of: lists.flatMap(\.self))
+      where found[list.asset] == nil {
+        let names = try await listed(in: [list.asset])
+        found[list.asset] = try await read(type, names.map { AssetID(namespace: kind, key: $0) })
+      }
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {}
+    return lists.map { $0.flatMap { found[$0] ?? [] } }
+  }
+
+  /// For each invoice, its person's settlements in force.
+  func settlements(beside invoices: [InvoiceState]) async throws -> [Named<SettlementState>] {
+    try await records(
+      SettlementState.self, of: Settlements.name,
+      beside: invoices.map { ($0.asset, $0.facts.issueDate) }
+    ).map { $0.filter(\.value.isInForce) }
+  }
+
+  func likelyPairs(of settlements: Named<SettlementState>) async throws -> [LikelyPair] {
+    let open = settlements.filter(\.value.lacksInvoice)
+    let invoices = try await records(
+      InvoiceState.self, of: InvoiceContract.name,
+      beside: open.map { (Settlements.asset($0.name), $0.value.facts.date) })
+    return zip(open, invoices).map { settlement, invoices in
+      LikelyPair(
+        name: settlement.name, settlement: settlement.value,
+        invoices: invoices.map(\.value).filter { $0.lacksSettlement && $0.isLike(settlement.value) }
+      )
+    }.filter { !$0.invoices.isEmpty }
+  }
+}
+
+extension Session {
+  /// The likely pairs in which some settlements and invoices have a part.
+  package func likelyPairs(among records: [AssetID]) async throws -> [LikelyPair] {
+    var (settlements, invoices) = (Named<SettlementState>(), [InvoiceState]())
+    for value in try await visible(records).values {
+      switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
+      case let state as SettlementState: settlements.append((value.asset.key, state))
+      case let state as InvoiceState where state.lacksSettlement: invoices.append(state)
+      default: break
+      }
+    }
+    settlements += try await ledger.settlements(beside: invoices).flatMap(\.self)
+    var seen = Set<String>()
+    let pairs = try await ledger.likelyPairs(
+      of: settlements.filter { seen.insert($0.name).inserted })
+    guard !pairs.isEmpty, try await ledger.hasReservations() else { return [] }
+    return pairs
+  }
+
+  /// Links the pairs that leave no doubt, if the member recorded their settlements.
+  /// - Returns: The others.
+  @discardableResult
+  package func linkCertain(_ pairs: [LikelyPair]) async throws -> [LikelyPair] {
+    let links = pairs.filter { $0.settlement.head.hands.contains(identity.member) }
+      .compactMap { pair in pair.certain.map { (name: pair.name, invoice: $0.asset.key) } }
+    var linked = Set<String>()
+    for links in links.chunks(of: Self.reservationsAtOnce) {
+      let calls = links.flatMap { link(settlement: $0.name, to: $0.invoice).calls }
+      for (link, receipt) in try await zip(links, ledger.submit(calls, by: identity))
+      where ReceiptOutcome(receipt).done {
+        linked.insert(link.name)
+      }
+    }
+    return pairs.filter { !linked.contains($0.name) }
+  }
+}

@@ -1,0 +1,131 @@
+package import LedgerModel
+package import Wire
+
+// Z13. Which reservation a settlement needs at its invoice's origin, and whether it has it.
+
+extension SettlementContract {
+  /// The type of the packet that makes, changes and ends a reservation.
+  package static let reservationType: String = "settlement.reserve"
+
+  /// Where a chain keeps what it has asked about a settlement, and the answer.
+  package static func reservation(of settlement: String) -> AssetID {
+    AssetID(namespace: "settlement.reservation", key: settlement)
+  }
+}
+
+extension WireChannelRecord {
+  /// Whether reservations can leave over this channel.
+  package var carriesReservations: Bool {
+    !leadsToPlace && messageTypes.contains(SettlementContract.reservationType)
+  }
+}
+
+extension Registers {
+  /// The register of an invoice that another chain records.
+  package func origin(ofInvoice name: String) -> WireRegister? {
+    guard !name.isEmpty else { return nil }
+    return register(InvoiceContract.name, for: name).flatMap { $0.chain.isEmpty ? nil : $0 }
+  }
+
+  /// The same for a settlement's invoice. Without one, the province of care decides: the code of an
+  /// invoice begins with its province's two digits.
+  package func origin(of settlement: SettlementState) -> WireRegister? {
+    guard settlement.paidInvoice.isEmpty else { return origin(ofInvoice: settlement.paidInvoice) }
+    let province = String(settlement.facts.carePlace.prefix(2))
+    return origin(ofInvoice: province)
+      ?? records.first {
+        $0.kind == InvoiceContract.name && !$0.chain.isEmpty
+          && $0.prefix.utf8.starts(with: province.utf8)
+      }
+  }
+}
+
+extension SettlementState {
+  /// Whether it counts in no month: it is held back, or awaits its reservation.
+  package var isLeftOut: Bool { isHeld || pair.awaitsOrigin }
+
+  /// The invoice of which it pays a part; empty if none is known.
+  package var paidInvoice: String { partner.isEmpty ? namedInvoice : partner }
+
+  /// Whether the origin of its invoice, if that is another chain, may let others post its share.
+  /// - Parameters:
+  ///   - fen: The share.
+  ///   - copy: The invoice, if this chain has it.
+  package func lacksReservation(of fen: Int64, on copy: InvoiceState?) -> Bool {
+    // An upload under version 2 of the rules leaves no amount.
+    let isReserved = pair.reservedAtOrigin && (pair.reservedFen == 0 || pair.reservedFen >= fen)
+    guard fen > 0, !isReserved, !pair.waived else { return false }
+    guard let copy else { return true }
+    return canReserve(copy) || fen > copy.facts.settled.pooledFen
+  }
+
+  /// Whether `settlement.reserve` reaches the origin of a copy.
+  func canReserve(_ copy: InvoiceState) -> Bool {
+    pair.needsOrigin && copy.originReserves && !pair.olderOrigin
+  }
+
+  /// The packet that the origin needs next; `nil` if it needs none, or one is under way.
+  package func dueReservation(
+    named name: String, after sent: SettlementReservationState, _ registers: Registers
+  ) -> SettlementReservation? {
+    guard !sent.underWay else { return nil }
+    let wanted = reservation(named: name, registers)
+    var due = sent.granted
+    if !due.invoice.isEmpty, wanted?.invoice != due.invoice {
+      due.ends = true
+    } else {
+      guard let wanted, !isRival else { return nil }
+      let isReserved = pair.reservedAtOrigin && max(pair.reservedFen, facts.pooledFen) == fundsFen
+      if wanted.invoice.isEmpty ? pair.numberReserved : isReserved { return nil }
+      due = wanted
+    }
+    due.round = sent.asked.round + 1
+    return due
+  }
+
+  /// Whether its invoice or its number is not its own, so that it must take neither at the origin.
+  private var isRival: Bool {
+    pair.differing.contains { reason in
+      PairFault(rawValue: reason).map { $0 != .refusedAtOrigin } ?? (reason == "institution")
+    }
+  }
+
+  private func reservation(named name: String, _ registers: Registers) -> SettlementReservation? {
+    guard isInForce, hasPair, fundsFen > 0, let origin = registers.origin(of: self) else {
+      return nil
+    }
+    var wanted = SettlementReservation()
+    wanted.record = name
+    wanted.origin = origin.chain
+    wanted.institution = facts.institution
+    wanted.invoice = InvoiceContract.tenDigitSpelling(of: paidInvoice)
+    wanted.totalFen = facts.totalFen
+    wanted.pooledFen = facts.pooledFen
+    wanted.otherFundsFen = otherFundsFen
+    wanted.compared = !partner.isEmpty
+    wanted.distinct = pair.distinct
+    return wanted
+  }
+}
+
+extension CallScope {
+  /// A settlement with the marks that follow from its reservation. One that has counted may have
+  /// been paid, so it never begins to wait.
+  func awaitingOrigin(_ settlement: SettlementState, after before: SettlementState)
+    -> SettlementState
+  {
+    guard has(.originReservations), settlement.hasPair else { return settlement }
+    var state = settlement
+    let invoice = state.paidInvoice
+    if !state.pair.reservedInvoice.isEmpty {
+      state.pair.reservedAtOrigin =
+        state.pair.reservedInvoice == InvoiceContract.tenDigitSpelling(of: invoice)
+    }
+    state.pair.awaitsOrigin =
+      state.pair.needsOrigin && (!before.hasPair || before.isLeftOut) && state.isInForce
+      && !state.isHeld && standing.registers.origin(ofInvoice: invoice) != nil
+      && state.lacksReservation(
+        of: state.facts.pooledFen + otherFunds(of: state), on: recordedInvoice(state.partner))
+    return state
+  }
+}

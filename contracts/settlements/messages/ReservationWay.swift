@@ -1,0 +1,170 @@
+internal import Cryptography
+package import LedgerModel
+internal import Wire
+
+// Z14. A reservation's way: from its source, through a hub, and back into the settlement's pair.
+
+extension SettlementContract {
+  /// The way of reservations to a neighbour.
+  package static func route(to chain: [UInt8]) -> AssetID {
+    AssetID(namespace: "settlement.route", key: chain.hex)
+  }
+
+  /// Registers name chains and not channels, and without a copy no packet shows the way back. So a
+  /// sender names it. A wrong recipient can only make a reservation fail.
+  static let route: Method = Method(
+    "route", roles: [RelayContract.sender], arguments: SettlementRoute.self,
+    touches: { call in [Channel.asset(call.channel)] },
+    derives: { call, state in
+      state(Channel.asset(call.channel)).decoded(as: WireChannelRecord.self)
+        .map { [route(to: $0.remoteChain.octets)] } ?? []
+    },
+    perform: { (call, scope) throws(Refusal) in
+      try call.recipient.checkRelayed("recipient")
+      let asset = route(to: try scope.openTerms(call.channel).remoteChain.octets)
+      guard scope.value(of: asset, as: SettlementRoute.self) != call else {
+        throw Refusal(Records.duplicate, field: "channel", value: call.channel)
+      }
+      try scope.append(to: asset, "route", value: call, details: call)
+    }
+  ).since(ReserveMessage.since)
+
+  static let originAssets: [AssetKind] = [
+    AssetKind.restricted(
+      reservation(of: "").namespace, value: SettlementReservationState.self,
+      permits: { $0.asker.carriesPackets }),
+    AssetKind.restricted(
+      route(to: []).namespace, value: SettlementRoute.self, permits: { _ in true }),
+    AssetKind.restricted(
+      waiver(of: "").namespace, value: RecordListed.self,
+      permits: { $0.asker.isKeeper || $0.asker.roles.contains(settler) }),
+  ].map { kind in
+    var kind = kind
+    kind.since = ReserveMessage.since
+    return kind
+  }
+}
+
+extension SettlementMethods {
+  package static let route: MethodHandle<SettlementRoute> = MethodHandle(
+    SettlementContract.contract, "route")
+}
+
+extension Registers {
+  /// The chain to which a reservation is sent: its origin, or the hub before that.
+  package func neighbour(towards share: SettlementReservation) -> [UInt8] {
+    let range = records.first { $0.kind == InvoiceContract.name && $0.chain == share.origin }
+    return range?.source ?? share.origin.octets
+  }
+}
+
+extension RelayPacket {
+  fileprivate var reservation: SettlementReservation? {
+    messageType == ReserveMessage.name ? ReserveMessage.body(of: self) : nil
+  }
+}
+
+extension Method {
+  /// `relay.send`, with the settlement that a reservation is about.
+  var sendingReservations: Method {
+    amended(
+      in: ReserveMessage.since, RelaySend.self,
+      touches: { call in call.packet.reservation.map { [$0.settlement] } ?? [] },
+      perform: { (_, scope, send) throws(Refusal) in try send(&scope) })
+  }
+
+  /// `relay.receive`, with the invoice of a reservation. A hub holds one for another chain.
+  var receivingReservations: Method {
+    amended(
+      in: ReserveMessage.since, RelayReceive.self,
+      derives: { call, state in
+        guard let packet = RelayContract.arriving(call.proof.octets).first,
+          let share = packet.reservation
+        else { return [] }
+        guard share.origin != packet.destinationChain else {
+          return SettlementContract.assets(naming: share.invoice, state).distinct
+        }
+        let asset = SettlementContract.route(to: share.origin.octets)
+        let route = state(asset).decoded(as: SettlementRoute.self)
+        return [asset, ReserveMessage.origin(packet)]
+          + (route.map { Self.assets(passing: packet, to: $0.way(of: share), state) } ?? [])
+      },
+      perform: { (call, scope, receive) throws(Refusal) in
+        try receive(&scope)
+        guard scope.standing.registers.isHub,
+          let packet = RelayContract.arriving(call.proof.octets).first, packet.told.isEmpty,
+          let share = packet.reservation, share.origin != packet.sourceChain,
+          scope.hasFailed(packet, with: SettlementContract.noRoute),
+          let route = scope.value(
+            of: SettlementContract.route(to: share.origin.octets), as: SettlementRoute.self)
+        else { return }
+        try scope.passOn(packet, to: route.way(of: share), recipient: route.recipient)
+      })
+  }
+
+  /// `relay.acknowledge`, which gives a settlement its origin's answer.
+  var answeringReservations: Method {
+    amended(
+      in: ReserveMessage.since, RelayAcknowledge.self,
+      derives: { call, state in
+        guard let packet = RelayContract.answered(call.proof.octets).first, packet.told.isEmpty,
+          let share = packet.reservation
+        else { return [] }
+        return [share.settlement, ReserveMessage.origin(packet)]
+          + SettlementContract.assets(comparing: share.record, state)
+      },
+      perform: { (call, scope, acknowledge) throws(Refusal) in
+        try acknowledge(&scope)
+        guard let packet = RelayContract.answered(call.proof.octets).first, packet.told.isEmpty,
+          packet.reservation != nil, case let asset = ReserveMessage.origin(packet),
+          scope.pending.contains(where: { $0.asset == asset }),
+          let answer = scope.value(of: asset, as: SettlementReservationState.self), !answer.underWay
+        else { return }
+        // No refusal may keep a packet from being settled.
+        var trial = scope
+        if (try? trial.take(answer)) != nil { scope = trial }
+      })
+  }
+}
+
+extension SettlementRoute {
+  fileprivate func way(of share: SettlementReservation) -> RecordOrigin {
+    var origin = RecordOrigin()
+    origin.chain = share.origin
+    origin.channel = channel
+    return origin
+  }
+}
+
+extension CallScope {
+  fileprivate mutating func take(_ answer: SettlementReservationState) throws(Refusal) {
+    let share = answer.asked
+    guard var state = settlementInForce(share.record),
+      state.facts.institution == share.institution
+    else { return }
+    if answer.failure == .none {
+      state.pair.reservedInvoice = share.ends ? "" : share.invoice
+      state.pair.reservedFen = share.ends ? 0 : share.pooledFen + share.otherFundsFen
+      state.pair.reservedAtOrigin = false
+      state.pair.numberReserved = true
+      state.pair.refusedAtOrigin = false
+      state.pair.olderOrigin = false
+    } else if answer.metOlderChain {
+      state.pair.olderOrigin = true
+    } else if !state.pair.needsOrigin {
+      // It may have been approved under earlier rules.
+      return
+    } else if answer.isRefused(with: SettlementContract.known) {
+      state.pair.numberTaken = true
+    } else if share.invoice == InvoiceContract.tenDigitSpelling(of: state.paidInvoice),
+      [SettlementContract.exceedsInvoice, SettlementContract.otherInvoice]
+        .contains(where: answer.isRefused)
+    {
+      state.pair.refusedAtOrigin = true
+    }
+    try store(
+      Settling(name: share.record, state: state), "link",
+      details: SettlementLink(share.record, share.invoice))
+    try compare(share.record)
+  }
+}
