@@ -178,7 +178,9 @@ extension CallScope {
   /// Whether the message type refused the packet that was just received, with this code.
   func hasFailed(_ packet: RelayPacket, with code: Refusal.Code) -> Bool {
     let asset = RelayContract.received(packet.channel, packet.sequence)
-    guard let outcome = value(of: asset, as: RelayReceivedPacket.self)?.outcome else { return false }
+    guard let outcome = value(of: asset, as: RelayReceivedPacket.self)?.outcome else {
+      return false
+    }
     return outcome.failure == .effect && outcome.result.elementsEqual(code.name.utf8)
   }
 
@@ -202,7 +204,9 @@ extension CallScope {
   }
 
   /// Sends the onward packet over the origin's channel.
-  private mutating func sendOnward(_ held: RelayPacket, to origin: RecordOrigin, _ recipient: String?)
+  private mutating func sendOnward(
+    _ held: RelayPacket, to origin: RecordOrigin, _ recipient: String?
+  )
     throws(Refusal)
   {
     var packet = held.onward(to: origin)

@@ -164,7 +164,8 @@ extension CallScope {
     // Z16. Clients take such an invoice for the settlement's own, unless it is released.
     let isAlike = has(.originReservations) && invoice?.facts.amountFen == state.facts.totalFen
     guard
-      isLinked || isPartner || isAlike || InvoiceContract.tenDigitSpelling(of: state.namedInvoice) == spelling
+      isLinked || isPartner || isAlike
+        || InvoiceContract.tenDigitSpelling(of: state.namedInvoice) == spelling
     else { throw Refusal(SettlementContract.otherInvoice, field: "invoice", value: name) }
     if isPartner, let claim = state.claims.first {
       throw Refusal(SettlementContract.claimed, field: "claim", value: claim)

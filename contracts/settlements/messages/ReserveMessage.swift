@@ -146,6 +146,9 @@ extension CallScope {
     guard share.ends || standing.registers.origin(ofInvoice: share.invoice) == nil else {
       throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: share.invoice)
     }
+    if !share.ends, has(.successorChecks), comparison.round > 0 {
+      try comparison.checkMayPost(on: share.invoice)
+    }
     let taken = Refusal(SettlementContract.otherInvoice, field: "invoice", value: share.invoice)
     let invoices = InvoiceContract.invoices
     // An annulled invoice hands its upload on to the right one.

@@ -109,8 +109,10 @@ package struct ApplicationIntake: Sendable {
     facts.invoices = summary.invoices
     facts.settlements = try await settlements(of: invoices, summary)
     facts.totalFen = invoices.reduce(0) { $0 + $1.facts.amountFen }
-    facts.askedFen =
-      try await facts.totalFen - ledger.fundFen(of: invoices, settledBy: facts.settlements)
+    let counted = try await session.countingFunds(invoices, settledBy: facts.settlements)
+    facts.askedFen = zip(invoices, counted).reduce(facts.totalFen) {
+      $0 - max($1.0.fundFen, $1.1.pooledFen)
+    }
     return facts
   }
 

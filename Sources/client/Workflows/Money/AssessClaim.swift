@@ -69,13 +69,15 @@ package struct AssessClaim: Sendable {
 
   /// - Parameter state: Only its facts count, so the claim need not exist yet.
   func calculate(_ state: ClaimState, in session: Session) async throws -> ClaimCalculation {
-    let invoices = try await session.ledger.invoices(of: state)
+    let recorded = try await session.ledger.invoices(of: state)
+    var invoices = try await session.countingFunds(
+      recorded, settledBy: state.facts.settlements, openingFor: "claim/\(claim)")
     var result = ClaimCalculation()
     var assessment = ClaimAssessment()
     switch costs {
     case .catalogue(let catalogue, let codes, let parser):
       (assessment, result.lines) = try await divide(
-        invoices, by: catalogue, codes, parser, in: session)
+        &invoices, by: catalogue, codes, parser, in: session)
     case .figures(let overLimit, let classB, let uncovered):
       assessment.overLimitFen = overLimit
       assessment.classBFen = classB
@@ -85,7 +87,15 @@ package struct AssessClaim: Sendable {
     }
     assessment.items = items.map { StatementLine($0, fen: $1) }
     result.assessment = assessment
+    if assessment.catalogue.isEmpty { try await readFunds(of: &invoices, in: session) }
     let fen = try await granted(state, &result, invoices, on: session.ledger)
+    // The contract refuses what exceeds the shares that it knows.
+    if fen > invoices.unfundedFen, fen <= recorded.unfundedFen {
+      let left = Fen(rawValue: invoices.unfundedFen)
+      throw Objection(
+        "\(Fen(rawValue: fen)) yuan are granted, and the funds left \(left) "
+          + "of the invoices: grant at most that")
+    }
     result.setOffs = try await setOffs(of: state.facts, due: fen, in: session)
     result.assessment.grantedFen = fen - result.setOffs.fen
     return result
@@ -102,9 +112,36 @@ package struct AssessClaim: Sendable {
     return entries[facts.debtor]?.setOffs(in: facts.period, due: due) ?? []
   }
 
+  /// Takes the other funds from the files that the member can read, where the ledger may lack them.
+  private func readFunds(of invoices: inout [InvoiceState], in session: Session) async throws {
+    let places = invoices.indices.filter { place in
+      let invoice = invoices[place]
+      return invoice.facts.hasSettled && invoice.otherFundsFen == 0 && !invoice.hasLink
+        && !invoice.head.contents(readableBy: session.identity.member).isEmpty
+    }
+    guard !places.isEmpty else { return }
+    let use = try await open(places.map { invoices[$0] }, in: session)
+    for place in places {
+      let asset = invoices[place].asset
+      do {
+        let file = try await session.invoice(asset, under: use, readBy: InvoiceParser())
+        invoices[place] = invoices[place].counting(fundsOf: file)
+      } catch {
+        if case .node? = error as? LedgerClientFault { throw error }
+        session.notify("warning: \(asset) could not be read: check what other funds paid of it")
+      }
+    }
+  }
+
+  private func open(_ invoices: [InvoiceState], in session: Session) async throws -> AssetID {
+    if let use { return use }
+    return try await session.open(invoices.map(\.asset), for: "claim/\(claim)", by: decision.person)
+  }
+
   /// Divides the sealed files, not copies that somebody brings.
   private func divide(
-    _ invoices: [InvoiceState], by catalogue: String, _ codes: String?, _ parser: InvoiceParser,
+    _ invoices: inout [InvoiceState], by catalogue: String, _ codes: String?,
+    _ parser: InvoiceParser,
     in session: Session
   ) async throws -> (ClaimAssessment, [DividedLine]) {
     guard !invoices.isEmpty else { throw Objection.usage("\(claim) names no invoices") }
@@ -114,16 +151,12 @@ package struct AssessClaim: Sendable {
     // First: the contract refuses the assessment if the catalogue has changed since.
     assessment.version = try await ledger.existingRecord(Publications.asset(catalogue)).record.head
       .version
-    let use =
-      if let use {
-        use
-      } else {
-        try await session.open(invoices.map(\.asset), for: "claim/\(claim)", by: decision.person)
-      }
+    let use = try await open(invoices, in: session)
     var sum = Deduction()
     var lines: [DividedLine] = []
-    for invoice in invoices {
+    for (place, invoice) in invoices.enumerated() {
       let file = try await session.invoice(invoice.asset, under: use, readBy: parser)
+      invoices[place] = invoice.counting(fundsOf: file)
       let divided = try await ledger.divide(file, by: catalogue, codes: codes)
       sum = sum + divided.sum
       lines += divided.lines
@@ -154,9 +187,16 @@ package struct AssessClaim: Sendable {
       result.policy = policy
       result.deductibleFen = min(benefit.deductibleFen, eligible)
       result.benefitFen = benefit.paid(of: eligible)
-      result.pooledFen = try await ledger.fundFen(of: invoices, settledBy: state.facts.settlements)
+      result.pooledFen = invoices.reduce(0) { $0 + $1.pooledFen }
       let left = invoices.reduce(0) { $0 + $1.postableFen + $1.postedFen(for: claim) }
-      return max(0, min(result.benefitFen - result.pooledFen, left))
+      return max(0, min(result.benefitFen - result.pooledFen, left, invoices.unfundedFen))
     }
+  }
+}
+
+extension [InvoiceState] {
+  /// What no fund paid at the hospital.
+  fileprivate var unfundedFen: Int64 {
+    reduce(0) { $0 + Swift.max(0, $1.facts.amountFen - $1.fundFen) }
   }
 }

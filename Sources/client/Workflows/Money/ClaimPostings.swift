@@ -31,7 +31,7 @@ extension Session {
     guard claim.isGranted || [.assessed, .reviewed].contains(claim.status) else {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", claim.statusName)
     }
-    let shares = try await ledger.unposted(claim, named: name)
+    let shares = try await unposted(claim, named: name)
     guard !shares.isEmpty else { return false }
     var chain: Data?
     if let crossing { chain = try await ledger.existingTerms(crossing.channel).remoteChain }
@@ -63,7 +63,7 @@ extension Session {
     }
     guard claim.status == .reviewed, try await member().roles.contains(InvoiceContract.reimburser)
     else { return plan }
-    for share in try await ledger.unposted(claim, named: name).reversed()
+    for share in try await unposted(claim, named: name).reversed()
     where !share.invoice.head.hasOrigin {
       plan = try await post(share, of: name, over: nil) + plan
     }
@@ -119,10 +119,12 @@ extension RemoteLedger {
     }
     return invoices
   }
+}
 
+extension Session {
   /// Divides what is granted and not posted among the invoices that have no posting of the claim.
   fileprivate func unposted(_ claim: ClaimState, named name: String) async throws -> [ClaimShare] {
-    try await claim.shares(named: name, among: invoices(of: claim))
+    try await shares(of: claim, named: name, among: ledger.invoices(of: claim))
   }
 }
 

@@ -132,8 +132,12 @@ package struct DecidedClaim: Sendable {
         remedy: "the pooled fund paid a part by this settlement: a reviewer returns the claim, "
           + "and a handler adds the settlement and assesses it again")
     }
-    guard let shares = try? claim.shares(named: name, among: invoices) else {
-      let left = open.map { "\($0.asset.key) has \(Fen(rawValue: $0.postableFen)) yuan left" }
+    let shares: [ClaimShare]
+    do {
+      shares = try await session.shares(of: claim, named: name, among: invoices)
+    } catch is Objection {
+      let counted = try await session.countingFunds(open, settledBy: claim.facts.settlements)
+      let left = counted.map { "\($0.asset.key) has \(Fen(rawValue: $0.postableFen)) yuan left" }
       throw Self.stopped("invoice.exceeds_remaining", left.joined(separator: ", "))
     }
     var plans: [Plan] = []

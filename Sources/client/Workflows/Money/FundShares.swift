@@ -1,31 +1,111 @@
 internal import BuiltinContracts
+internal import Documents
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 
-// An invoice need not state what the pooled fund paid at the hospital. The contract then knows that
-// share only where the settlement was recorded or uploaded, and not on a chain that holds copies.
+// An invoice's value need not show all that funds paid at the hospital: earlier rules record only
+// the pooled share, a copy has no upload, and a settlement may name no invoice. So a claim is
+// calculated with values into which the client has put what else this chain knows.
 
-extension RemoteLedger {
-  /// The pooled fund's share of some invoices, by all that this chain knows.
-  /// - Parameter names: The settlements that a claim names.
-  func fundFen(of invoices: [InvoiceState], settledBy names: [String]) async throws -> Int64 {
-    let counted = invoices.reduce(0) { $0 + $1.fundFen }
-    let silent = invoices.filter { $0.fundFen == 0 }
-    guard !silent.isEmpty else { return counted }
-    let settlements = try await messages(SettlementState.self, of: names.map(Settlements.asset))
-    return silent.reduce(counted) { sum, invoice in
-      let named = zip(names, settlements).first { name, settlement in
-        invoice.names(name) || settlement?.facts.invoice == invoice.asset.key
+extension Session {
+  /// The invoices with the shares of all settlements that paid a part of them.
+  /// - Parameters:
+  ///   - names: The settlements that a claim names.
+  ///   - purpose: Opens the settlements whose facts leave the funds' sum open. Without it, and for
+  ///     a member who may not read them, the largest possible sum counts.
+  func countingFunds(
+    _ invoices: [InvoiceState], settledBy names: [String], openingFor purpose: String? = nil
+  ) async throws -> [InvoiceState] {
+    let paying = try await settlements(paying: invoices, among: names)
+    var listed = paying.flatMap(\.self).map { ListedSettlement(Settlements.asset($0), $1) }
+    if let purpose {
+      await readFunds(of: &listed, for: purpose) {
+        $0.state.facts.otherFen != 0 && !$0.state.pair.needsOrigin
       }
-      let share = invoice.uncountedLink?.pooledFen ?? named?.1?.facts.pooledFen ?? 0
-      return sum + min(share, invoice.facts.amountFen)
     }
+    return zip(invoices, paying).map { invoice, own in
+      listed.filter { own.map(\.name).contains($0.asset.key) }.reduce(invoice) {
+        let state = $1.state
+        let fen = state.pair.needsOrigin ? state.fundsFen : $1.fund.upperBound
+        return $0.counting(fen, pooledFen: state.facts.pooledFen)
+      }
+    }
+  }
+
+  private func settlements(paying invoices: [InvoiceState], among names: [String]) async throws
+    -> [Named<SettlementState>]
+  {
+    let linked = invoices.flatMap { [$0.link.settlement, $0.copyLink.settlement] }
+    let assets = Set(names + linked).subtracting([""]).sorted().map(Settlements.asset)
+    let known: Named<SettlementState> = try await visible(assets).values.compactMap { value in
+      (BuiltinContracts.record(value.value, in: Settlements.name) as? SettlementState)
+        .map { (value.asset.key, $0) }
+    }
+    var paying = invoices.map { invoice in known.filter { invoice.isPaid(by: $1, named: $0) } }
+    let open = invoices.indices.filter { paying[$0].isEmpty }
+    let found = try await ledger.settlements(beside: open.map { invoices[$0] })
+    for (place, settlements) in zip(open, found) {
+      for (name, settlement) in settlements {
+        let isPaying = try await mayPay(invoices[place], settlement, named: name)
+        if isPaying { paying[place].append((name, settlement)) }
+      }
+    }
+    return paying
+  }
+
+  /// Z16. Whether a settlement of the invoice's person counts against it.
+  private func mayPay(_ invoice: InvoiceState, _ settlement: SettlementState, named name: String)
+    async throws -> Bool
+  {
+    if invoice.isPaid(by: settlement, named: name) { return true }
+    guard invoice.lacksSettlement else { return false }
+    guard !settlement.paidInvoice.isEmpty else { return invoice.isLike(settlement) }
+    // The invoice may replace the settlement's own.
+    guard invoice.facts.amountFen == settlement.facts.totalFen,
+      invoice.facts.issueDate >= settlement.facts.date,
+      !settlement.isReleased(from: invoice.asset.key)
+    else { return false }
+    let former = AssetID(namespace: InvoiceContract.name, key: settlement.paidInvoice)
+    return try await ledger.message(InvoiceState.self, of: former).message?.status == .reversed
+  }
+
+  /// Divides what is granted and not posted among a claim's invoices, within what funds left.
+  func shares(of claim: ClaimState, named name: String, among invoices: [InvoiceState])
+    async throws -> [ClaimShare]
+  {
+    guard try !claim.shares(named: name, among: invoices).isEmpty else { return [] }
+    let names = claim.facts.settlements
+    let most = try await countingFunds(invoices, settledBy: names)
+    if let shares = try? claim.shares(named: name, among: most) { return shares }
+    let exact = try await countingFunds(invoices, settledBy: names, openingFor: "claim/\(name)")
+    return try claim.shares(named: name, among: exact)
   }
 }
 
 extension InvoiceState {
   /// Its link to another chain's settlement, if that has a larger share than the contract counts.
   var uncountedLink: InvoiceLink? {
-    !copyLink.ended && copyLink.pooledFen > fundFen ? copyLink : nil
+    !copyLink.ended && copyLink.pooledFen > pooledFen ? copyLink : nil
+  }
+
+  /// The value as if a share of all funds were uploaded for it, unless it has a larger one.
+  fileprivate func counting(_ fen: Int64, pooledFen pooled: Int64 = 0) -> InvoiceState {
+    var invoice = self
+    invoice.upload.pooledFen = max(pooledFen, pooled)
+    invoice.upload.otherFundsFen = max(fundFen, fen, pooled) - invoice.upload.pooledFen
+    return invoice
+  }
+
+  func counting(fundsOf file: Invoice) -> InvoiceState {
+    counting(max(0, facts.settled.pooledFen) + file.otherFundsFen)
+  }
+
+  /// Whether a link joins them or one names the other, whatever their institutions' codes.
+  fileprivate func isPaid(by settlement: SettlementState, named name: String) -> Bool {
+    let spellings = [settlement.paidInvoice, asset.key].map(InvoiceContract.tenDigitSpelling)
+    return settlement.isInForce && !settlement.isReleased(from: asset.key)
+      && ([link.settlement, copyLink.settlement].contains(name) || names(name)
+        || spellings[0] == spellings[1])
   }
 }

@@ -65,8 +65,9 @@ extension Session {
     let hasFailed = asked == share && ![.none, .businessKey].contains(sent.failure)
     let failure =
       hasFailed ? try await maker.refusal(ofPacket: sent.sequence, over: sent.channel) : nil
+    let code = failure?.refusalCode ?? ""
     let isRefused =
-      hasFailed && sent.failure == .effect && !Self.isHubsCode(failure?.refusalCode ?? "")
+      hasFailed && sent.failure == .effect && !Self.isHubsCode(code) && code != "fund.not_compared"
     return DueReservation(
       settlement: share.record, invoice: share.invoice, channel: channel,
       plan: try maker.plan(SettlementContract.reservationType, share), failure: failure,
