@@ -153,7 +153,7 @@ extension FundComparison {
   }
 
   /// Any invoice may have been shared and posted in the lost time.
-  fileprivate func checkMayPost(on invoice: String) throws(Refusal) {
+  func checkMayPost(on invoice: String) throws(Refusal) {
     try check(invoices: [invoice], from: neighbours.filter(\.posts).map(\.channel))
   }
 
