@@ -60,7 +60,7 @@ extension Kind {
 
 extension Desk {
   static let domainRoutes =
-    identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute] + monthRoutes
+    identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute, debtsRoute] + monthRoutes
     + applicationRoutes
 
   /// Texts for examples, by the name of a field that means different things in the stories.
