@@ -8,9 +8,11 @@ internal import Workflows
 
 /// A file in the home of a validator that was resumed, until the chain's comparison has begun.
 struct ResumedMark {
-  private let file: URL
+  private static let fileName: String = "resumed"
 
-  init(home: URL) { file = home.appending(path: "resumed") }
+  let home: URL
+
+  private var file: URL { home.appending(path: Self.fileName) }
 
   var isPresent: Bool { FileManager.default.fileExists(atPath: file.path) }
 
