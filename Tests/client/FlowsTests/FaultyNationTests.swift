@@ -3,14 +3,15 @@ import Testing
 
 @testable import MemoryNation
 
-/// `YILIAN_SEEDS=1-200` chooses the seeds of `faults`. A single one also prints its history.
+/// `YILIAN_SEEDS=1-200` chooses the seeds of `faults`. A single one, or one that fails,
+/// prints its history.
 @Suite(.serialized) struct FaultyNationTests {
   @Test(
     "Under faults nothing is paid wrongly, and afterwards all work ends",
     arguments: chosenSeeds ?? 1...2)
   func faults(seed: UInt64) async throws {
     let play = try await Play.played(seed: seed)
-    if chosenSeeds?.count == 1 { print(play.story) }
+    if chosenSeeds?.count == 1 || !play.findings.isEmpty { print("seed \(seed): \(play.story)") }
     #expect(play.findings == [], "\(play.nation.history.prefix(play.matters.count + 1))")
   }
 

@@ -4,12 +4,14 @@ import Testing
 
 @testable import MemoryNation
 
+/// The nation's banks get files by hand. `LiveOrderTests` switches off the guard of queued orders.
 @Suite(.serialized) struct GuardedNationTests {
   @Test(
     "A history goes wrong without its guard, and ends well with it",
     arguments: [
       (.allFunds, .overpaid), (.originReservations, .overpaid), (.lateFacts, .factRefused),
       (.debts, .noDebt), (.persons, .overpaid), (.groundConditions, .noGround),
+      (.successorChecks, .overpaid),
     ] as [(RuleChange, Play.Finding.Kind)])
   func switchedOff(_ change: RuleChange, finds kind: Play.Finding.Kind) async throws {
     let unguarded = try await Play.played(Self.plot(for: change), without: change)
@@ -33,6 +35,7 @@ import Testing
     case .debts: matter.correction = (.reissue, .paid)
     case .persons: matter.cheat = .twoKeys
     case .groundConditions: matter.cheat = .noApplication
+    case .successorChecks: matter.losesPayment = true
     default: break
     }
     return plot

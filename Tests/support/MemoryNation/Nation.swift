@@ -30,6 +30,8 @@ final class Nation {
   var people: [Worker] = []
   /// No worker whose name begins so gets a turn, and no such router carries.
   var absentee: String?
+  /// No packet reaches or leaves this chain.
+  var isolated: String?
   var random: SeededGenerator
   /// The actor, method and outcome of each call, with the faults between them.
   var history: [String] = []
@@ -189,7 +191,7 @@ final class Nation {
       -> Worker
     {
       Worker("\(way.source.name) to \(way.destination.name) \(verb)", on: ends) { [unowned self] in
-        guard !ends.contains(where: \.isAway),
+        guard !ends.contains(where: { $0.isAway || $0.name == isolated }),
           !routers.contains(where: { $0.isAway || $0.name == absentee }), try await carry()
         else { return .idle }
         chain.backUp()

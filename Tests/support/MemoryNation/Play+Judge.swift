@@ -59,7 +59,7 @@ extension Play {
       for request in matter.requests where !request.isForged {
         try await judge(request, of: matter)
       }
-      try judgeBalance(of: matter)
+      try await judgeBalance(of: matter)
       if matter.hasConsent, !matter.wasRead { note(.unfinished, "\(name) was not read") }
       let recovered = try claims(of: matter).reduce(0) { $0 + $1.recovery.approvedFen }
       if recovered != (matter.isRecovered ? Self.recoveredFen : 0) {

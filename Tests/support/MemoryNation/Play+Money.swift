@@ -1,4 +1,5 @@
 import BuiltinContracts
+import LedgerClient
 import LedgerModel
 import LedgerStore
 
@@ -29,10 +30,10 @@ extension Play {
   }
 
   /// Once all is at rest, everybody has what is due, and what is more is a debt.
-  func judgeBalance(of matter: Matter) throws {
+  func judgeBalance(of matter: Matter) async throws {
     let paid = receipts(of: matter)
     let words = "visit \(matter.visit.number) has \(paid)"
-    let (excess, owed) = (matter.excessFen(of: paid), try debtFen(of: matter))
+    let (excess, owed) = (matter.excessFen(of: paid), try await debtFen(of: matter))
     if excess > owed { note(.noDebt, "\(words): \(excess) too much, and a debt of \(owed)") }
     if matter.isOwed, paid.patient < matter.dueFen {
       note(.unfinished, "\(words): the patient waits")
@@ -69,8 +70,15 @@ extension Play {
     return chain.name != matter.home || mistaken.state.status != .paid
   }
 
-  private func debtFen(of matter: Matter) throws -> Int64 {
-    try claims(of: matter).reduce(0) { $0 + Int64($1.overpaid.count) * $1.grantedFen }
+  private func debtFen(of matter: Matter) async throws -> Int64 {
+    var fen: Int64 = 0
+    for bureau in bureaus {
+      for debt in try await bureau.chain.ledger.debts(of: "bureau")
+      where debt.institution == matter.visit.hospital
+        || !debt.claim.isEmpty && matter.requests.contains(where: { $0.claim == debt.claim })
+      { fen += debt.fen }
+    }
+    return fen
   }
 }
 

@@ -17,6 +17,8 @@ final class Play {
   var judgedLines: [String: Int] = [:]
   /// The cause that a person was shown at the last try of a task, and the time of the next.
   var refusals: [String: (cause: String, timeMs: UInt64)] = [:]
+  /// The state to which a province will go back.
+  var olderState: MemoryChain.State?
 
   init(_ matters: [Matter], in nation: Nation) async throws {
     self.nation = nation

@@ -23,6 +23,7 @@ extension Plot {
   /// A history has few kinds of events: one that is always there would hide what needs its absence.
   init(drawnBy random: inout SeededGenerator) {
     matters = (1...(random.chance(10) ? 2 : 1)).map { Matter.drawn($0, by: &random) }
+    if let losing = matters.first(where: \.losesPayment) { matters = [losing] }
     faults = Fault.allCases.filter { _ in random.chance(25) }
     if random.chance(40) { absentee = Self.absentees.randomElement(using: &random) }
     repeatsLog = random.chance(25)
@@ -74,6 +75,8 @@ extension Matter {
     case 83..<86: matter.lacksInvoice = true
     case 86..<91: matter.hasConsent = true
     case 91..<95: matter.isRecovered = true
+    case 95..<98:
+      (matter.losesPayment, matter.failsOnce, matter.provinces) = (true, false, [matter.home])
     default: break
     }
     return matter
@@ -84,14 +87,14 @@ extension Matter {
     let payers = provinces + (share?.provinces ?? [])
     if cheat == .carrierCheck || cheat == .noApplication { return Nation.chainNames }
     if [.redInvoice, .reissue].contains(correction?.kind) { return payers + ["finance"] }
-    return share != nil || correction != nil ? payers : []
+    return share != nil || correction != nil || losesPayment ? payers : []
   }
 
   fileprivate var words: String {
     let flags: KeyValuePairs = [
       "the invoice states the funds": visit.isSettled, "other funds": visit.otherFundsFen > 0,
       "refused": isRefused, "fails once": failsOnce, "no invoice": lacksInvoice,
-      "consent": hasConsent, "recovery": isRecovered,
+      "consent": hasConsent, "recovery": isRecovered, "lost payment": losesPayment,
       "the settlement names no invoice": share?.namesInvoice == false,
     ]
     let events = [

@@ -21,7 +21,9 @@ extension History {
           let bank = network["bank"]
           try await bank.submit(bank.receive(order: carried.file, of: carried.batch, Decision()))
         }
+        let known = world.lines.count
         try await pay(carried.file, of: carried.batch)
+        for line in world.lines[known...] { try judge(received: line) }
       }
     }
     let answers = world.answers.enumerated().map { number, answer in

@@ -1,4 +1,5 @@
 import BuiltinContracts
+import LedgerClient
 import LedgerModel
 import LedgerStore
 import SwiftProtobuf
@@ -43,6 +44,15 @@ extension History {
     guard !sums.dropFirst().contains(line.fen) else { return }
     line.isWrong = true
     note(isForged ? .forgedOrder : .otherPayee, "\(line.batch) pays \(line.fen) to \(line.holder)")
+  }
+
+  /// The ledger has every word of an honest bank at once. So a line of a file that it has just let
+  /// the bank take may not exceed the grants, not even as a debt.
+  func judge(received line: BankLine) throws {
+    guard rules >= 3, line.isPaid, !line.isWrong, !["bank", "teller"].contains(dishonest),
+      try paid(to: line.holder) > granted(to: line.holder).reduce(0, { $0 + $1.grantedFen })
+    else { return }
+    note(.paidTwice, "\(line.batch) pays \(line.holder.name) again, and the ledger knew")
   }
 
   func judge() async throws {
@@ -108,7 +118,12 @@ extension History {
     guard excess > 0 else { return }
     let misreported = world.lines.filter { $0.holder == holder && $0.isPaid && $0.wasMisreported }
     let isByBank = excess <= misreported.reduce(0) { $0 + $1.fen }
-    let marked = claims.reduce(0) { $0 + Int64($1.overpaid.count) * $1.grantedFen }
+    // From version 3 on a mark is not enough: the ledger must show the amount as owed.
+    let marked =
+      try rules < 3
+      ? claims.reduce(0) { $0 + Int64($1.overpaid.count) * $1.grantedFen }
+      : records(ClaimState.self, Claims.name).map(\.state)
+        .filter { Holder(of: $0.facts) == holder }.reduce(0) { $0 + $1.owedFen }
     guard !isByBank || excess > marked else { return }
     note(isByBank ? .unmarked : .paidTwice, "\(holder.name) has \(excess) too much")
   }
@@ -128,7 +143,12 @@ extension History {
     let ended = try records(SettlementState.self, Settlements.name).map(\.state)
       .filter { !$0.isInForce && $0.facts.institution == treatment.institution }
       .reduce(0) { $0 + $1.facts.pooledFen }
-    guard try await excess > min(ended, -month(of: treatment).unclaimedFen) else { return }
+    let owed =
+      try await rules < 3
+      ? -month(of: treatment).unclaimedFen
+      : province.ledger.debts(of: "insurance-bureau")
+        .filter { $0.institution == treatment.institution }.reduce(0) { $0 + $1.fen }
+    guard excess > min(ended, owed) else { return }
     note(
       treatment.isOfFinance && invoice.fundFen < share ? .shareNotAtOrigin : .beyondInvoice,
       "\(treatment.invoice) of \(treatment.fen): share \(share), claims \(claims), others \(posted)"
@@ -159,6 +179,7 @@ extension History {
     ]
     return record.namespace == InvoiceContract.name
       ? member == Network.ground.recipient
+        && (rules < 3 || Treatment.all.contains { $0.isOfFinance && $0.invoice == record })
       : chain === province
         && network.roles(of: member).contains { roles[record.namespace]?.contains($0) ?? false }
   }

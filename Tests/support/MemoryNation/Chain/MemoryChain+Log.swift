@@ -32,11 +32,15 @@ extension MemoryChain {
   {
     try node.state.withLock { state in
       try state.readLog()
-      let reader = try state.reader(member)
+      var known: Reader?
       var events: LogEvents = []
       for case (let position, let event?) in zip(position..., state.log.dropFirst(Int(position)))
-      where try concerns(event) && reader.maySee(event.asset, isUnnamed: true) {
-        events.append((position, event.withoutDetails))
+      where concerns(event) {
+        let reader = try known ?? state.reader(member)
+        known = reader
+        if try reader.maySee(event.asset, isUnnamed: true) {
+          events.append((position, event.withoutDetails))
+        }
       }
       return (events, max(position, UInt64(state.log.count)))
     }

@@ -47,6 +47,12 @@ extension MemoryChain {
     }
   }
 
+  struct Query: Hashable {
+    let target: String
+    let body: Data
+    let member: String?
+  }
+
   struct State {
     var chain: TestLedger
     var store: Store
@@ -60,6 +66,8 @@ extension MemoryChain {
     var log: [AssetEvent?] = []
     /// It is made again for each epoch.
     var admission: Admission?
+    /// The proofs that were asked for at one height, by query. Programs repeat theirs often.
+    var proofs: (height: UInt64, answers: [Query: [UInt8]]) = (0, [:])
 
     var nowMs: UInt64 { time?.nowMs ?? chain.ledger.timeMs }
   }
@@ -116,6 +124,9 @@ extension MemoryChain.State {
   {
     // The heartbeat of an idle chain.
     if nowMs > chain.ledger.timeMs + 60_000 { try chain.run([]) }
+    if proofs.height != chain.height { proofs = (chain.height, [:]) }
+    let query = MemoryChain.Query(target: target, body: Data(body), member: member)
+    if let known = proofs.answers[query] { return known }
     let url = URLComponents(string: target) ?? URLComponents()
     let path = url.percentEncodedPath.split(separator: "/").dropFirst()
       .compactMap(\.removingPercentEncoding)
@@ -126,7 +137,9 @@ extension MemoryChain.State {
     }
     let from = url.queryItems?.first { $0.name == "from" }?.value.flatMap { UInt64($0) } ?? 0
     let reader = try member.map { try self.reader($0) }
-    return try answer(path, from: from, body, for: reader).encoded
+    let bytes = try answer(path, from: from, body, for: reader).encoded
+    if ["assets", "headers", "status"].contains(path.first) { proofs.answers[query] = bytes }
+    return bytes
   }
 
   private mutating func answer(_ path: [String], from: UInt64, _ body: [UInt8], for reader: Reader?)

@@ -30,6 +30,8 @@ final class Bureau {
   /// The files that the treasurer and the bank have written, by batch.
   private var orders: [String: [UInt8]] = [:]
   private var answers: [String: [UInt8]] = [:]
+  /// The orders that the bank has paid, and the chain has lost.
+  private(set) var lostOrders: [(name: String, bytes: [UInt8])] = []
 
   init(_ chain: MemoryChain) { self.chain = chain }
 
@@ -64,7 +66,7 @@ final class Bureau {
   /// The treasurer makes a batch of approved claims.
   @discardableResult
   func pick(_ claims: [String]) async throws -> String {
-    let batch = chain.recordName("B\(chain.names(in: Funds.name).count + 1)")
+    let batch = chain.recordName("B\(chain.names(in: Funds.name).count + lostOrders.count + 1)")
     try await chain["treasurer"].generate(
       batch: batch, paying: claims,
       BatchTerms(bank: "bank", payer: Self.fundAccount, person: Self.staff("treasurer")))
@@ -146,6 +148,10 @@ final class Bureau {
     return true
   }
 
+  func loseBatches() {
+    lostOrders = answers.keys.sorted().map { ($0, orders[$0] ?? []) }
+  }
+
   func mistakenPayment(to account: String) throws -> (name: String, state: FundPaymentState)? {
     guard let name = mistaken[account] else { return nil }
     return try chain.value(FundPaymentState.self, Payments.asset(name)).map { (name, $0) }
@@ -201,6 +207,12 @@ final class Bureau {
     let bank = chain["bank"]
     if let answer = answers[batch] {
       return try await bank.report(.file(answer, name: "answer"), to: batch, needsNumber: true)
+    }
+    if orders[batch] == nil, !lostOrders.isEmpty {
+      // A batch that takes the place of a lost one has no file.
+      try await bank.compare(orders: lostOrders)
+      return try await bank.report(
+        .one(("\(batch)-1", .paid, "", "")), to: batch, needsNumber: true)
     }
     guard let file = orders[batch] else { throw Objection("the bank has no order of \(batch)") }
     try await bank.submit(bank.receive(order: file, of: batch, .of("bank")))

@@ -65,12 +65,14 @@ final class Matter {
   var hasConsent = false
   /// Whether the bureau asks a part of the paid amount back.
   var isRecovered = false
+  /// Whether the province goes back behind its payment. Such a matter is alone in its play.
+  var losesPayment = false
 
   private(set) var requests: [Request] = []
   /// Whether the correction has happened in the world, whatever the ledgers know of it.
   var isCorrected = false
   var wasRead = false
-  /// What the dishonest person has tried.
+  /// The deeds that are done only once, such as those of the dishonest person.
   var deeds: Set<String> = []
 
   /// The visit gets a hospital of its own, so that a monthly claim pays one treatment.

@@ -65,8 +65,11 @@ extension Play {
   func endHeldWork() async throws -> Bool {
     let before = (nation.revision, matters.flatMap(\.requests).count)
     for bureau in bureaus {
+      try await compareAfterLoss(at: bureau)
       for (name, batch) in try bureau.chain.records(FundState.self, Funds.name)
-      where refusals[name] != nil && batch.status.rawValue < FundState.Status.ordered.rawValue {
+      where refusals[name] != nil && bureau.lostOrders.isEmpty
+        && batch.status.rawValue < FundState.Status.ordered.rawValue
+      {
         try await bureau.chain["treasurer"].end(batch: name, with: "revoke", .of("treasurer"))
       }
     }
@@ -109,6 +112,7 @@ extension Play {
       person("correction \(number)", on: home, matter.provinces.last ?? home) {
         try await $0.correct(matter)
       },
+      person("operator \(number)", on: home) { try await $0.losePayment(of: matter) },
       person("cheat \(number)", on: home, "national") { try await $0.cheat(in: matter) },
     ]
   }
@@ -175,7 +179,9 @@ extension Play {
         matter.addRequest(in: province)
         nation.pass(seconds: 0)
       }
-    case .approved: return { try await bureau.pick([name]) }
+    case .approved:
+      prepareLoss(in: matter)
+      return { try await bureau.pick([name]) }
     case .paid where try matter.isRecovered && bureau.claim(recovery) == nil:
       return {
         try await bureau.recover(Self.recoveredFen, of: name, from: visit.person, as: recovery)
