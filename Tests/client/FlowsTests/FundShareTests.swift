@@ -1,0 +1,71 @@
+import BuiltinContracts
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// What any fund paid at the hospital is not reimbursed again.
+@Suite struct FundShareTests {
+  private static let patientsFen: Int64 = 4_091
+
+  @Test(
+    "A claim gets at most what all funds left, whichever paper states them", arguments: [2, 3],
+    ["invoice", "settlement", "unnamed settlement", "other institution"])
+  func claim(rules: UInt64, source: String) async throws {
+    let nation = try await Nation(rules: Nation.everywhere(rules))
+    try await nation.publish(in: ["hainan"])
+    var visit = Visit(1, isSettled: source == "invoice", otherFundsFen: 30_000)
+    try await nation.record(
+      invoice: visit.invoiceFile().replacing("<SettlementID>S1</SettlementID>", with: ""))
+    if source == "other institution" { visit.hospital = "H46010000099" }
+    if source != "invoice" {
+      try await nation.record(
+        settlement: visit.settlementFile(
+          insuredIn: "hainan", namesInvoice: source != "unnamed settlement"))
+    }
+    try await nation.settle()
+    let name = try await nation.apply(visit, in: "hainan")
+    #expect(try nation.claim(name, on: "hainan").grantedFen == Self.patientsFen)
+
+    let handler = nation["hainan"]["insurance"]
+    try await Bureau(nation["hainan"]).step("return", Claims.asset(name), as: "review-1")
+    try await Bureau(nation["hainan"]).step("accept", Claims.asset(name), as: "insurance")
+    func grant(_ fen: Int64) async throws {
+      var assessing = AssessClaim(name)
+      (assessing.grant, assessing.decision) = (.amount(fen: fen), .of("insurance"))
+      try await handler.submit(assessing.prepare(in: handler).plan)
+    }
+    await #expect(throws: (any Error).self) { try await grant(Self.patientsFen + 1) }
+    try await grant(Self.patientsFen)
+  }
+
+  @Test("The origin lets nobody post other funds' shares", arguments: [nil, RuleChange.allFunds])
+  func postings(without change: RuleChange?) async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3), without: change)
+    let visits = (1...2).map { Visit($0, isSettled: $0 == 1, otherFundsFen: 30_000) }
+    for visit in visits { try await nation.record(invoice: visit.invoiceFile()) }
+    try await nation.record(settlement: visits[1].settlementFile(insuredIn: "hainan"))
+    try await nation.settle()
+    for visit in visits {
+      let left = try nation["finance"].value(InvoiceState.self, visit.invoice)?.remainingFen
+      #expect(left == Self.patientsFen + (change == nil ? 0 : 30_000))
+    }
+  }
+
+  @Test("What the hospital bears is no fund's share")
+  func hospitalsShare() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3))
+    let visit = Visit(1, otherFundsFen: 30_000)
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle()
+    try await nation.record(
+      settlement: visit.settlementFile(insuredIn: "hainan").replacing("610100", with: "999996"))
+    try await nation.settle()
+    for chain in ["hainan", "finance"] {
+      let invoice = try nation[chain].value(InvoiceState.self, visit.invoice)
+      #expect(invoice?.fundFen == Visit.shareFen + 20_000)
+    }
+  }
+}

@@ -1,0 +1,239 @@
+import BuiltinContracts
+import LedgerClient
+import LedgerModel
+import NetworkLayout
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// No share is paid that the invoice's origin has not reserved.
+@Suite struct OriginReservationTests {
+  private let visit = Visit(1)
+
+  private func nation(_ older: [String: UInt64] = [:], without change: RuleChange? = nil)
+    async throws -> Nation
+  {
+    try await Nation(rules: Nation.everywhere(3).merging(older) { $1 }, without: change)
+  }
+
+  @Test("A settlement waits out an outage", arguments: [nil, RuleChange.originReservations])
+  func outage(without change: RuleChange?) async throws {
+    let nation = try await nation(without: change)
+    nation.router(of: "hainan").isAway = true
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle(visit)
+    #expect(try await nation.dueFen() == (change == nil ? 0 : Visit.shareFen))
+    guard change == nil else { return }
+    #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["compare.not_reserved"])
+
+    nation.pass(seconds: 5 * 86_400)
+    nation.router(of: "hainan").isAway = false
+    try await nation.settle()
+    #expect(try await nation.dueFen() == Visit.shareFen)
+    #expect(try nation.reservedFen(visit) == Visit.shareFen && nation.pair(visit).reservedAtOrigin)
+    #expect(nation.desk("hainan/insurance").todos.isEmpty)
+    #expect(nation["hainan"].names(in: SettledShare.uploads).isEmpty)
+    try await Bureau(nation["hainan"]).approveMonth(of: visit)
+  }
+
+  @Test(
+    "Where no contract holds a settlement, its month is not approved",
+    arguments: [(2, true), (3, false)])
+  func approval(rules: UInt64, namesInvoice: Bool) async throws {
+    let nation = try await nation(["hainan": rules])
+    nation.router(of: "hainan").isAway = true
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle(visit, namesInvoice: namesInvoice)
+    let bureau = Bureau(nation["hainan"])
+    await #expect(throws: Objection.self) { try await bureau.approveMonth(of: visit) }
+    nation.router(of: "hainan").isAway = false
+    try await nation.settle()
+    try await bureau.approve("460000:M1")
+    #expect(try nation.reservedFen(visit) == Visit.shareFen)
+  }
+
+  @Test("A share that the patient got during an outage is not paid again")
+  func claimedMeanwhile() async throws {
+    let nation = try await nation()
+    try await nation.publish(in: ["beijing"], percent: 100)
+    nation.router(of: "hainan").isAway = true
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle(visit)
+    let claim = try await nation.apply(visit)
+    try await Bureau(nation["beijing"]).review(claim)
+    try await Bureau(nation["beijing"]).decide(claim)
+    try await nation.settle()
+    nation.router(of: "hainan").isAway = false
+    try await nation.settle()
+    #expect(try nation.pair(visit).differing == ["refusedAtOrigin"])
+    #expect(try await nation.dueFen() == 0)
+    #expect(await nation.decide(.waive, visit) == "settlement.no_waiver")
+  }
+
+  @Test("A share is reserved through the hub before its invoice exists, and freed at its end")
+  func throughHub() async throws {
+    let nation = try await nation()
+    try await nation.settle(visit, in: "beijing")
+    let first = try nation["beijing"].records(RelaySentPacket.self, "relay.sent").map(\.state)
+    #expect(first.contains { $0.outcome.result.elementsEqual("settlement.no_route".utf8) })
+    #expect(try await nation.dueFen(in: "beijing") == Visit.shareFen)
+    try await nation.record(invoice: visit.invoiceFile())
+    #expect(try nation.reservedFen(visit) == Visit.shareFen)
+
+    let (settler, record) = (nation["beijing"]["insurance"], visit.settlement(in: "beijing"))
+    let sent = try nation["beijing"].value(
+      SettlementReservationState.self, SettlementContract.reservation(of: record.key))
+    var end = try #require(sent?.granted)
+    (end.ends, end.round) = (true, end.round + 1)
+    let way = Crossing(over: "beijing-national", to: "insurance")
+    let fault = await #expect(throws: LedgerClientFault.self) {
+      try await settler.submit(settler.packet("settlement.reserve", end, over: way))
+    }
+    #expect(fault?.refusalCode == "message.no_decision")
+    try await Bureau(nation["beijing"]).step("revoke", record, as: "insurance")
+    try await nation.settle()
+    #expect(try nation.reservedFen(visit) == 0)
+    #expect(try !nation.holds(visit.invoice, on: "national"))
+  }
+
+  @Test("One province pays a settlement", arguments: ["hainan", "beijing"], [true, false])
+  func twoProvinces(insuredIn home: String, namesInvoice: Bool) async throws {
+    let nation = try await nation()
+    try await nation.record(
+      settlement: visit.settlementFile(insuredIn: home, namesInvoice: namesInvoice))
+    try await nation.settle()
+    try await nation.settle(visit, in: "beijing", namesInvoice: namesInvoice)
+    #expect(try nation.pair(visit, in: "beijing").differing == ["numberTwice"])
+    #expect(try await [nation.dueFen(), nation.dueFen(in: "beijing")] == [Visit.shareFen, 0])
+
+    // Two people may say that it is another settlement, which cannot have the same invoice.
+    #expect(await nation.decide(.accept, visit, in: "beijing") == nil)
+    #expect(try await nation.dueFen(in: "beijing") == (namesInvoice ? 0 : Visit.shareFen))
+  }
+
+  @Test("Under version 2, the copy of the same settlement stops a month's approval")
+  func copyOfSameNumber() async throws {
+    let nation = try await nation(Nation.everywhere(2))
+    try await nation.record(
+      settlement: visit.settlementFile(insuredIn: "beijing", namesInvoice: false))
+    try await nation.settle(visit, in: "beijing", namesInvoice: false)
+    await #expect(throws: Objection.self) {
+      try await Bureau(nation["beijing"]).approveMonth(of: visit)
+    }
+    try await Bureau(nation["hainan"]).approveMonth(of: visit)
+  }
+
+  @Test("A person chooses among invoices of the same person, day and total")
+  func twoCandidates() async throws {
+    let nation = try await nation()
+    for visit in [visit, visit.reissued] { try await nation.record(invoice: visit.invoiceFile()) }
+    try await nation.settle()
+    try await nation.settle(visit, namesInvoice: false)
+    #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["compare.unnamed"])
+    let bureau = Bureau(nation["hainan"])
+    await #expect(throws: Objection.self) { try await bureau.approveMonth(of: visit) }
+    #expect(await nation.decide(.release, visit, invoice: visit.reissued.invoice.key) == nil)
+    try await bureau.approve("460000:M1")
+    #expect(try [visit, visit.reissued].map(nation.reservedFen) == [Visit.shareFen, 0])
+  }
+
+  @Test("An older origin or channel gets all funds as an upload", arguments: [true, false])
+  func upload(isOlderOrigin: Bool) async throws {
+    let rules = Nation.everywhere(3).merging(isOlderOrigin ? ["finance": 2] : [:]) { $1 }
+    let nation = try await Nation(rules: rules) { manifest in
+      manifest.channels[0].messageTypes.removeAll { !isOlderOrigin && $0 == "settlement.reserve" }
+    }
+    let visit = Visit(1, otherFundsFen: 30_000)
+    try await nation.settle(visit)
+    #expect(try await nation.dueFen() == 0)
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle()
+    #expect(try nation.reservedFen(visit) == Visit.shareFen + 30_000)
+    #expect(try await nation.dueFen() == Visit.shareFen)
+    #expect(nation.desk("hainan/insurance").todos.isEmpty)
+    try await Bureau(nation["hainan"]).step("revoke", visit.settlement, as: "insurance")
+    try await nation.settle()
+    #expect(try nation.reservedFen(visit) == 0)
+  }
+
+  @Test("Where a channel takes neither packet, a stated share counts, and one waiver serves all")
+  func waiver() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3)) { manifest in
+      manifest.channels[0].messageTypes.removeAll { $0.hasPrefix("settlement.") }
+    }
+    for visit in [visit, Visit(2), Visit(3, isSettled: true)] {
+      try await nation.record(invoice: visit.invoiceFile())
+      try await nation.settle(visit)
+    }
+    #expect(try await nation.dueFen() == Visit.shareFen)
+    #expect(await nation.decide(.waive, visit) == nil)
+    let month = try await Bureau(nation["hainan"]).approveMonth(of: visit)
+    #expect(try nation.claim(month, on: "hainan").grantedFen == 3 * Visit.shareFen)
+    #expect(try nation["hainan"].value(InvoiceState.self, visit.invoice)?.fundFen == Visit.shareFen)
+  }
+
+  @Test("A settlement from before the move to version 3 goes on counting")
+  func moved() async throws {
+    let nation = try await nation(["hainan": 2])
+    try await nation.settle(visit)
+    try nation.move("hainan", toRules: 3)
+    nation.router(of: "hainan").isAway = true
+    let settler = nation["hainan"]["insurance"]
+    try await settler.submit(settler.reserve(settlement: "460000:S1", invoice: ""))
+    #expect(try await nation.dueFen() == Visit.shareFen)
+
+    let way = Crossing(over: "hainan-finance", to: "finance")
+    try await settler.submit(settler.upload(settlement: "460000:S1", revokes: false, over: way))
+    nation.router(of: "hainan").isAway = false
+    try await nation.settle()
+    #expect(try nation.pair(visit).reservedAtOrigin)
+  }
+}
+
+extension Nation {
+  fileprivate func settle(_ visit: Visit, in province: String = "hainan", namesInvoice: Bool = true)
+    async throws
+  {
+    let file = try visit.settlementFile(
+      insuredIn: province, namesInvoice: namesInvoice, recordedIn: province)
+    try await record(settlement: file, in: province)
+    try await settle()
+  }
+
+  /// What the hospital can claim for its month.
+  fileprivate func dueFen(in province: String = "hainan") async throws -> Int64 {
+    try await InstitutionMonth(
+      Visit(1).hospital, insurance: "310", period: 202_507, in: self[province]["insurance"].ledger
+    ).unclaimedFen
+  }
+
+  fileprivate func reservedFen(_ visit: Visit) throws -> Int64? {
+    try self["finance"].value(InvoiceState.self, visit.invoice)?.fundFen
+  }
+
+  fileprivate func pair(_ visit: Visit, in province: String = "hainan") throws -> SettlementPair {
+    let state = try self[province].value(SettlementState.self, visit.settlement(in: province))
+    return try #require(state).pair
+  }
+
+  /// A settler proposes, and a reviewer confirms.
+  /// - Returns: The code of a refusal.
+  fileprivate func decide(
+    _ verdict: SettlementDecide.Verdict, _ visit: Visit, in province: String = "hainan",
+    invoice: String? = nil
+  ) async -> String? {
+    let (settler, reviewer) = (self[province]["insurance"], self[province]["review-1"])
+    let name = visit.settlement(in: province).key
+    do {
+      try await settler.submit(
+        settler.decide(verdict, settlement: name, invoice: invoice, .of("insurance")))
+      try await reviewer.submit(
+        reviewer.confirm(verdict, settlement: name, invoice: invoice, .of("review-1")))
+      try await settle()
+      return nil
+    } catch {
+      return (error as? LedgerClientFault)?.refusalCode ?? "\(error)"
+    }
+  }
+}
