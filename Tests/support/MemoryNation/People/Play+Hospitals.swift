@@ -56,7 +56,7 @@ extension Play {
       let (name, claim) = (asset.key, try bureau.claim(asset.key))
       let hasWorked =
         switch claim?.status {
-        case nil where settlement.isInForce && !settlement.isHeld:
+        case nil where settlement.isInForce && !settlement.isLeftOut:
           try await attempt(name) { try await bureau.claimMonth(of: visit, period, as: name) }
         case .submitted, .accepted: try await attempt(name) { try await bureau.assessAsAsked(name) }
         case .assessed: try await attempt(name) { try await bureau.reviewMonth(name, of: visit) }
