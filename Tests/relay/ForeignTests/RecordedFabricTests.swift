@@ -156,8 +156,7 @@ struct RecordedFabricTests {
     func gateway() -> ForeignChainGateway<FabricChain> {
       .init(
         "fabric", chain: FabricChain(client), journal: Journal(MemoryStore()), suite: SMSuite(),
-        clock: clock
-      ) { terms }
+        clock: clock, terms: { terms }, limitFen: { _ in nil })
     }
     let documents = try await gateway().documents(after: nil, limit: 2).documents
     #expect(documents.map(\.heading.messageType) == ["invoice.share", "invoice.share"])
