@@ -119,6 +119,8 @@ extension CallScope {
         throw Refusal(
           ClaimContract.notPosted, field: "\(asset)", value: own.isEmpty ? "none" : "not settled")
       }
+      // Another unit's posting may have crossed this one on the way to a foreign chain.
+      if has(.lateFacts), invoice.hasEvidence { try invoice.checkRoomAtOrigin(for: 0) }
       for index in own {
         invoice.postings[index].claim = held.holder
         posted += invoice.postings[index].amountFen

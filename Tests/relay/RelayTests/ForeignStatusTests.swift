@@ -108,5 +108,11 @@ struct ForeignStatusTests {
     #expect(try origin.tell(.posted) { $0.postedFen = 3_000 }.postingLimitFen == 4_000)
     #expect(try origin.post("V2", 1_000) == nil)
     #expect(try origin.post("V3", 1) == (rules == 2 ? nil : "invoice.exceeds_remaining"))
+    guard rules > 2 else { return }
+    // An approval asks this, because another unit's posting may have crossed.
+    try origin.chain.given(Place.gateway, Place.settle(2))
+    try origin.tell(.posted) { $0.postedFen = 4_000 }.checkRoomAtOrigin(for: 0)
+    let crossed = try origin.tell(.posted) { $0.postedFen = 4_001 }
+    #expect(throws: Refusal.self) { try crossed.checkRoomAtOrigin(for: 0) }
   }
 }

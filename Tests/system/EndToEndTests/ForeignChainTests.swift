@@ -33,6 +33,31 @@ extension EndToEnd {
       }
     }
 
+    @Test("Under version 2, the programs keep a reversal and count other units' postings")
+    func olderRules() async throws {
+      try await ForeignWorld.with(rules: 2) { world in
+        for name in [
+          "0000-blue-46060225-9581498847", "0002-blue-46060225-5827368515",
+          "0009-red-46060225-8460211552",
+        ] {
+          let file = try ForeignWorld.fixture("invoices/\(name).xml")
+          try world.fabric.record(name, ForeignValue.fields(["file": .bytes(file)]).json)
+        }
+        let reversed = ["46060225", "5827368515"]
+        for (number, yuan) in [(reversed[1], "0.00"), (Self.blue[1], "948.00")] {
+          let status =
+            #"{"code": "46060225", "number": "\#(number)", "prints": 1, "posted": "\#(yuan)"}"#
+          try world.fabric.record(number, Array(status.utf8), event: "Changed")
+        }
+        _ = try await world.invoice(Self.blue) { $0.prints == 1 }
+        #expect(try await world.invoice(reversed) { _ in true }.status == .reversed)
+        let options = "--amount 1.00 --posting P1 --channel fabric --to x --as insurance"
+        let post = try await world.run(
+          ["invoice", "post"] + Self.blue + options.components(separatedBy: " "))
+        #expect(post.status == 1 && post.error.contains("invoice.exceeds_remaining"), "\(post)")
+      }
+    }
+
     private func collected(_ world: ForeignWorld) async throws {
       let file = try ForeignWorld.fixture("invoices/0000-blue-46060225-9581498847.xml")
       try world.fabric.record("I1", ForeignValue.fields(["file": .bytes(file)]).json)

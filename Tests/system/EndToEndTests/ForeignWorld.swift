@@ -25,7 +25,9 @@ struct ForeignWorld: Sendable {
     try Files.read(Checkout.root.appending(path: "Tests/Fixtures/\(path)"))
   }
 
-  static func with(_ body: (ForeignWorld) async throws -> Void) async throws {
+  static func with(rules: UInt32 = TestRules.newest, _ body: (ForeignWorld) async throws -> Void)
+    async throws
+  {
     let folder = FileManager.default.temporaryDirectory.appending(
       path: "yilian-foreign-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -38,7 +40,7 @@ struct ForeignWorld: Sendable {
     try Files.write(account, to: folder.appending(path: "account.key"))
     try await Programs.succeed(
       "network", "create", "--manifest", manifest.path, "--dir",
-      chains.url.path, "--base-port", "\(port)")
+      chains.url.path, "--base-port", "\(port)", "--rules-version", "\(rules)")
     let network = chains.chain("province")
     let world = ForeignWorld(
       folder: folder, network: network,

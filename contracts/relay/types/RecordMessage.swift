@@ -41,6 +41,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
   static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID] { [] }
 
   static func derived(_ packet: RelayPacket, from copy: AssetValue?) -> [AssetID] {
+    // Every version refuses later fields in a packet, so all derive the same assets.
     guard let told = try? record(in: packet, rules: .max) else { return [] }
     return Kind.records.lists(of: copy) + Kind.records.lists(of: copy.subjects, told)
   }
