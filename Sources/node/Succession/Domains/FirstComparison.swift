@@ -11,7 +11,7 @@ struct FirstComparison {
   mutating func note(_ step: Step) throws {
     guard let value = step.value else { return }
     if step.asset == Channel.asset(step.asset.key) {
-      let terms: WireChannelRecord = try WireChannelRecord(stored: value)
+      let terms: WireChannelRecord = try WireChannelRecord(strict: value, limit: value.count)
       channels[step.asset.key] = terms
     } else if step.asset == Member.asset(step.asset.key) {
       let member = try WireMemberRecord(stored: value)
