@@ -97,6 +97,39 @@ import Testing
     #expect(try !nation.holds(visit.invoice, on: "national"))
   }
 
+  @Test("A revoked share stays reserved until the hospital's debt has ended")
+  func owedShare() async throws {
+    let nation = try await nation()
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle(visit)
+    let bureau = Bureau(nation["hainan"])
+    try await bureau.approveMonth(of: visit)
+    try await bureau.step("revoke", visit.settlement, as: "insurance")
+    try await nation.settle()
+    #expect(try nation.reservedFen(visit) == Visit.shareFen)
+    #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["sync.share_owed"])
+
+    try await bureau.withdraw("460000:M1")
+    nation.pass(seconds: 600)
+    try await nation.settle()
+    #expect(try nation.reservedFen(visit) == 0)
+  }
+
+  @Test("A share follows its treatment to a reissued invoice that does not state it")
+  func reissued() async throws {
+    let nation = try await nation()
+    try await nation.publish(in: ["beijing"])
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.recordSettlement(of: visit)
+    try await nation.record(invoice: visit.redFile())
+    try await nation.record(invoice: visit.reissued.invoiceFile())
+    let claim = try await nation.apply(visit.reissued)
+    #expect(try nation.claim(claim).grantedFen == Visit.benefitFen - Visit.shareFen)
+    #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["compare.unnamed"])
+    #expect(await nation.decide(.accept, visit, invoice: visit.reissued.invoice.key) == nil)
+    #expect(try [visit, visit.reissued].map(nation.reservedFen) == [0, Visit.shareFen])
+  }
+
   @Test("One province pays a settlement", arguments: ["hainan", "beijing"], [true, false])
   func twoProvinces(insuredIn home: String, namesInvoice: Bool) async throws {
     let nation = try await nation()

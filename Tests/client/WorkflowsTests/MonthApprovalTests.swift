@@ -10,7 +10,8 @@ import Testing
 @Suite struct MonthApprovalTests {
   @Test("A month is approved only once its invoice's own chain knows the fund's share")
   func waitsForOrigin() async throws {
-    let history = try await History(.empty, rules: TestRules.atLeast(2), canary: nil, seed: 1)
+    // Version 3 leaves the settlement out of the claim: see `OriginReservationTests`.
+    let history = try await History(.empty, rules: 2, canary: nil, seed: 1)
     let treatment = Treatment.all[3]
     history.world.treatments = [treatment]
     try await history.play(turns: 20) { step in

@@ -197,7 +197,8 @@ struct MessageGoldenTests {
         "invoice.post", "invoice.unpost", "invoice.authorise", "invoice.revoke", "posting.feedback",
         "invoice.feedback", "invoice.compare",
         "settlement.upload", "settlement.revoke", "voucher.report", "voucher.query",
-        "settlement.share", "settlement.reserve", "policy.share", "policy.query", "catalogue.share", "catalogue.items",
+        "settlement.share", "settlement.reserve",
+        "policy.share", "policy.query", "catalogue.share", "catalogue.items",
         "catalogue.query", "archive.put", "archive.revoke", "reimbursement.apply",
         "claim.status", "payment.order", "payment.result",
       ])

@@ -21,7 +21,10 @@ extension SettlementContract {
     },
     perform: { (call, scope) throws(Refusal) in
       try call.recipient.checkRelayed("recipient")
-      let asset = route(to: try scope.openTerms(call.channel).remoteChain.octets)
+      guard let terms = try? scope.openTerms(call.channel), !terms.leadsToPlace else {
+        throw Refusal(noRoute, field: "channel", value: call.channel)
+      }
+      let asset = route(to: terms.remoteChain.octets)
       guard scope.value(of: asset, as: SettlementRoute.self) != call else {
         throw Refusal(Records.duplicate, field: "channel", value: call.channel)
       }
@@ -38,11 +41,7 @@ extension SettlementContract {
     AssetKind.restricted(
       waiver(of: "").namespace, value: RecordListed.self,
       permits: { $0.asker.isKeeper || $0.asker.roles.contains(settler) }),
-  ].map { kind in
-    var kind = kind
-    kind.since = ReserveMessage.since
-    return kind
-  }
+  ].map { $0.known(since: ReserveMessage.since) }
 }
 
 extension SettlementMethods {

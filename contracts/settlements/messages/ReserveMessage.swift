@@ -173,7 +173,9 @@ extension CallScope {
       if isOwn { try append(to: asset, "unsettle", value: invoice, details: packet.step) }
       return
     }
-    guard isOwn || !invoice.hasUpload && settlementInForce(invoice.link.settlement) == nil else {
+    // A copy has one settlement at a time, so this one replaces what its chain reserved before.
+    let isFree = !invoice.hasUpload || share.compared && invoice.upload.chain == upload.chain
+    guard isOwn || isFree && settlementInForce(invoice.link.settlement) == nil else {
       throw taken
     }
     if !invoice.isAnnulled {

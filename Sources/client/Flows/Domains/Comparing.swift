@@ -44,7 +44,7 @@ extension FlowContext {
         }
       }
       let attributed = events.filter {
-        ["put", "putBlue", "adopt", "attribute", "confirmPayer", "confirmDecision"]
+        ["put", "putBlue", "adopt", "attribute", "confirmPayer", "reverse", "confirmDecision"]
           .contains($0.event.operation)
       }
       for pair in try await session.linkCertain(session.likelyPairs(among: attributed.assets)) {

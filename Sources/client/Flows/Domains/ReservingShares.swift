@@ -48,7 +48,7 @@ extension FlowContext {
     if due.contains(where: \.invoice.isEmpty) { try await session.route(over: waysToPartners) }
     for channel in Set(due.map(\.channel)).sorted() {
       let new = due.filter { $0.channel == channel && $0.failure == nil }
-      let refusals = try await session.send(new.map(\.plan), over: channel)
+      let refusals = try await session.send(new.compactMap(\.plan), over: channel)
       // A settlement that changed meanwhile has a further event.
       for case (let share, let fault?) in zip(new, refusals)
       where fault.refusalCode != "message.no_decision" {
@@ -97,7 +97,7 @@ extension FlowContext {
 
   fileprivate func retryReservation(_ job: Job, insists: Bool) async throws {
     if let share = try await reservations(of: job.assets).first {
-      if insists || !share.isRefused && !share.isTooSoon { try await session.submit(share.plan) }
+      if let plan = share.plan, insists || !share.isRefused && !share.isTooSoon { try await session.submit(plan) }
       if share.isStuck, let fault = share.failure { throw fault }
     }
     if let obstacle = try await waits(of: job.assets).values.first { throw obstacle }

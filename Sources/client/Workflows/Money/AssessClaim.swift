@@ -87,15 +87,11 @@ package struct AssessClaim: Sendable {
     }
     assessment.items = items.map { StatementLine($0, fen: $1) }
     result.assessment = assessment
-    if assessment.catalogue.isEmpty { try await readFunds(of: &invoices, in: session) }
-    let fen = try await granted(state, &result, invoices, on: session.ledger)
-    // The contract refuses what exceeds the shares that it knows.
-    if fen > invoices.unfundedFen, fen <= recorded.unfundedFen {
-      let left = Fen(rawValue: invoices.unfundedFen)
-      throw Objection(
-        "\(Fen(rawValue: fen)) yuan are granted, and the funds left \(left) "
-          + "of the invoices: grant at most that")
+    if assessment.catalogue.isEmpty {
+      try await session.countFundsInFiles(of: &invoices) { try await open($0, in: session) }
     }
+    let fen = try await granted(state, &result, invoices, on: session.ledger)
+    try invoices.check(granted: fen, recorded: recorded)
     result.setOffs = try await setOffs(of: state.facts, due: fen, in: session)
     result.assessment.grantedFen = fen - result.setOffs.fen
     return result
@@ -112,30 +108,9 @@ package struct AssessClaim: Sendable {
     return entries[facts.debtor]?.setOffs(in: facts.period, due: due) ?? []
   }
 
-  /// Takes the other funds from the files that the member can read, where the ledger may lack them.
-  private func readFunds(of invoices: inout [InvoiceState], in session: Session) async throws {
-    let places = invoices.indices.filter { place in
-      let invoice = invoices[place]
-      return invoice.facts.hasSettled && invoice.otherFundsFen == 0 && !invoice.hasLink
-        && !invoice.head.contents(readableBy: session.identity.member).isEmpty
-    }
-    guard !places.isEmpty else { return }
-    let use = try await open(places.map { invoices[$0] }, in: session)
-    for place in places {
-      let asset = invoices[place].asset
-      do {
-        let file = try await session.invoice(asset, under: use, readBy: InvoiceParser())
-        invoices[place] = invoices[place].counting(fundsOf: file)
-      } catch {
-        if case .node? = error as? LedgerClientFault { throw error }
-        session.notify("warning: \(asset) could not be read: check what other funds paid of it")
-      }
-    }
-  }
-
-  private func open(_ invoices: [InvoiceState], in session: Session) async throws -> AssetID {
+  private func open(_ invoices: [AssetID], in session: Session) async throws -> AssetID {
     if let use { return use }
-    return try await session.open(invoices.map(\.asset), for: "claim/\(claim)", by: decision.person)
+    return try await session.open(invoices, for: "claim/\(claim)", by: decision.person)
   }
 
   /// Divides the sealed files, not copies that somebody brings.
@@ -151,7 +126,7 @@ package struct AssessClaim: Sendable {
     // First: the contract refuses the assessment if the catalogue has changed since.
     assessment.version = try await ledger.existingRecord(Publications.asset(catalogue)).record.head
       .version
-    let use = try await open(invoices, in: session)
+    let use = try await open(invoices.map(\.asset), in: session)
     var sum = Deduction()
     var lines: [DividedLine] = []
     for (place, invoice) in invoices.enumerated() {
@@ -191,12 +166,5 @@ package struct AssessClaim: Sendable {
       let left = invoices.reduce(0) { $0 + $1.postableFen + $1.postedFen(for: claim) }
       return max(0, min(result.benefitFen - result.pooledFen, left, invoices.unfundedFen))
     }
-  }
-}
-
-extension [InvoiceState] {
-  /// What no fund paid at the hospital.
-  fileprivate var unfundedFen: Int64 {
-    reduce(0) { $0 + Swift.max(0, $1.facts.amountFen - $1.fundFen) }
   }
 }

@@ -3,6 +3,7 @@ internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
+internal import Wording
 
 // An invoice's value need not show all that funds paid at the hospital: earlier rules record only
 // the pooled share, a copy has no upload, and a settlement may name no invoice. So a claim is
@@ -61,13 +62,51 @@ extension Session {
     if invoice.isPaid(by: settlement, named: name) { return true }
     guard invoice.lacksSettlement else { return false }
     guard !settlement.paidInvoice.isEmpty else { return invoice.isLike(settlement) }
-    // The invoice may replace the settlement's own.
-    guard invoice.facts.amountFen == settlement.facts.totalFen,
-      invoice.facts.issueDate >= settlement.facts.date,
-      !settlement.isReleased(from: invoice.asset.key)
-    else { return false }
+    guard invoice.mayReplaceInvoice(of: settlement) else { return false }
     let former = AssetID(namespace: InvoiceContract.name, key: settlement.paidInvoice)
-    return try await ledger.message(InvoiceState.self, of: former).message?.status == .reversed
+    // A chain without a copy of that one does not learn of its reversal.
+    let status = try await ledger.message(InvoiceState.self, of: former).message?.status
+    return status.map { $0 == .reversed } ?? invoice.isLike(settlement)
+  }
+
+  /// Takes the other funds from the files that the member can read, where the ledger may lack them.
+  /// - Parameter open: Gives the use under which they are read.
+  func countFundsInFiles(
+    of invoices: inout [InvoiceState], open: ([AssetID]) async throws -> AssetID
+  ) async throws {
+    let places = invoices.indices.filter { place in
+      let invoice = invoices[place]
+      return invoice.facts.hasSettled && invoice.otherFundsFen == 0 && !invoice.hasLink
+        && !invoice.head.contents(readableBy: identity.member).isEmpty
+    }
+    guard !places.isEmpty else { return }
+    let use = try await open(places.map { invoices[$0].asset })
+    for place in places {
+      let asset = invoices[place].asset
+      do {
+        let file = try await invoice(asset, under: use, readBy: InvoiceParser())
+        invoices[place] = invoices[place].counting(fundsOf: file)
+      } catch {
+        if case .node? = error as? LedgerClientFault { throw error }
+        notify("warning: \(asset) could not be read: check what other funds paid of it")
+      }
+    }
+  }
+
+  /// A reviewer's own check that a claim stays within what funds left.
+  func checkFunds(of claim: ClaimState, named name: String, by person: String?) async throws {
+    let assets = claim.facts.invoices.map { AssetID(namespace: InvoiceContract.name, key: $0) }
+    let recorded = try await visible(assets).values.map { try ledger.invoiceState($0.value) }
+    guard recorded.count == assets.count else { return }
+    let (names, purpose) = (claim.facts.settlements, "claim/\(name)")
+    var invoices = try await countingFunds(recorded, settledBy: names)
+    if claim.coveredFen > invoices.unfundedFen {
+      invoices = try await countingFunds(recorded, settledBy: names, openingFor: purpose)
+    }
+    if names.isEmpty {
+      try await countFundsInFiles(of: &invoices) { try await open($0, for: purpose, by: person) }
+    }
+    try invoices.check(granted: claim.coveredFen, recorded: recorded)
   }
 
   /// Divides what is granted and not posted among a claim's invoices, within what funds left.
@@ -80,6 +119,20 @@ extension Session {
     if let shares = try? claim.shares(named: name, among: most) { return shares }
     let exact = try await countingFunds(invoices, settledBy: names, openingFor: "claim/\(name)")
     return try claim.shares(named: name, among: exact)
+  }
+}
+
+extension [InvoiceState] {
+  /// What no fund paid at the hospital.
+  var unfundedFen: Int64 { reduce(0) { $0 + Swift.max(0, $1.facts.amountFen - $1.fundFen) } }
+
+  /// Objects to an amount above that, unless the contract refuses it by the recorded values.
+  func check(granted fen: Int64, recorded: [InvoiceState]) throws {
+    guard fen > unfundedFen, fen <= recorded.unfundedFen else { return }
+    let (granted, left) = (Fen(rawValue: fen), Fen(rawValue: unfundedFen))
+    throw Objection(
+      "\(granted) yuan are granted, and the funds left \(left) of the invoices: assess the claim "
+        + "for at most that")
   }
 }
 

@@ -9,7 +9,7 @@ package import Wording
 // Z16. A settlement and an invoice of which neither names the other are found by their person, day
 // and total. Only holders of the index key can do that, so no contract does.
 
-/// A settlement without an invoice, and the invoices that may be its own.
+/// A settlement without an invoice in force, and the invoices that may be its own.
 package struct LikelyPair: Sendable {
   /// The most days between a settlement and the issue of its invoice.
   fileprivate static let daysMax: Int = 7
@@ -21,6 +21,10 @@ package struct LikelyPair: Sendable {
   /// The cause and the next step, while no invoice is linked.
   package var words: Words {
     let names = invoices.prefix(4).map(\.asset.key).joined(separator: ", ")
+    guard settlement.partner.isEmpty else {
+      return "invoice \(names) may replace the reversed one of settlement \(name): accept or "
+        + "release it with 'settlement decide --invoice'"
+    }
     return "settlement \(name) has the person and total of invoice \(names): name its invoice with "
       + "'settlement link', or release a wrong one with 'settlement decide'"
   }
@@ -28,7 +32,7 @@ package struct LikelyPair: Sendable {
   /// The only invoice of the same day and institution, if it says nothing of who paid.
   fileprivate var certain: InvoiceState? {
     let same = invoices.filter { $0.facts.issueDate == settlement.facts.date }
-    guard same.count == 1, let facts = same.first?.facts, !facts.hasSettled,
+    guard settlement.partner.isEmpty, same.count == 1, let facts = same.first?.facts, !facts.hasSettled,
       facts.institution == settlement.facts.institution
     else { return nil }
     return same.first
@@ -51,13 +55,17 @@ extension InvoiceState {
     else { return false }
     return abs(issued.daysSince1970 - settled.daysSince1970) <= LikelyPair.daysMax
   }
+
+  /// The same for a settlement whose own invoice is reversed, which may be replaced much later.
+  func mayReplaceInvoice(of settlement: SettlementState) -> Bool {
+    facts.amountFen == settlement.facts.totalFen && facts.issueDate >= settlement.facts.date
+      && !settlement.isReleased(from: asset.key)
+  }
 }
 
 extension SettlementState {
-  /// Whether this chain pays it, and no invoice counts its share.
-  var lacksInvoice: Bool {
-    isInForce && !isHeld && !head.hasOrigin && paidInvoice.isEmpty && fundsFen > 0
-  }
+  /// Whether this chain pays a share by it.
+  fileprivate var isPaidHere: Bool { isInForce && !isHeld && !head.hasOrigin && fundsFen > 0 }
 }
 
 extension RemoteLedger {
@@ -94,15 +102,21 @@ extension RemoteLedger {
   }
 
   func likelyPairs(of settlements: Named<SettlementState>) async throws -> [LikelyPair] {
-    let open = settlements.filter(\.value.lacksInvoice)
+    let own = settlements.filter(\.value.isPaidHere)
+    let partners = own.map(\.value.partner).filter { !$0.isEmpty }
+    let reversed = try await read(
+      InvoiceState.self, partners.map { AssetID(namespace: InvoiceContract.name, key: $0) }
+    ).filter { $1.status == .reversed }.map(\.name)
+    let open = own.filter { $1.paidInvoice.isEmpty || reversed.contains($1.partner) }
     let invoices = try await records(
       InvoiceState.self, of: InvoiceContract.name,
       beside: open.map { (Settlements.asset($0.name), $0.value.facts.date) })
     return zip(open, invoices).map { settlement, invoices in
-      LikelyPair(
-        name: settlement.name, settlement: settlement.value,
-        invoices: invoices.map(\.value).filter { $0.lacksSettlement && $0.isLike(settlement.value) }
-      )
+      let (name, state) = settlement
+      let alike = invoices.map(\.value).filter(\.lacksSettlement).filter {
+        state.partner.isEmpty ? $0.isLike(state) : $0.mayReplaceInvoice(of: state)
+      }
+      return LikelyPair(name: name, settlement: state, invoices: alike)
     }.filter { !$0.invoices.isEmpty }
   }
 }
@@ -114,7 +128,7 @@ extension Session {
     for value in try await visible(records).values {
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let state as SettlementState: settlements.append((value.asset.key, state))
-      case let state as InvoiceState where state.lacksSettlement: invoices.append(state)
+      case let state as InvoiceState where state.lacksSettlement || state.status == .reversed: invoices.append(state)
       default: break
       }
     }

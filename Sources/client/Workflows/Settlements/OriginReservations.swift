@@ -11,7 +11,8 @@ package struct DueReservation: Sendable {
   /// Empty if only the settlement's number is reserved.
   package let invoice: String
   package let channel: String
-  package let plan: Plan
+  /// `nil` while it must not be sent.
+  package let plan: Plan?
   /// Why the same reservation had no effect last time; `nil` if it is new, or was only late.
   package let failure: LedgerClientFault?
   /// Whether that was the origin's own refusal, and no fault of the way there.
@@ -59,6 +60,14 @@ extension Session {
     _ share: SettlementReservation, after sent: SettlementReservationState, _ maker: PacketMaker,
     over channel: String
   ) async throws -> DueReservation {
+    if share.ends, try await isOwed(share.record) {
+      let owed = LedgerClientFault.refused(
+        code: "sync.share_owed", field: "settlement", value: share.record,
+        remedy: "its share stays reserved while the institution owes it: see 'yilian claim debts'")
+      return DueReservation(
+        settlement: share.record, invoice: share.invoice, channel: channel, plan: nil, failure: owed,
+        isRefused: false, isStuck: true, isTooSoon: true)
+    }
     var asked = sent.asked
     asked.round = share.round
     // After a restore, the origin may have seen this round already.
@@ -75,6 +84,20 @@ extension Session {
       isTooSoon: hasFailed && refusal(sent.failure, sent.result.octets, sentMs: sent.sentMs) != nil)
   }
 
+  /// Whether a settlement has ended, and its month was paid more than is due now.
+  private func isOwed(_ name: String) async throws -> Bool {
+    let state = try await ledger.existing(SettlementState.self, Settlements.asset(name))
+    guard !state.isInForce else { return false }
+    let facts = state.facts
+    do {
+      return try await InstitutionMonth(
+        facts.institution, insurance: facts.insurance, period: facts.date / 100, in: ledger
+      ).unclaimedFen < 0
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {
+      return false
+    }
+  }
+
   /// The packet of a person's `settlement upload`; `nil` if only an upload can do it.
   func reservation(
     of settlement: SettlementState, named name: String, over crossing: Crossing
@@ -85,7 +108,10 @@ extension Session {
     {
       return nil
     }
-    if let due = try await dueReservations(of: [name], over: [crossing]).first { return due.plan }
+    if let due = try await dueReservations(of: [name], over: [crossing]).first {
+      if due.plan == nil, let fault = due.failure { throw fault }
+      return due.plan
+    }
     // The contract then names the packet that has said the same.
     let asset = SettlementContract.reservation(of: name)
     guard let sent = try await ledger.message(SettlementReservationState.self, of: asset).message
@@ -98,7 +124,7 @@ extension Session {
     guard try await ledger.standing().settings.has(.originReservations) else { return }
     var seen = Set<AssetID>()
     for way in ways {
-      guard let terms = try await ledger.terms(way.channel).terms, !terms.closed,
+      guard let terms = try await ledger.terms(way.channel).terms, !terms.closed, !terms.leadsToPlace,
         case let asset = SettlementContract.route(to: terms.remoteChain.octets),
         seen.insert(asset).inserted
       else { continue }

@@ -136,10 +136,10 @@ extension Session {
     guard try await !ledger.existing(SettlementState.self, Settlements.asset(name)).isInForce
     else { return nil }
     guard let upload = try await uploaded(settlement: name, over: crossing) else {
-      guard let end = try await dueReservations(of: [name], over: [crossing]).first else {
+      guard let end = try await dueReservations(of: [name], over: [crossing]).first?.plan else {
         return nil
       }
-      return try await send(end.plan).name
+      return try await send(end).name
     }
     return try await send(packet("settlement.revoke", upload, over: crossing)).name
   }

@@ -93,7 +93,8 @@ package enum Settlements: RecordDomain {
         (funds.record, funds.otherFen, funds.otherFundsFen) = (name, put.facts.otherFen, fen)
         // Versions 1 and 2 of the rules refuse it, which leaves the settlement as it is.
         record.further.append(
-          Transaction.Call(contract: Settlements.name, method: "stateFunds", arguments: funds.encoded))
+          Transaction.Call(
+            contract: Settlements.name, method: "stateFunds", arguments: funds.encoded))
       }
       return record
     }

@@ -65,7 +65,8 @@ extension FieldReader {
     let (other, rest) = (Int128(payment.other.rawValue), Int128(payment.unexplained.rawValue))
     let accounts = max(0, sum(within, [.account]) - Int128(payment.account.rawValue))
     let unnamed = other + (countsRest ? rest : 0) - accounts - sum(within, [nil])
-    let fen = sum(payment.furtherFunds, others) + max(0, unnamed, min(sum(within, others), other + rest))
+    let least = min(sum(within, others), other + rest)
+    let fen = sum(payment.furtherFunds, others) + max(0, unnamed, least)
     return Fen(rawValue: Int64(clamping: max(0, fen)))
   }
 

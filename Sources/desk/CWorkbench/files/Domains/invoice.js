@@ -18,8 +18,10 @@ const stranger = () => t('他链单位', 'a unit of another chain');
 const holdOf = ({ value: { hold }, proof }) => (hold?.expiresMs > proof.timeMs ? hold : null);
 
 // As in contracts/invoices/State.swift. A copy also knows what was posted on its own chain.
-function shares({ facts, link, postings, use, upload }) {
-  const reserved = Math.max(link?.reserved ? link.pooledFen : 0, upload?.pooledFen ?? 0);
+function shares({ facts, link, postings, use, upload, otherFundsFen = 0 }) {
+  const all = (share) => (share?.pooledFen ?? 0) + (share?.otherFundsFen ?? 0);
+  const stated = Math.max(0, facts.settled?.pooledFen ?? 0) + otherFundsFen;
+  const reserved = Math.max(link?.reserved ? all(link) : 0, all(upload), stated);
   const fund = Math.min(Math.max(0, facts.settled?.pooledFen || link?.pooledFen || 0, reserved),
     Math.max(0, facts.amountFen));
   const here = postings.reduce((sum, posting) => sum + posting.amountFen, 0);
@@ -95,7 +97,7 @@ function bar(value) {
   if (ending(value) || total === 0) return null;
   const { fund, posted, left } = shares(value);
   const parts = [
-    ['fund', 0, fund, t('统筹基金已付', 'paid by the fund')],
+    ['fund', 0, fund, t('基金已付', 'paid by the fund')],
     ['posted', fund, posted, t('已入账', 'posted')],
     ['left', fund + posted, left, t('还可报销', 'still open')],
   ];
@@ -194,6 +196,7 @@ export const invoice = {
     matchPayer: ['按手机号匹配交款人', 'Match the payer', 'Payer matched by phone'],
     confirmPayer: ['确认交款人', 'Confirm the payer', 'Payer confirmed'],
     confirmEvidence: ['已核验来源链的证据', "Its origin's evidence checked"],
+    stateFunds: ['已登记其他基金支付', 'Other funds stated'],
     supply: ['已补统筹基金支付金额', "Fund's share supplied"],
     pass: ['转交开票链', 'Passed on to the origin'],
     replace: ['由来源链的票据取代', "Replaced by its origin's"],

@@ -34,6 +34,12 @@ function verdict(record) {
     const reasons = listed(pair.differing.map((name) => word(name)));
     return { tone: 'wait', brief, answer: `${brief}${t('：', ': ')}${reasons}` };
   }
+  if (pair?.awaitsOrigin) {
+    const brief = t('待来源链预留', 'Awaits its reservation');
+    const answer = t('票据来源链预留基金支付金额之前，暂不计入月结。',
+      "It counts in no month until its invoice's origin has reserved the funds' share.");
+    return { tone: 'wait', brief, answer };
+  }
   const [total, pooled] = [facts.totalFen, facts.pooledFen].map(yuan);
   const shares = t(`。共 ${total}，统筹基金支付 ${pooled}。`, `. The fund paid ${pooled} of ${total}.`);
   return { answer: statusOf(record) + shares };
@@ -98,6 +104,8 @@ export const settlement = {
     invoiceEnded: ['票据已冲红或其结算已撤销', 'The invoice is reversed, or its settlement has ended'],
     refusedAtOrigin: ['票据来源链拒绝上传', "The invoice's origin refused its upload"],
     numberTwice: ['结算编号重复', 'Another settlement has its number'],
+    WAIVE: ['免于预留', 'Waive the reservation'],
+    reserveShare: ['在来源链预留基金支付金额', 'Reserve shares at the origin'],
     linkLate: ['关联后到的结算', 'Link late settlements'],
     pooledFen: ['统筹基金支付', 'Pooled fund'], selfPaidFen: ['个人自付', 'Self-paid'],
     ...INSURANCES,

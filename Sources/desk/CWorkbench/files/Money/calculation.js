@@ -40,7 +40,8 @@ function policyRows({ eligibleFen, grantedFen, setOffFen }, calculation) {
     [t('起付线', 'Deductible'), deductibleFen],
     [t('按比例个人承担', "The person's share"), eligibleFen - deductibleFen - benefitFen],
     [t('统筹基金已在医院支付', 'Paid by the fund at the hospital'), pooled],
-    [t('票据已报销的部分', 'Reimbursed before'), benefitFen - pooled - due],
+    [t('其他基金已付或已报销的部分', 'Paid by other funds, or reimbursed'),
+      benefitFen - pooled - due],
     [t('经办人调整', "The handler's change"), due - covered],
   ];
 }
