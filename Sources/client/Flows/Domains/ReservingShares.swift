@@ -97,7 +97,9 @@ extension FlowContext {
 
   fileprivate func retryReservation(_ job: Job, insists: Bool) async throws {
     if let share = try await reservations(of: job.assets).first {
-      if let plan = share.plan, insists || !share.isRefused && !share.isTooSoon { try await session.submit(plan) }
+      if let plan = share.plan, insists || !share.isRefused && !share.isTooSoon {
+        try await session.submit(plan)
+      }
       if share.isStuck, let fault = share.failure { throw fault }
     }
     if let obstacle = try await waits(of: job.assets).values.first { throw obstacle }

@@ -126,13 +126,12 @@ extension [InvoiceState] {
   /// What no fund paid at the hospital.
   var unfundedFen: Int64 { reduce(0) { $0 + Swift.max(0, $1.facts.amountFen - $1.fundFen) } }
 
-  /// Objects to an amount above that, unless the contract refuses it by the recorded values.
+  /// Refuses an amount above that, unless the contract refuses it by the recorded values.
   func check(granted fen: Int64, recorded: [InvoiceState]) throws {
     guard fen > unfundedFen, fen <= recorded.unfundedFen else { return }
-    let (granted, left) = (Fen(rawValue: fen), Fen(rawValue: unfundedFen))
-    throw Objection(
-      "\(granted) yuan are granted, and the funds left \(left) of the invoices: assess the claim "
-        + "for at most that")
+    throw LedgerClientFault.refused(
+      code: "claim.exceeds_unfunded", field: "grantedFen", value: "\(fen), \(unfundedFen) are left",
+      remedy: "funds paid the rest at the hospital: assess the claim for at most what they left")
   }
 }
 

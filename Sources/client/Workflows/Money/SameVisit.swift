@@ -173,7 +173,10 @@ extension Session {
   )
     async throws
   {
-    guard claim.status == ClaimState.Status(before: step), !claim.facts.invoices.isEmpty else { return }
+    guard claim.status == ClaimState.Status(before: step), !claim.facts.invoices.isEmpty else {
+      return
+    }
+    if step == "review" { try await checkFunds(of: claim, named: name, by: person) }
     let debts = try await debts(replacedBy: claim.facts, named: name, by: person)
     for debt in debts.within(claim.coveredFen)
     where claim.setOffs.filter({ $0.claim == debt.claim }).fen < debt.fen {

@@ -32,7 +32,8 @@ package struct LikelyPair: Sendable {
   /// The only invoice of the same day and institution, if it says nothing of who paid.
   fileprivate var certain: InvoiceState? {
     let same = invoices.filter { $0.facts.issueDate == settlement.facts.date }
-    guard settlement.partner.isEmpty, same.count == 1, let facts = same.first?.facts, !facts.hasSettled,
+    guard settlement.partner.isEmpty, same.count == 1, let facts = same.first?.facts,
+      !facts.hasSettled,
       facts.institution == settlement.facts.institution
     else { return nil }
     return same.first
@@ -128,7 +129,8 @@ extension Session {
     for value in try await visible(records).values {
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let state as SettlementState: settlements.append((value.asset.key, state))
-      case let state as InvoiceState where state.lacksSettlement || state.status == .reversed: invoices.append(state)
+      case let state as InvoiceState where state.lacksSettlement || state.status == .reversed:
+        invoices.append(state)
       default: break
       }
     }

@@ -65,7 +65,8 @@ extension Session {
         code: "sync.share_owed", field: "settlement", value: share.record,
         remedy: "its share stays reserved while the institution owes it: see 'yilian claim debts'")
       return DueReservation(
-        settlement: share.record, invoice: share.invoice, channel: channel, plan: nil, failure: owed,
+        settlement: share.record, invoice: share.invoice, channel: channel, plan: nil,
+        failure: owed,
         isRefused: false, isStuck: true, isTooSoon: true)
     }
     var asked = sent.asked
@@ -124,7 +125,8 @@ extension Session {
     guard try await ledger.standing().settings.has(.originReservations) else { return }
     var seen = Set<AssetID>()
     for way in ways {
-      guard let terms = try await ledger.terms(way.channel).terms, !terms.closed, !terms.leadsToPlace,
+      guard let terms = try await ledger.terms(way.channel).terms, !terms.closed,
+        !terms.leadsToPlace,
         case let asset = SettlementContract.route(to: terms.remoteChain.octets),
         seen.insert(asset).inserted
       else { continue }
