@@ -41,6 +41,24 @@ import Testing
     try await grant(Self.patientsFen)
   }
 
+  @Test("Under version 2, a reviewer finds the amount that a handler's own client has granted")
+  func ownClient() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(2))
+    try await nation.publish(in: ["hainan"])
+    let visit = Visit(1, isSettled: true, otherFundsFen: 30_000)
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.record(settlement: visit.settlementFile(insuredIn: "hainan"))
+    let name = try await nation.apply(visit, in: "hainan")
+    var claim = try nation.claim(name, on: "hainan")
+    let reviewer = nation["hainan"]["review-1"]
+    try await reviewer.check(claim, named: name, before: "review", by: nil)
+    claim.facts.assessment.grantedFen += 1
+    let fault = await #expect(throws: LedgerClientFault.self) {
+      try await reviewer.check(claim, named: name, before: "review", by: nil)
+    }
+    #expect(fault?.refusalCode == "claim.exceeds_unfunded")
+  }
+
   @Test("The origin lets nobody post other funds' shares", arguments: [nil, RuleChange.allFunds])
   func postings(without change: RuleChange?) async throws {
     let nation = try await Nation(rules: Nation.everywhere(3), without: change)

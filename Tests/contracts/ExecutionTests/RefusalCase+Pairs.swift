@@ -1,10 +1,33 @@
 import LedgerModel
+import SwiftProtobuf
+import TestSupport
+import Wire
 
 @testable import BuiltinContracts
 
 extension RefusalCase {
-  /// Reservations and decisions, which version 2 of the rules has.
+  /// Reservations and decisions, from version 2 of the rules on.
   static let pairs: [RefusalCase] = [
+    RefusalCase(
+      "A chain on its own has no reservation to waive", SettlementContract.noWaiver,
+      field: "record", value: "460100:S1", by: "centre",
+      given: { chain in
+        chain = try .pairs(rules: TestRules.atLeast(3))
+        try chain.given("centre", chain.settle("1", naming: "1"))
+      }, when: { $0.decision("decide", .waive, "1", "1") }),
+    RefusalCase(
+      "Reservations need a channel", SettlementContract.noRoute, field: "channel", value: "none",
+      by: "out",
+      given: { chain in
+        chain = try TestChain(rules: TestRules.atLeast(3)) {
+          $0.members.append(
+            .with { ($0.id, $0.organisation, $0.roles) = ("out", "fund", ["sender"]) })
+        }
+      },
+      when: { chain in
+        let route = SettlementRoute.with { ($0.channel, $0.recipient) = ("none", "finance") }
+        return chain.call("settlement", "route", route)
+      }),
     RefusalCase(
       "No fund pays more than the total", SettlementContract.shareOutside,
       field: "facts.pooled_fen", value: "10001, the total is 10000", by: "centre",
