@@ -142,7 +142,11 @@ extension CallScope {
         throw Refusal(ClaimContract.invoiceDiffers, field: "\(asset)", value: "not of one invoice")
       }
       try checkPerson(of: asset, held)
-      if let other = settlement.claims.first(where: { $0 != held.holder }) {
+      // CL18. A reissued invoice may have the settlement of the claim that is set off.
+      let kin = has(.debts) ? held.claim.setOffs.map(\.claim) + [held.holder] : []
+      if let other = settlement.claims.first(where: { $0 != held.holder }),
+        !kin.contains(where: settlement.claims.contains)
+      {
         throw Refusal(ClaimContract.inClaim, field: "\(asset)", value: other)
       }
       settlement.claims.append(held.holder)

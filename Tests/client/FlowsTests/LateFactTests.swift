@@ -83,6 +83,32 @@ import Testing
     }
   }
 
+  @Test("A reissued invoice keeps its settlement", arguments: ["hainan", "beijing"])
+  func reissuedWithSettlement(province: String) async throws {
+    let visit = Visit(1, isSettled: true)
+    let office = try await Office(approving: visit, in: province)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    try await office.issue(visit.reissued.invoiceFile())
+    try await office.pay(office.approve(office.nation.apply(visit.reissued, in: province)))
+    #expect(office.paid(to: visit.account) == Visit.benefitFen - Visit.shareFen)
+    #expect(try await office.debts().isEmpty)
+  }
+
+  @Test("A province with older rules orders nothing on a red invoice, and stops it after its move")
+  func olderProvince() async throws {
+    let office = try await Office(approving: visit, rules: 2)
+    try await office.bureau.pick([office.claim])
+    try await office.nation.move("finance", toRules: 3)
+    try await office.issue(visit.redFile())
+    #expect(await code { try await office.finishBatches() } == "fund.not_approved")
+    #expect(office.todos == ["claim.recalled"])
+    try await office.nation.move("hainan", toRules: 3)
+    try await office.chain["insurance"].checkDebt(of: office.claim)
+    try await office.finishBatches()
+    #expect(office.todos == ["claim.stopped"] && office.bureau.lines.isEmpty)
+  }
+
   @Test("A debt is repaid in part, and two people write off the rest")
   func repaid() async throws {
     let office = try await Office(approving: visit)
