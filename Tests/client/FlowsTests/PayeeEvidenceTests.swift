@@ -60,7 +60,7 @@ import Testing
     try await make(paying: Self.stranger, checkedBy: means, nation)
     try await expectTyping(Self.atCounter, nation)
     let sealed = try await content(of: Self.atCounter, nation)
-    #expect(!String(decoding: sealed, as: UTF8.self).contains("payee"))
+    #expect(!String(decoding: sealed, as: UTF8.self).contains("9900000000000666"))
     #expect(Application.region(in: sealed) == "460100")
 
     // The patient's own account is paid, and the batch says that it changed.

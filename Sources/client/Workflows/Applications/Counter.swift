@@ -170,7 +170,7 @@ package struct Counter: Sendable {
       result.papers.obstacle = .foreseen("record.not_reader", "member", session.identity.member)
     }
     guard !(readable + files).isEmpty else { return result }
-    let use = try await open(readable + files)
+    let use = try await open(readable + files, sealed: claim.head.contents)
     let content = readable.isEmpty ? [] : try await session.content(of: own, under: use)
     if !files.isEmpty {
       let region = Application.region(in: content) ?? String(name.prefix(6))
@@ -208,12 +208,15 @@ package struct Counter: Sendable {
   }
 
   /// One person's looks at one claim on one day are one reading.
-  private func open(_ records: [AssetID]) async throws -> AssetID {
+  /// - Parameter sealed: The claim's contents. A reading does not cover those of a later update.
+  private func open(_ records: [AssetID], sealed: [RecordContent] = []) async throws -> AssetID {
     let person = intake.person ?? ""
     let index = try await ledger.blindIndex(for: session.identity)
     // The blinding is secret, so no stranger can use the name up beforehand.
     let secret = index.payeeBlinding(ofClaim: name).hex
-    let lines = [session.identity.member, person, secret, "\(session.today.number)"]
+    let lines =
+      [session.identity.member, person, secret, "\(session.today.number)"]
+      + sealed.map(\.attachment.octets.hex)
     let use = Digest(ofLines: lines + records.map { "\($0)" }).hex.prefix(32)
     return try await ledger.open(
       records, because: AuthorisationReason("报销审核 \(name)", by: person), named: String(use),

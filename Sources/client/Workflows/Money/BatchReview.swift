@@ -119,6 +119,8 @@ extension Session {
     for purpose: String, by person: String?
   ) async throws -> Set<String> {
     var others = Set(values.filter { $0.subjects?.paysAnother == true }.map(\.asset.key))
+    // Only a treatment has a patient: an allowance, for one, usually goes to the employer.
+    others = others.filter { claims[$0]?.facts.records.isEmpty == false }
     let own = Set(values.filter { $0.subjects?.subjects.map(\.part) == [.person] }.map(\.asset.key))
     var payees: [AssetID: (row: Payee, claim: String)] = [:]
     var records: [AssetID] = []
