@@ -1,3 +1,5 @@
+import TestSupport
+
 /// What a member wants done in the twin's world.
 enum Operation {
   case blue(number: String, amount: Int)
@@ -66,8 +68,8 @@ struct NaiveInvoices {
       return true
     case .red(let number, let blue, let amount):
       guard member == "hospital", invoices[number] == nil, let old = invoices[blue],
-        old.amount > 0, amount == -old.amount, old.reversedBy == nil, old.postedSum == 0,
-        old.lockHolder(now) == nil
+        old.amount > 0, amount == -old.amount, old.reversedBy == nil,
+        TestRules.current >= 3 || old.postedSum == 0 && old.lockHolder(now) == nil
       else { return false }
       invoices[number] = Invoice(amount: amount)
       invoices[blue]?.reversedBy = number

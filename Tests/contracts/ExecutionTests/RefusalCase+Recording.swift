@@ -92,7 +92,11 @@ extension RefusalCase {
         try $0.given("hospital", $0.blue("1"))
         try $0.given("fund-2", $0.post("1", 1))
       },
-      when: { try $0.red("2", of: "1") }),
+      when: { try $0.red("2", of: "1") }
+    ).accepted(from: 3) { chain in
+      let invoice = try chain.invoice("1")
+      return invoice.status == .reversed && invoice.postings.map(invoice.isSettled) == [false]
+    },
     RefusalCase(
       "A locked invoice cannot be reversed, and the refusal names holder and expiry",
       InvoiceContract.locked, field: "holder", value: "fund until \(TestChain.start + 5_000)",
@@ -101,7 +105,8 @@ extension RefusalCase {
         try $0.given("hospital", $0.blue("1"))
         try $0.given("fund", $0.lock("1", until: TestChain.start + 5_000))
       },
-      when: { try $0.red("2", of: "1") }),
+      when: { try $0.red("2", of: "1") }
+    ).accepted(from: 3) { try $0.invoice("1").status == .reversed },
     RefusalCase(
       "A member without the role does not record", .notPermitted,
       field: "roles", value: "fund needs issuer", by: "fund",

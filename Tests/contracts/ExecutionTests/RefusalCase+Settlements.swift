@@ -78,7 +78,8 @@ extension RefusalCase {
         try $0.given("centre", $0.settle("1"))
         try $0.given("patient", $0.link("1", with: "1"))
         try $0.given("employer", $0.post("1", 100))
-      }, when: { $0.step("settlement", "revoke", "460100:S1") }),
+      }, when: { $0.step("settlement", "revoke", "460100:S1") }
+    ).accepted(from: 3) { try $0.invoice("1").link.ended },
     RefusalCase(
       "An invoice whose settlement was revoked is not reimbursed",
       InvoiceContract.settlementEnded, field: "settlement", value: "460100:S1", by: "employer",

@@ -1,5 +1,6 @@
 import BuiltinContracts
 import LedgerModel
+import TestSupport
 import Testing
 import Wire
 
@@ -46,7 +47,7 @@ struct InvoiceNewsTests {
   }
 
   @Test(
-    "A red invoice does not reverse what is posted or held, and its share is undelivered",
+    "A red invoice reverses what is posted or held; before version 3 its share is undelivered",
     arguments: ["invoice.posted", "invoice.locked"])
   func redOfUsed(code: String) throws {
     let story = try Exchange()
@@ -62,6 +63,11 @@ struct InvoiceNewsTests {
 
     try story.settle(from: story.finance)
 
+    guard TestRules.current < 3 else {
+      #expect(try story.province.invoice("1")?.status == .reversed)
+      #expect(try story.finance.message(packet)?.status == .delivered)
+      return
+    }
     #expect(try story.province.received(2)?.outcome.failure == .effect)
     #expect(try story.province.invoice("1") == before)
     #expect(try story.province.invoice("2") == nil)

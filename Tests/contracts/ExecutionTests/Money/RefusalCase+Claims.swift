@@ -162,7 +162,8 @@ extension RefusalCase {
       by: "handler", given: approved, when: { $0.unpost("1", id: "460100:1") }),
     money(
       "A settlement stays while a claim rests on it", SettlementContract.claimed, "claim",
-      "460100:1", by: "centre", given: approved, when: { $0.take("settlement", "refund", "S1") }),
+      "460100:1", by: "centre", given: approved, when: { $0.take("settlement", "refund", "S1") }
+    ).accepted(from: 3) { try $0.claimed("1").debt.causes == ["settlement/460100:S1"] },
     money(
       "A claim that was in a payment keeps its name", Records.inUse, "payment", "460100:B-1",
       by: "g-fund",

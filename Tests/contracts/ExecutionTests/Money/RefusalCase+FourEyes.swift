@@ -119,7 +119,7 @@ extension RefusalCase {
         try chain.givenApproved(
           chain.claim("1", .scattered, 100, invoices: ["1"], settlements: ["1"]))
         try chain.givenBatch("B", of: ["1"], .ordered)
-        try chain.given("centre", chain.take("settlement", "refund", "1"))
+        try chain.given("centre", chain.take("settlement", "refund", "S1"))
       }, when: { $0.receipt(from: "9900000009") }),
     second(
       "Only a debt is written off", ClaimContract.otherDebt, "amount_fen", "0", by: "handler",
