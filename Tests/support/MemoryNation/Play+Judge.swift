@@ -83,8 +83,11 @@ extension Play {
       await program.restart()
     }
     try await nation.settle()
+    // A status has the version of the invoice's last event, also of one that sent none itself.
+    let hasLateEvents = matters.contains { $0.share != nil || $0.correction != nil }
     for (chain, count) in zip(nation.chains, before) {
-      for (_, sent) in try chain.records(RelaySentPacket.self, "relay.sent").dropFirst(count) {
+      for (_, sent) in try chain.records(RelaySentPacket.self, "relay.sent").dropFirst(count)
+      where !hasLateEvents || sent.packet.messageType != "invoice.status" {
         note(.sentAgain, "\(chain.name): \(sent.packet.messageType) \(sent.packet.businessKey)")
       }
     }

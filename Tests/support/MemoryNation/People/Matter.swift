@@ -44,6 +44,7 @@ final class Matter {
     let isForged: Bool
     /// Empty until it is sent.
     var claim = ""
+    var settlements: [String] = []
 
     init(_ visit: Visit, in province: String, number: String, isForged: Bool) {
       (self.visit, self.province, self.number, self.isForged) = (visit, province, number, isForged)

@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Flows
 import LedgerModel
 import LedgerStore
 
@@ -67,6 +68,19 @@ extension Play {
       if hasWorked { return true }
     }
     return false
+  }
+
+  /// The settler names the invoice of a settlement whose to-do asks for that.
+  func nameInvoice(of matter: Matter) async throws {
+    let (settler, visit) = (nation["hainan"]["insurance"], matter.current)
+    for case let cause? in nation.desk("hainan/insurance").todos.map(\.failure)
+    where cause.code == "compare.unnamed"
+      && [visit, visit.renumbered].map(\.settlement.key).contains(cause.value)
+    {
+      try await attempt("the invoice of \(cause.value)") {
+        try await settler.submit(settler.link(settlement: cause.value, to: visit.invoice.key))
+      }
+    }
   }
 
   /// Lets the correction happen at its moment. The bank then takes back its wrong word.

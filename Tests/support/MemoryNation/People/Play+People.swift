@@ -74,6 +74,7 @@ extension Play {
       }
     }
     for matter in matters where matter.mayBeHeld {
+      try await nameInvoice(of: matter)
       for request in matter.requests where !causes(of: request).isEmpty {
         let bureau = bureau(request.province)
         guard try [.assessed, .reviewed, .approved].contains(bureau.claim(request.claim)?.status)
@@ -85,6 +86,12 @@ extension Play {
         try claims(of: matter).allSatisfy({ [.refused, .withdrawn].contains($0.status) })
       {
         matter.addRequest(in: matter.home)
+        // This time the patient adds the settlement, of which a silent invoice says nothing.
+        matter.requests.last?.settlements = try bureaus.compactMap { bureau in
+          let asset = matter.visit.settlement(in: bureau.chain.name)
+          let state = try bureau.chain.value(SettlementState.self, asset)
+          return state?.isInForce == true && state?.isLeftOut == false ? asset.key : nil
+        }
       }
     }
     return before != (nation.revision, matters.flatMap(\.requests).count)
@@ -139,7 +146,9 @@ extension Play {
       let sent = try nation["national"].sentDocuments(Arrival.applicationType, key: request.number)
       guard sent.allSatisfy(\.released) else { continue }
       request.claim = try await nation.send(
-        request.visit.application(in: request.province, with: ["number": request.number]))
+        request.visit.application(
+          in: request.province,
+          with: ["number": request.number, "settlements": request.settlements]))
       return true
     }
     return false
