@@ -31,6 +31,13 @@ final class BareChain {
     (names[kind] ?? []).compactMap { name in (records[kind]?[name] as? State).map { (name, $0) } }
   }
 
+  func hasEndedRecord(of claim: ClaimFacts) -> Bool {
+    claim.invoices.contains { (records["invoice"]?[$0] as? InvoiceState)?.counts != true }
+      || claim.settlements.contains {
+        (records["settlement"]?[$0] as? SettlementState)?.isInForce != true
+      }
+  }
+
   func decide(_ registers: [WireRegister]) throws {
     var wire = standing.registers.wire
     wire.registers += registers

@@ -134,6 +134,7 @@ final class MoneyHistory {
     if let objection = try naive[index].note(request, by: member.id, on: chains[index].chain) {
       throw MoneyInvariants.Broken(description: objection)
     }
+    try naive[index].noteStops(on: chains[index])
     try check(index)
     return true
   }

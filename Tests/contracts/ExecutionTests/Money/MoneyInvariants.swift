@@ -52,9 +52,15 @@ struct MoneyInvariants {
 
   private func checkInvoices() throws {
     for (name, invoice) in origin.all("invoice", InvoiceState.self) where !invoice.isRed {
-      try expect(
-        invoice.fundFen + invoice.postedFen <= invoice.facts.amountFen, "\(name) is overpaid")
-      try expect(invoice.status == .recorded || invoice.postings.isEmpty, "\(name) ended posted")
+      // The posting of an ended claim that the bank paid is restored, whatever room is left.
+      let restored = invoice.postings.filter { posting in
+        let claim = origin.records["claim"]?[ClaimContract.claim(ofPosting: posting.postingID)]
+        return posting.postingID.contains("..") && (claim as? ClaimState)?.hasDebt == true
+      }
+      let posted = invoice.postedFen - restored.reduce(0) { $0 + $1.amountFen }
+      try expect(invoice.fundFen + posted <= invoice.facts.amountFen, "\(name) is overpaid")
+      let counted = keepsDebts ? invoice.postings.filter(invoice.isSettled) : invoice.postings
+      try expect(invoice.status == .recorded || counted.isEmpty, "\(name) ended posted")
     }
   }
 
@@ -91,11 +97,14 @@ struct MoneyInvariants {
     try expect(
       posted.filter { $0.unit == claim.facts.agency }.reduce(0) { $0 + $1.amountFen }
         == claim.grantedFen, "\(name) is not posted at the origin")
-    for settlement in claim.facts.settlements {
-      let state = chain.records["settlement"]?[settlement] as? SettlementState
-      try expect(state?.isInForce == true || chain !== origin, "\(name) lost \(settlement)")
-    }
+    guard chain === origin, chain.hasEndedRecord(of: claim.facts) else { return }
+    try expect(keepsDebts && claim.stopCause != nil, "\(name) lost a record")
+    let payment = chain.records["payment"]?[claim.payment] as? FundPaymentState
+    try expect(claim.status != .paying || payment?.recalled != "", "\(name) is being paid")
+    try expect(claim.status != .paid || claim.debt.lapsedFen > 0, "\(name) is no debt")
   }
+
+  private var keepsDebts: Bool { chain.standing.settings.rulesVersion > 2 }
 
   private func checkInstitution() throws {
     let own = claims.map(\.state).filter { $0.isGranted && !$0.facts.institution.isEmpty }

@@ -75,6 +75,26 @@ struct NaiveMoney {
     return nil
   }
 
+  /// From version 3 on, a payment that is not ordered may be stopped by a fact that forbids it.
+  mutating func noteStops(on chain: BareChain) throws {
+    guard chain.standing.settings.rulesVersion > 2 else { return }
+    for (name, payment) in payments where payment.status == .waiting {
+      guard !ordered.contains(payment.batch), try chain.chain.payment(name).status == .stopped,
+        try payment.claims.contains(where: { try isForbidden($0, on: chain) })
+      else { continue }
+      payments[name]?.status = .stopped
+    }
+  }
+
+  /// Whether a claim's record has ended, or the bank paid another claim on its invoice after all.
+  private func isForbidden(_ name: String, on chain: BareChain) throws -> Bool {
+    let facts = try chain.chain.claimed(name).facts
+    let late = payments.values.filter { $0.isPaidLate && $0.status == .paid }.flatMap(\.claims)
+    return try chain.hasEndedRecord(of: facts)
+      || late.flatMap { try chain.chain.claimed($0).facts.invoices }
+        .contains(where: facts.invoices.contains)
+  }
+
   private func isInPayment(_ claim: String) -> Bool {
     payments.values.contains { $0.isLive && $0.claims.contains(claim) }
   }
