@@ -130,7 +130,7 @@ struct ProviderTests {
     "Under the safeguard, a consent rests on an SMS or on a live face check",
     arguments: [AccountIdentityCheck.Means.sms, .face, .carrier, .idCard], [false, true])
   func patientsAct(means: AccountIdentityCheck.Means, liveFace: Bool) throws {
-    var chain = try TestChain()
+    var chain = try TestChain(safeguards: [])
     try chain.givenProvider()
     try chain.givenPatients(liveFace: liveFace)
     try chain.given("desk", chain.signedCheck { $0.means = means })
@@ -166,7 +166,8 @@ struct ProviderTests {
 
   @Test("A typed check does not inherit the signature of the check before it")
   func counter() throws {
-    var chain = try TestChain()
+    // Under `patients`, a typed check allows no consent at all.
+    var chain = try TestChain(safeguards: [])
     try chain.givenProvider()
     try chain.given("desk", chain.signedCheck { $0.outcome = .failed })
     try chain.given("desk", chain.checkIdentity(0x11, .verified, for: TestChain.consent))
@@ -182,7 +183,7 @@ struct ProviderTests {
     try chain.givenProvider()
     let changes: [(inout AccountSignedCheck) -> Void] = [
       { $0.standIn = true }, { $0.id = TestChain.consent }, { $0.chain = TestChain.tag(1) },
-      { $0.means = .sms }, { $0.outcome = .failed }, { $0.timeMs += 1 },
+      { $0.means = .face }, { $0.outcome = .failed }, { $0.timeMs += 1 },
       { $0.person = TestChain.tag(1) }, { $0.account = TestChain.tag(0x12) },
       { $0.grantee = "employer" }, { $0.purpose = "其他" }, { $0.authorisation = "" },
     ]

@@ -64,9 +64,9 @@ struct ForeignStatusTests {
       var call = RelaySend.with { $0.packet = place.packet(id) }
       Crossing.empty(&call.packet)
       (call.packet.messageType, call.packet.body) = ("invoice.post", post.encoded.data)
-      call.packet.sender = "clerk"
+      call.packet.sender = "fund"
       call.packet.businessKey = RelayContract.businessKey(of: call.packet) ?? ""
-      return Expected(try chain.submit("clerk", Exchange.call("send", call, of: "relay")))?.code
+      return Expected(try chain.submit("fund", Exchange.call("send", call, of: "relay")))?.code
     }
   }
 
