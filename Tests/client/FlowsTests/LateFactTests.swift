@@ -99,11 +99,11 @@ import Testing
   func olderProvince() async throws {
     let office = try await Office(approving: visit, rules: 2)
     try await office.bureau.pick([office.claim])
-    try await office.nation.move("finance", toRules: 3)
+    try office.nation.move("finance", toRules: 3)
     try await office.issue(visit.redFile())
     #expect(await code { try await office.finishBatches() } == "fund.not_approved")
     #expect(office.todos == ["claim.recalled"])
-    try await office.nation.move("hainan", toRules: 3)
+    try office.nation.move("hainan", toRules: 3)
     try await office.chain["insurance"].checkDebt(of: office.claim)
     try await office.finishBatches()
     #expect(office.todos == ["claim.stopped"] && office.bureau.lines.isEmpty)
