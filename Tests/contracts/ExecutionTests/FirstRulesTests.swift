@@ -22,14 +22,23 @@ struct FirstRulesTests {
     #expect(contracts["fund"]?.method("receive") == nil)
   }
 
-  @Test("A method that other chains may call touches the same assets in each version")
+  @Test("Another chain's call declares the assets of version 1, and later ones only from 3 on")
   func calledAbroad() throws {
     let arguments = InvoiceUnlock.with { ($0.code, $0.number) = ("a", "b") }.encoded
     for contract in BuiltinContracts.all {
       for method in contract.methods where method.isOpenAbroad {
         let forms = BuiltinContracts.rules.methods(method.name, of: contract.name)
-        let touches = forms.map { try? $0.prepare(arguments).touches }
-        #expect(Set(touches).count == 1 && touches[0] != nil, "\(contract.name).\(method.name)")
+        var call = RelayMemberCall()
+        (call.contract, call.method, call.arguments) = (contract.name, method.name, arguments.data)
+        call.id = "1"
+        var packet = RelayPacket()
+        (packet.messageType, packet.body) = (MemberCallMessage.name, call.encoded.data)
+        let first = MemberCallMessage.besides(packet, .received)
+        for form in forms {
+          let touches = try form.prepare(arguments).touches
+          let declared = form.rules < 3 ? first : first + packet.laterTouches
+          #expect(touches == declared, "\(contract.name).\(method.name)")
+        }
       }
     }
   }
