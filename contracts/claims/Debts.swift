@@ -17,11 +17,7 @@ extension ClaimContract {
         return question.asker.isKeeper
           || question.standing.speaks(question.asker.organisation, for: institution)
       }),
-  ].map { kind in
-    var kind = kind
-    kind.since = RuleChange.debts.since
-    return kind
-  }
+  ].map { $0.known(since: RuleChange.debts.since) }
 
   static let otherDebt: Refusal.Code = Refusal.Code(
     "claim.other_debt",

@@ -23,7 +23,7 @@ package enum MappedUse: String, CaseIterable, Sendable {
 extension InvoiceState {
   /// The copy follows a packet of its origin. Only a chain's contract tells the whole use.
   mutating func follow(_ told: InvoiceUse, in packet: RelayPacket, _ scope: CallScope) {
-    guard scope.has(.groundConditions), (try? scope.terms(packet.channel))?.leadsToPlace == true
+    guard scope.has(.groundConditions), scope.leadsToPlace(packet.channel)
     else { return follow(told) }
     follow(told, mapping: MappedUse.parts(in: packet.policy))
   }
@@ -52,6 +52,13 @@ extension InvoiceState {
     } else {
       follow(next)
     }
+  }
+}
+
+extension CallScope {
+  /// Whether the other end of the call's channel is an external system.
+  func leadsToPlace(_ channel: String) -> Bool {
+    declared(Channel.asset(channel)).decoded(as: WireChannelRecord.self)?.leadsToPlace == true
   }
 }
 

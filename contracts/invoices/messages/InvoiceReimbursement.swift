@@ -145,7 +145,7 @@ enum PostMessage: InvoiceAct {
     try packet.checkHub(invoice)
     let before = invoice
     try scope.post(&invoice, post.postingID, post.amountFen, for: unit, by: scope.caller.id)
-    if scope.has(.lateFacts), try scope.terms(packet.channel).leadsToPlace {
+    if scope.has(.lateFacts), scope.leadsToPlace(packet.channel) {
       try before.checkRoomAtOrigin(for: post.amountFen)
     }
     invoice.postings[invoice.postings.count - 1].passage = packet.passage(ending: false)

@@ -56,10 +56,10 @@ extension Method {
         let packet = call.packet
         let checks = AuthorisationContract.checks(behind: packet.consent?.name ?? "", state)
         guard let share = packet.share,
-          decoded(WireChannelRecord.self, state(Channel.asset(packet.channel)))?.hasConditions
+          state(Channel.asset(packet.channel)).decoded(as: WireChannelRecord.self)?.hasConditions
             == true
         else { return checks }
-        let invoice = decoded(InvoiceState.self, state(ShareMessage.delivery(packet)))
+        let invoice = state(ShareMessage.delivery(packet)).decoded(as: InvoiceState.self)
         return checks
           + [packet.request, packet.share(before: share), invoice?.arrival].compactMap(\.self)
       },
@@ -70,10 +70,6 @@ extension Method {
         if let share = call.packet.share { try scope.checkCondition(of: share, in: call.packet) }
       })
   }
-}
-
-private func decoded<Value: WireMessage>(_ type: Value.Type, _ asset: AssetValue?) -> Value? {
-  asset.flatMap { try? Value(strict: $0.value, limit: Limits.valueBytes) }
 }
 
 extension InvoiceState {
