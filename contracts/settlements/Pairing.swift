@@ -147,6 +147,13 @@ extension CallScope {
       return settlement.hold(state.namedInvoice, .otherSettlement)
     }
     if let invoice = candidates.first { return try pair(&settlement, with: invoice, named: named) }
+    // Z13. Nothing is paid on an invoice that its origin has reversed.
+    let stating = isFirst ? recordedInvoice(taken.invoice) : nil
+    if has(.lateFacts), state.pair.needsOrigin, let copy = known ?? named ?? stating,
+      copy.head.hasOrigin, copy.status == .reversed, belongs(copy, to: settlement)
+    {
+      return settlement.hold(copy.facts.name, .invoiceEnded)
+    }
     // The pair stays as it was when its invoice was reversed.
     if agrees { return settlement.note(state.invoice, differing: [], agrees: true) }
     // So a settlement that comes after the reversal makes the same pair.

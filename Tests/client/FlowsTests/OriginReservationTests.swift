@@ -125,9 +125,27 @@ import Testing
     try await nation.record(invoice: visit.reissued.invoiceFile())
     let claim = try await nation.apply(visit.reissued)
     #expect(try nation.claim(claim).grantedFen == Visit.benefitFen - Visit.shareFen)
-    #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["compare.unnamed"])
+    #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["compare.differs"])
     #expect(await nation.decide(.accept, visit, invoice: visit.reissued.invoice.key) == nil)
     #expect(try [visit, visit.reissued].map(nation.reservedFen) == [0, Visit.shareFen])
+  }
+
+  @Test("The share of a reversed invoice is owed until the invoice is issued again")
+  func reversed() async throws {
+    let (nation, visit) = (try await nation(), Visit(1, isSettled: true))
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle(visit)
+    try await Bureau(nation["hainan"]).approveMonth(of: visit)
+    let ledger = nation["hainan"]["insurance"].ledger
+    try await nation.record(invoice: visit.redFile())
+    try await nation.settle()
+    #expect(try nation.pair(visit).differing == ["invoiceEnded"])
+    #expect(try await ledger.debts(of: "bureau").map(\.fen) == [Visit.shareFen])
+
+    try await nation.record(invoice: visit.reissued.invoiceFile())
+    try await nation.settle()
+    #expect(try await ledger.debts(of: "bureau").isEmpty)
+    #expect(try await nation.dueFen() == 0)
   }
 
   @Test("One province pays a settlement", arguments: ["hainan", "beijing"], [true, false])

@@ -29,13 +29,19 @@ extension FlowContext {
   /// contract compares the chain's own settlements as the second record of a pair arrives.
   var comparing: Follower {
     follower("compare", of: [Settlements.name, InvoiceContract.name]) { events in
-      let arrived = events.filter { ["receive", "putBlue"].contains($0.event.operation) }
-      try await session.compareCopies(
-        among: session.visible(arrived.assets + copies(naming: arrived)).values)
+      let arrived = events.filter {
+        ["receive", "putBlue", "reverse"].contains($0.event.operation)
+      }
+      let naming = try await copies(naming: arrived)
+      let records = try await session.visible(arrived.assets + naming).values
+      try await session.compareCopies(among: records)
+      try await session.compareReversed(among: records, naming: naming)
       let changed = events.withoutOpenings.filter {
         $0.event.asset.namespace == Settlements.name || $0.event.operation == "compareCopy"
       }
-      for value in try await session.visible(changed.assets).values {
+      let values = try await session.visible(changed.assets).values
+      try await session.checkDebts(after: values)
+      for value in values {
         let job = Job(.compare, [value.asset])
         if let obstacle = value.difference {
           try await leave(job, because: obstacle)

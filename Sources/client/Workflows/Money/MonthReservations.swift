@@ -85,6 +85,6 @@ extension SettlementPairing {
     // A waiver of its channel may cover it.
     let mayBeWaived = settlement.pair.olderOrigin || invoice?.originReserves == false
     return !settlement.hasPair || !isLinked && (settlement.isHeld || invoice != nil)
-      || isUnknownAtOrigin && mayBeWaived
+      || isUnknownAtOrigin && mayBeWaived || countsDespiteReversal
   }
 }

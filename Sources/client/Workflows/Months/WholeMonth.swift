@@ -181,7 +181,7 @@ package struct WholeMonth: Sendable {
         for pair in likely { doubts[pair.name] = pair.words }
         for (pair, place) in zip(pairs, own) {
           rows[place].add(pair, reserves: reserves)
-          if let doubt = doubts[pair.name] { rows[place].doubt = doubt }
+          if let doubt = doubts[pair.name] ?? pair.reversal { rows[place].doubt = doubt }
         }
         try await seen(pairs, own, likely)
       }
