@@ -30,10 +30,10 @@ extension RecordDraftView {
     for index in 0..<contentsCount { contents(index).write(sealedBy: member, to: &head) }
     head.uint32(RecordHeadField.version, 1)
     head.string(RecordHeadField.hands, member)
-    guard let organisation, !operatorName.isEmpty, let staff = RecordPerson.staff(operatorName.text)
+    guard let organisation, !operatorName.isEmpty, RecordPerson.staff(operatorName.text) != nil
     else { return }
     head.nested(RecordHeadField.persons) { person in
-      person.string(RecordPersonField.staff, staff)
+      person.span(RecordPersonField.staff, operatorName)
       person.string(RecordPersonField.organisation, organisation)
     }
   }

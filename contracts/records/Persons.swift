@@ -40,9 +40,9 @@ extension CallScope {
 
   /// An operator of the caller's organisation as a person; `nil` if it is no staff number.
   func person(_ name: String) -> RecordPerson? {
-    guard has(.persons), let staff = RecordPerson.staff(name) else { return nil }
+    guard has(.persons), RecordPerson.staff(name) != nil else { return nil }
     var person = RecordPerson()
-    person.staff = staff
+    person.staff = name
     person.organisation = caller.organisation
     return person
   }
@@ -67,9 +67,9 @@ extension CallScope {
   func check(
     _ name: String, isNoneOf persons: [RecordPerson], _ code: Refusal.Code = Records.sameStaff
   ) throws(Refusal) {
-    guard let own = person(name) else { return }
+    guard let own = person(name), let number = RecordPerson.staff(name) else { return }
     for other in persons
-    where other.staff.utf8.elementsEqual(own.staff.utf8)
+    where RecordPerson.staff(other.staff)?.utf8.elementsEqual(number.utf8) == true
       && standing.registers.speaks(own.organisation, for: other.organisation)
     {
       throw Refusal(code, field: "operator", value: name)

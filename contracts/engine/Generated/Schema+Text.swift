@@ -1019,7 +1019,7 @@ extension Schema {
       10 destinations *yilian.records.v1.Destination chains to which a record of this name was forwarded
       11 persons *yilian.records.v1.Person 经办人员: from version 3 of the rules on
     message yilian.records.v1.Person
-      1 staff string 工号: the operator, in lower case
+      1 staff string 工号: the operator; its case does not count
       2 organisation string 单位: it gave the number
       3 matter string 事项: empty for the steps that `hands` counts
     message yilian.records.v1.Destination

@@ -86,7 +86,7 @@ public nonisolated struct RecordPerson: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 工号: the operator, in lower case
+  /// 工号: the operator; its case does not count
   public var staff: String = String()
 
   /// 单位: it gave the number
