@@ -1170,6 +1170,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
+   * receipt.
+   */
+  public JsonObject claimCheckDebt(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return claimCheckDebt(key, fields, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
+   * receipt.
+   */
+  public JsonObject claimCheckDebt(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/checkDebt", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
    */
   public JsonObject claimComplete(String key, Map<String, ?> fields)
@@ -1353,7 +1371,7 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/claim/{key}/papers. Opens a claim and its invoices, and gives the payee and
+   * POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
    * today's calculation.
    */
   public JsonObject claimPapers(String key, Map<String, ?> fields)
@@ -1541,12 +1559,36 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/claim/{key}/writeOff. Calls `claim.writeOff`, and answers with the proven receipt.
+   */
+  public JsonObject claimWriteOff(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return claimWriteOff(key, fields, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/writeOff. Calls `claim.writeOff`, and answers with the proven receipt.
+   */
+  public JsonObject claimWriteOff(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/writeOff", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
    * second half, or drops it.
    */
   public JsonObject confirmAppointment(String key, Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "staff/{key}/confirm", key, fields, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
+   */
+  public JsonObject debts()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "debts", "", null, Map.of(), null);
   }
 
   /**

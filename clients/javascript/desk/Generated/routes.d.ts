@@ -80,7 +80,7 @@ export class Routes {
    * POST /v1/account/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  accountOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  accountOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -170,7 +170,7 @@ export class Routes {
    * POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  archiveOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  archiveOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its layout,
    * in micrometres.
@@ -297,7 +297,7 @@ export class Routes {
    * POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  budgetOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  budgetOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -362,12 +362,12 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt.
    */
-  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'reason'?: string; 'setOffs'?: Array<ClaimsSetOff>; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
    * claim without making it.
    */
-  claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number }; 'check'?: Record<string, any>; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem }>;
+  claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number }; 'check'?: Record<string, any>; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'withoutPatient'?: boolean }>;
   /**
    * GET /v1/claim/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -378,6 +378,11 @@ export class Routes {
    * originals are compared by.
    */
   claimCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  /**
+   * POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
+   * receipt.
+   */
+  claimCheckDebt(key: string, fields: { 'institution'?: string; 'insurance'?: string; 'period'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
    */
@@ -429,22 +434,22 @@ export class Routes {
    * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
    * receipt.
    */
-  claimNamePayee(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'replace'?: boolean; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimNamePayee(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'replace'?: boolean; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  claimOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  claimOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
-   * POST /v1/claim/{key}/papers. Opens a claim and its invoices, and gives the payee and
+   * POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
    * today's calculation.
    */
-  claimPapers(key: string, fields: Record<string, any>): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number }; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem }>;
+  claimPapers(key: string, fields: Record<string, any>): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number }; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'withoutPatient'?: boolean }>;
   /**
    * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
    * reviews the claim.
    */
-  claimPass(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimPass(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim/{key}/post. Posts a decided claim and completes its approval, as the flow
    * `postings` does.
@@ -495,10 +500,18 @@ export class Routes {
    */
   claimWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * POST /v1/claim/{key}/writeOff. Calls `claim.writeOff`, and answers with the proven receipt.
+   */
+  claimWriteOff(key: string, fields: { 'amountFen'?: number; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
    * POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
    * second half, or drops it.
    */
   confirmAppointment(key: string, fields: { 'drop'?: boolean; 'id'?: string }): Promise<{ 'password'?: string; 'waits'?: boolean }>;
+  /**
+   * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
+   */
+  debts(): Promise<{ 'debts'?: Array<{ 'causes'?: Array<string>; 'claim'?: string; 'fen'?: number; 'institution'?: string; 'insurance'?: string; 'period'?: number }> }>;
   /**
    * GET /v1/decisions. The newest proposals that are no longer open, and how each ended.
    */
@@ -599,7 +612,7 @@ export class Routes {
    * POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  fundOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  fundOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt.
    */
@@ -617,7 +630,7 @@ export class Routes {
    * POST /v1/fund/{key}/payees. Opens a batch's payee table, checks it against the ledger, and
    * lists the payees.
    */
-  fundPayees(key: string, fields: Record<string, any>): Promise<{ 'account'?: string; 'payees'?: Array<{ 'account'?: string; 'amountFen'?: number; 'bank'?: string; 'city'?: string; 'marks'?: Array<string>; 'name'?: string; 'payment'?: string }>; 'version'?: number }>;
+  fundPayees(key: string, fields: Record<string, any>): Promise<{ 'account'?: string; 'payees'?: Array<{ 'account'?: string; 'amountFen'?: number; 'bank'?: string; 'city'?: string; 'marks'?: Array<string>; 'name'?: string; 'payment'?: string }>; 'unnumbered'?: number; 'version'?: number }>;
   /**
    * POST /v1/fund/{key}/pick. Makes a batch of approved claims: one payment for each, to its
    * payee.
@@ -770,7 +783,7 @@ export class Routes {
    * POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  invoiceOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  invoiceOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt.
    */
@@ -938,7 +951,7 @@ export class Routes {
    * POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  paymentOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  paymentOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -1001,7 +1014,7 @@ export class Routes {
    * POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  publicationOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  publicationOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/publication/{key}/publish. Publishes a document for everybody to read, or a new
    * version of it.
@@ -1064,7 +1077,7 @@ export class Routes {
    * POST /v1/identity/codes. Has the provider send a code to a person's phone, for a check by
    * SMS.
    */
-  sendSmsCode(fields: { 'name'?: string; 'person'?: string; 'phone'?: string }, idempotencyKey?: string): Promise<{ 'challenge'?: string; 'notice'?: string; 'standIn'?: boolean }>;
+  sendSmsCode(fields: { 'account'?: string; 'holder'?: string; 'name'?: string; 'person'?: string; 'phone'?: string }, idempotencyKey?: string): Promise<{ 'challenge'?: string; 'notice'?: string; 'standIn'?: boolean }>;
   /**
    * POST /v1/settlement/{key}/addReader. Calls `settlement.addReader`, and answers with the
    * proven receipt.
@@ -1143,7 +1156,7 @@ export class Routes {
    * POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  settlementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  settlementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
    * layout, in micrometres.
@@ -1261,7 +1274,7 @@ export class Routes {
    * POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  statementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  statementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with the
    * proven receipt.
@@ -1299,7 +1312,7 @@ export class Routes {
   /**
    * GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven.
    */
-  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'attribute' | 'compare' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
+  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'attribute' | 'compare' | 'reserveShare' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
   /**
    * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
    * records, proven.
@@ -1326,14 +1339,14 @@ export type AccountsIdentityCheckMeans = 'FACE' | 'CARRIER' | 'SMS' | 'ID_CARD' 
 export type AccountsIdentityCheckOutcome = 'FAILED' | 'RECOGNISED' | 'VERIFIED';
 export type AccountsOpen = { 'draft'?: RecordsDraft; 'facts'?: AccountsFacts };
 export type AccountsRecordCheck = { 'check'?: AccountsSignedCheck; 'sealed'?: string };
-export type AccountsSetStanding = { 'record'?: string; 'standing'?: AccountsStanding };
+export type AccountsSetStanding = { 'operator'?: string; 'record'?: string; 'standing'?: AccountsStanding };
 export type AccountsShareStanding = { 'account'?: string; 'key'?: string; 'kind'?: AccountsStandingKind; 'number'?: string };
 export type AccountsShared = { 'account'?: string; 'channel'?: string; 'entry'?: AccountsStanding; 'height'?: number; 'member'?: string; 'packetKey'?: string; 'version'?: number };
 export type AccountsSignedCheck = { 'account'?: string; 'application'?: string; 'authorisation'?: string; 'chain'?: string; 'grantee'?: string; 'id'?: string; 'means'?: AccountsIdentityCheckMeans; 'outcome'?: AccountsIdentityCheckOutcome; 'person'?: string; 'provider'?: string; 'purpose'?: string; 'signature'?: string; 'standIn'?: boolean; 'timeMs'?: number };
 export type AccountsStanding = { 'by'?: string; 'chosen'?: boolean; 'fromDate'?: number; 'institution'?: string; 'kind'?: AccountsStandingKind; 'number'?: string; 'place'?: string; 'scope'?: string; 'status'?: AccountsStandingStatus; 'untilDate'?: number };
 export type AccountsStandingKind = 'ENROLMENT' | 'FILING' | 'BENEFIT' | 'MEDICATION' | 'INSTITUTION' | 'AID' | 'PRESCRIPTION' | 'BLACK' | 'WHITE' | 'SUSPENSION' | 'AGREEMENT' | 'STATION' | 'LICENCE' | 'RIGHT';
 export type AccountsStandingStatus = 'PROPOSED' | 'IN_FORCE' | 'ENDED';
-export type AccountsStandingStep = { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string; 'record'?: string };
+export type AccountsStandingStep = { 'kind'?: AccountsStandingKind; 'number'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string };
 export type AccountsState = { 'changes'?: Array<AccountsStanding>; 'check'?: AccountsIdentityCheck; 'facts'?: AccountsFacts; 'fromRecord'?: boolean; 'head'?: RecordsHead; 'signed'?: AccountsSignedCheck; 'standings'?: Array<AccountsStanding>; 'status'?: AccountsStateStatus; 'tags'?: Array<AccountsTag> };
 export type AccountsStateStatus = 'OPEN' | 'CLOSED' | 'ANNULLED';
 export type AccountsTag = { 'kind'?: AccountsTagKind; 'tag'?: string };
@@ -1349,10 +1362,10 @@ export type ArchivesMatter = { 'channel'?: string; 'outcome'?: string; 'rating'?
 export type ArchivesPut = { 'draft'?: RecordsDraft; 'facts'?: ArchivesFacts };
 export type ArchivesState = { 'checks'?: Array<ArchivesCheck>; 'custodian'?: string; 'facts'?: ArchivesFacts; 'head'?: RecordsHead; 'status'?: ArchivesStateStatus };
 export type ArchivesStateStatus = 'FILED' | 'REVOKED' | 'ANNULLED';
-export type AuthorisationsAccept = { 'account'?: string; 'name'?: string; 'records'?: Array<string> };
+export type AuthorisationsAccept = { 'account'?: string; 'name'?: string; 'operator'?: string; 'records'?: Array<string> };
 export type AuthorisationsAnswer = { 'denied'?: string; 'keys'?: Array<AuthorisationsKey>; 'name'?: string };
 export type AuthorisationsCodeState = { 'authorisation'?: string; 'expiresMs'?: number; 'registrar'?: string };
-export type AuthorisationsDecision = { 'name'?: string; 'reason'?: string };
+export type AuthorisationsDecision = { 'name'?: string; 'operator'?: string; 'reason'?: string };
 export type AuthorisationsFacts = { 'code'?: string; 'custodian'?: string; 'expiresMs'?: number; 'fromDate'?: number; 'grantee'?: string; 'kinds'?: Array<string>; 'levels'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'records'?: Array<string>; 'untilDate'?: number; 'uses'?: number };
 export type AuthorisationsFactsOutlet = 'COUNTER' | 'WIDGET' | 'QR_CODE' | 'APP' | 'TERMINAL';
 export type AuthorisationsGrant = { 'account'?: string; 'facts'?: AuthorisationsFacts; 'name'?: string };
@@ -1361,16 +1374,19 @@ export type AuthorisationsHitState = { 'day'?: number; 'operators'?: Array<strin
 export type AuthorisationsIssueCode = { 'account'?: string; 'name'?: string };
 export type AuthorisationsKey = { 'further'?: Array<RecordsWrappedKey>; 'key'?: RecordsWrappedKey; 'record'?: string };
 export type AuthorisationsReason = { 'operator'?: string; 'purpose'?: string };
-export type AuthorisationsRequest = { 'facts'?: AuthorisationsFacts; 'name'?: string };
-export type AuthorisationsState = { 'approvers'?: Array<string>; 'by'?: string; 'check'?: string; 'facts'?: AuthorisationsFacts; 'grantedMs'?: number; 'provider'?: string; 'registrar'?: string; 'standIn'?: boolean; 'status'?: AuthorisationsStateStatus; 'used'?: number };
+export type AuthorisationsRequest = { 'facts'?: AuthorisationsFacts; 'name'?: string; 'operator'?: string };
+export type AuthorisationsState = { 'approvers'?: Array<string>; 'by'?: string; 'check'?: string; 'facts'?: AuthorisationsFacts; 'grantedMs'?: number; 'persons'?: Array<RecordsPerson>; 'provider'?: string; 'registrar'?: string; 'standIn'?: boolean; 'status'?: AuthorisationsStateStatus; 'used'?: number };
 export type AuthorisationsStateStatus = 'REQUESTED' | 'GRANTED' | 'REFUSED' | 'REVOKED';
 export type AuthorisationsUse = { 'authorisation'?: string; 'name'?: string; 'reason'?: AuthorisationsReason; 'records'?: Array<string> };
 export type AuthorisationsUseState = { 'contents'?: Array<string>; 'keys'?: Array<AuthorisationsKey>; 'member'?: string; 'owners'?: Array<string>; 'registrar'?: string; 'status'?: AuthorisationsUseStateStatus; 'timeMs'?: number; 'use'?: AuthorisationsUse };
 export type AuthorisationsUseStateStatus = 'ASKED' | 'ANSWERED' | 'DENIED';
-export type ClaimsAssess = { 'assessment'?: ClaimsAssessment; 'operator'?: string; 'reason'?: string; 'record'?: string; 'version'?: number };
+export type ClaimsAssess = { 'assessment'?: ClaimsAssessment; 'operator'?: string; 'reason'?: string; 'record'?: string; 'setOffs'?: Array<ClaimsSetOff>; 'version'?: number };
 export type ClaimsAssessment = { 'catalogue'?: string; 'classBFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'items'?: Array<StatementsLine>; 'overLimitFen'?: number; 'uncoveredFen'?: number; 'version'?: number };
 export type ClaimsBasis = { 'claim'?: string };
+export type ClaimsCheckDebt = { 'institution'?: string; 'insurance'?: string; 'period'?: number; 'record'?: string };
 export type ClaimsConfirmBasis = { 'operator'?: string; 'reason'?: string; 'record'?: string; 'version'?: number };
+export type ClaimsDebt = { 'causes'?: Array<string>; 'lapsedFen'?: number; 'proposedFen'?: number; 'proposer'?: ClaimsWorker; 'repaidFen'?: number; 'setOffFen'?: number; 'writtenOffFen'?: number };
+export type ClaimsDebtor = { 'months'?: Array<ClaimsSetOff> };
 export type ClaimsDecision = { 'invoices'?: Array<string>; 'operator'?: string; 'reviewer'?: string; 'timeMs'?: number; 'version'?: number };
 export type ClaimsFacts = { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'assessment'?: ClaimsAssessment; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'institution'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'period'?: number; 'settlements'?: Array<string>; 'totalFen'?: number };
 export type ClaimsFactsBusiness = 'REMOTE' | 'SCATTERED' | 'MATERNITY' | 'ALLOWANCE' | 'SPECIAL' | 'MAKE_UP' | 'MONTH' | 'CLEARING' | 'PREPAYMENT' | 'REFUND' | 'TRANSFER' | 'ALLOCATION' | 'MANUAL' | 'RECOVERY';
@@ -1379,45 +1395,53 @@ export type ClaimsPayee = { 'commitment'?: string; 'confirmedBy'?: string; 'ente
 export type ClaimsPayeeState = { 'facts'?: ClaimsPayee; 'head'?: RecordsHead; 'status'?: ClaimsPayeeStateStatus };
 export type ClaimsPayeeStateStatus = 'ENTERED' | 'ANNULLED';
 export type ClaimsRecovery = { 'approvedFen'?: number; 'orderedFen'?: number; 'paidFen'?: number };
-export type ClaimsState = { 'basisConfirmedBy'?: string; 'decision'?: ClaimsDecision; 'facts'?: ClaimsFacts; 'head'?: RecordsHead; 'overpaid'?: Array<string>; 'payee'?: ClaimsPayee; 'payment'?: string; 'recovery'?: ClaimsRecovery; 'shared'?: Array<string>; 'status'?: ClaimsStateStatus; 'workers'?: Array<ClaimsWorker> };
+export type ClaimsSetOff = { 'claim'?: string; 'fen'?: number; 'period'?: number };
+export type ClaimsState = { 'basisConfirmedBy'?: string; 'debt'?: ClaimsDebt; 'decision'?: ClaimsDecision; 'facts'?: ClaimsFacts; 'head'?: RecordsHead; 'overpaid'?: Array<string>; 'payee'?: ClaimsPayee; 'payment'?: string; 'recovery'?: ClaimsRecovery; 'setOffs'?: Array<ClaimsSetOff>; 'shared'?: Array<string>; 'status'?: ClaimsStateStatus; 'workers'?: Array<ClaimsWorker> };
 export type ClaimsStateStatus = 'SUBMITTED' | 'ACCEPTED' | 'ASSESSED' | 'REVIEWED' | 'APPROVED' | 'PAYING' | 'PAID' | 'RECOVERED' | 'REFUSED' | 'WITHDRAWN' | 'ANNULLED';
 export type ClaimsSubmit = { 'draft'?: RecordsDraft; 'facts'?: ClaimsFacts };
 export type ClaimsWorker = { 'member'?: string; 'reviews'?: boolean; 'staff'?: string };
+export type ClaimsWriteOff = { 'amountFen'?: number; 'operator'?: string; 'reason'?: string; 'record'?: string };
 export type ClaimsYear = { 'claimedFen'?: Array<number>; 'clearings'?: Array<string> };
 export type FundsAdd = { 'payments'?: Array<FundsAddEntry>; 'record'?: string };
 export type FundsAddEntry = { 'amountFen'?: number; 'claims'?: Array<string>; 'name'?: string; 'replaces'?: string };
 export type FundsBudget = { 'leastFen'?: number; 'mostFen'?: number; 'quarterFen'?: Array<number>; 'totalFen'?: number };
 export type FundsBudgetState = { 'facts'?: FundsBudget; 'head'?: RecordsHead; 'paidFen'?: number; 'reservedFen'?: number; 'status'?: FundsBudgetStateStatus };
 export type FundsBudgetStateStatus = 'UNSET' | 'IN_FORCE' | 'ANNULLED';
+export type FundsCompare = { 'complete'?: boolean; 'orders'?: Array<FundsStatedOrder> };
+export type FundsComparison = { 'banks'?: Array<string>; 'invoices'?: Array<string>; 'missing'?: Array<FundsStatedOrder>; 'neighbours'?: Array<FundsNeighbour>; 'round'?: number };
 export type FundsCorrect = { 'operator'?: string; 'reason'?: string; 'record'?: string; 'result'?: FundsResult };
-export type FundsCustody = { 'bank'?: Array<RecordsReader>; 'packetKey'?: string; 'stopCount'?: number; 'stops'?: string; 'tied'?: boolean };
+export type FundsCustody = { 'bank'?: Array<RecordsReader>; 'earlyFailures'?: number; 'foundAtBank'?: boolean; 'packetKey'?: string; 'round'?: number; 'stopCount'?: number; 'stops'?: string; 'tied'?: boolean };
 export type FundsFacts = { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'date'?: number; 'insurance'?: string; 'summary'?: string; 'totalFen'?: number };
 export type FundsFile = { 'account'?: string; 'commitment'?: string; 'format'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string };
 export type FundsGenerate = { 'draft'?: RecordsDraft; 'facts'?: FundsFacts };
+export type FundsHold = { 'banks'?: Array<string>; 'channels'?: Array<string>; 'invoices'?: Array<string> };
 export type FundsItem = { 'item'?: string; 'paidFen'?: number; 'waitingFen'?: number };
+export type FundsNeighbour = { 'channel'?: string; 'posts'?: boolean; 'received'?: number; 'sent'?: number };
 export type FundsPayment = { 'amountFen'?: number; 'bank'?: string; 'batch'?: string; 'claims'?: Array<string>; 'date'?: number; 'institution'?: string; 'items'?: Array<StatementsLine>; 'line'?: number; 'replaces'?: string };
-export type FundsPaymentState = { 'facts'?: FundsPayment; 'head'?: RecordsHead; 'outOfRange'?: boolean; 'overrideBy'?: string; 'overrideReviewer'?: string; 'proposed'?: FundsResult; 'result'?: FundsResult; 'status'?: FundsPaymentStateStatus; 'stopNumber'?: number; 'suspended'?: boolean; 'unapplied'?: FundsResult };
+export type FundsPaymentState = { 'facts'?: FundsPayment; 'head'?: RecordsHead; 'outOfRange'?: boolean; 'overrideBy'?: string; 'overrideReviewer'?: string; 'proposed'?: FundsResult; 'recalled'?: string; 'result'?: FundsResult; 'status'?: FundsPaymentStateStatus; 'stopNumber'?: number; 'suspended'?: boolean; 'unapplied'?: FundsResult };
 export type FundsPaymentStateStatus = 'WAITING' | 'PAID' | 'FAILED' | 'BOUNCED' | 'STOPPED' | 'ANNULLED';
 export type FundsReconcile = { 'operator'?: string; 'paid'?: FundsTally; 'reason'?: string; 'record'?: string; 'unpaid'?: FundsTally; 'version'?: number };
+export type FundsRegions = { 'codes'?: Array<string> };
 export type FundsReport = { 'record'?: string; 'results'?: Array<FundsResult> };
 export type FundsResult = { 'amountFen'?: number; 'code'?: string; 'entry'?: string; 'payment'?: string; 'status'?: FundsPaymentStateStatus; 'timeMs'?: number };
 export type FundsSetBudget = { 'budget'?: string; 'facts'?: FundsBudget; 'operator'?: string; 'reason'?: string };
 export type FundsSetTerms = { 'account'?: string; 'bank'?: Array<RecordsAddReader>; 'record'?: string };
 export type FundsState = { 'account'?: string; 'accountUnreviewed'?: boolean; 'bounced'?: FundsTally; 'businesses'?: Array<string>; 'custody'?: FundsCustody; 'facts'?: FundsFacts; 'failed'?: FundsTally; 'head'?: RecordsHead; 'items'?: Array<FundsItem>; 'makers'?: Array<string>; 'nothing'?: Array<string>; 'paid'?: FundsTally; 'receivedBy'?: string; 'status'?: FundsStateStatus; 'stopped'?: FundsTally; 'waiting'?: FundsTally; 'warnings'?: FundsWarnings; 'workers'?: Array<ClaimsWorker> };
 export type FundsStateStatus = 'GENERATED' | 'ACCEPTED' | 'REVIEWED' | 'RECHECKED' | 'APPROVED' | 'ORDERED' | 'ANSWERED' | 'RECONCILED' | 'RETURNED' | 'REVOKED' | 'ANNULLED';
+export type FundsStatedOrder = { 'bank'?: string; 'batch'?: string; 'lines'?: FundsTally; 'member'?: string; 'number'?: string };
 export type FundsStop = { 'operator'?: string; 'payments'?: Array<string>; 'reason'?: string; 'record'?: string };
 export type FundsSummary = { 'ordered'?: string; 'returned'?: string };
 export type FundsTally = { 'count'?: number; 'fen'?: number };
-export type FundsWarnings = { 'corrections'?: number; 'outOfRange'?: number; 'overBudget'?: Array<string>; 'overrides'?: number; 'suspended'?: number };
+export type FundsWarnings = { 'corrections'?: number; 'outOfRange'?: number; 'overBudget'?: Array<string>; 'overrides'?: number; 'recalled'?: number; 'suspended'?: number };
 export type InvoicesAsk = { 'checkCode'?: string; 'keeper'?: string; 'name'?: string; 'record'?: string };
 export type InvoicesConfirmEvidence = { 'code'?: string; 'number'?: string; 'sequence'?: number };
-export type InvoicesConfirmPayer = { 'record'?: string };
+export type InvoicesConfirmPayer = { 'operator'?: string; 'record'?: string };
 export type InvoicesEvidence = { 'sequence'?: number; 'verifiedBy'?: Array<string> };
 export type InvoicesExchangePaper = { 'code'?: string; 'number'?: string; 'paperCode'?: string; 'paperNumber'?: string };
 export type InvoicesFacts = { 'amountFen'?: number; 'code'?: string; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'number'?: string; 'region'?: string; 'settled'?: InvoicesSettled; 'signed'?: InvoicesFactsSigned };
 export type InvoicesFactsSigned = 'NOT_CHECKED' | 'NOT_SIGNED' | 'NOT_CHECKABLE' | 'VERIFIED';
 export type InvoicesHold = { 'chain'?: string; 'expiresMs'?: number; 'holder'?: string; 'passage'?: InvoicesPassage; 'purpose'?: string; 'sinceMs'?: number; 'unit'?: string };
-export type InvoicesLink = { 'accepted'?: Array<string>; 'differing'?: Array<string>; 'ended'?: boolean; 'pooledFen'?: number; 'reserved'?: boolean; 'settlement'?: string };
+export type InvoicesLink = { 'accepted'?: Array<string>; 'differing'?: Array<string>; 'ended'?: boolean; 'otherFundsFen'?: number; 'pooledFen'?: number; 'reserved'?: boolean; 'settlement'?: string };
 export type InvoicesLock = { 'code'?: string; 'expiresMs'?: number; 'number'?: string; 'purpose'?: string };
 export type InvoicesPaper = { 'code'?: string; 'number'?: string; 'timeMs'?: number };
 export type InvoicesPassage = { 'channel'?: string; 'ending'?: boolean; 'sequence'?: number };
@@ -1437,14 +1461,15 @@ export type InvoicesQuestionVerdict = 'OPEN' | 'AGREES' | 'DIFFERS' | 'UNKNOWN';
 export type InvoicesReply = { 'name'?: string; 'verdict'?: InvoicesQuestionVerdict };
 export type InvoicesReportPayment = { 'code'?: string; 'number'?: string; 'payment'?: InvoicesPayment; 'postingId'?: string };
 export type InvoicesSettled = { 'date'?: number; 'id'?: string; 'pooledFen'?: number; 'selfPaidFen'?: number };
-export type InvoicesSharedName = { 'settlements'?: Array<string>; 'spelling'?: string };
-export type InvoicesState = { 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'paper'?: InvoicesPaper; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
+export type InvoicesSharedName = { 'settlements'?: Array<string>; 'spelling'?: string; 'upload'?: InvoicesUpload };
+export type InvoicesState = { 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'originReserves'?: boolean; 'otherFundsFen'?: number; 'paper'?: InvoicesPaper; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
+export type InvoicesStateFunds = { 'facts'?: InvoicesFacts; 'otherFundsFen'?: number };
 export type InvoicesStateStatus = 'RECORDED' | 'REVERSED' | 'ANNULLED';
 export type InvoicesSupply = { 'facts'?: InvoicesFacts; 'subjects'?: RecordsSubjects };
 export type InvoicesTurn = { 'chain'?: string; 'count'?: number; 'lockedMs'?: number; 'unit'?: string };
 export type InvoicesUnlock = { 'code'?: string; 'number'?: string };
 export type InvoicesUnpost = { 'code'?: string; 'number'?: string; 'postingId'?: string };
-export type InvoicesUpload = { 'chain'?: string; 'id'?: string; 'pooledFen'?: number };
+export type InvoicesUpload = { 'chain'?: string; 'id'?: string; 'otherFundsFen'?: number; 'pooledFen'?: number };
 export type InvoicesUse = { 'after'?: number; 'annulled'?: boolean; 'events'?: number; 'lockedUntilMs'?: number; 'postedFen'?: number; 'redCode'?: string; 'redNumber'?: string };
 export type Problem = { 'code'?: string; 'field'?: string; 'remedy'?: string; 'status'?: number; 'value'?: string };
 export type PublicationsBenefit = { 'capFen'?: number; 'deductibleFen'?: number; 'tiers'?: Array<PublicationsTier> };
@@ -1456,7 +1481,7 @@ export type PublicationsItem = { 'code'?: string; 'endedDate'?: number; 'term'?:
 export type PublicationsItemState = { 'code'?: string; 'publication'?: string; 'terms'?: Array<PublicationsTerm>; 'version'?: number };
 export type PublicationsMapping = { 'code'?: string };
 export type PublicationsPut = { 'draft'?: RecordsDraft; 'facts'?: PublicationsFacts };
-export type PublicationsSetItems = { 'items'?: Array<PublicationsItem>; 'record'?: string };
+export type PublicationsSetItems = { 'items'?: Array<PublicationsItem>; 'operator'?: string; 'record'?: string };
 export type PublicationsState = { 'facts'?: PublicationsFacts; 'head'?: RecordsHead; 'status'?: PublicationsStateStatus };
 export type PublicationsStateStatus = 'PROPOSED' | 'IN_FORCE' | 'WITHDRAWN' | 'ANNULLED';
 export type PublicationsTerm = { 'benefit'?: PublicationsBenefit; 'charge'?: PublicationsCharge; 'fromDate'?: number; 'mapping'?: PublicationsMapping; 'threshold'?: PublicationsThreshold; 'untilDate'?: number };
@@ -1466,15 +1491,16 @@ export type RecordsAddReader = { 'keys'?: Array<RecordsWrappedKey>; 'member'?: s
 export type RecordsAdopt = { 'channel'?: string; 'draft'?: RecordsDraft; 'sequence'?: number };
 export type RecordsAnnul = { 'record'?: string };
 export type RecordsAttach = { 'draft'?: RecordsDraft };
-export type RecordsAttribute = { 'record'?: string; 'subjects'?: RecordsSubjects };
+export type RecordsAttribute = { 'operator'?: string; 'record'?: string; 'subjects'?: RecordsSubjects };
 export type RecordsContent = { 'attachment'?: string; 'commitment'?: string; 'ownerKey'?: RecordsWrappedKey; 'schema'?: number; 'sealer'?: string };
 export type RecordsCopy = { 'channel'?: string; 'content'?: RecordsContent; 'sequence'?: number };
 export type RecordsDestination = { 'after'?: number; 'chain'?: string; 'recipient'?: string };
 export type RecordsDraft = { 'contents'?: Array<RecordsContent>; 'name'?: string; 'operator'?: string; 'owner'?: string; 'subjects'?: RecordsSubjects; 'version'?: number };
-export type RecordsHead = { 'after'?: number; 'contents'?: Array<RecordsContent>; 'copies'?: Array<RecordsCopy>; 'destinations'?: Array<RecordsDestination>; 'hands'?: Array<string>; 'openings'?: Array<RecordsOpenings>; 'origin'?: RecordsOrigin; 'owner'?: string; 'readers'?: Array<RecordsReader>; 'version'?: number };
+export type RecordsHead = { 'after'?: number; 'contents'?: Array<RecordsContent>; 'copies'?: Array<RecordsCopy>; 'destinations'?: Array<RecordsDestination>; 'hands'?: Array<string>; 'openings'?: Array<RecordsOpenings>; 'origin'?: RecordsOrigin; 'owner'?: string; 'persons'?: Array<RecordsPerson>; 'readers'?: Array<RecordsReader>; 'version'?: number };
 export type RecordsListed = { 'record'?: string };
 export type RecordsOpenings = { 'count'?: number; 'organisation'?: string };
 export type RecordsOrigin = { 'adopted'?: boolean; 'chain'?: string; 'channel'?: string; 'contents'?: Array<string>; 'sequence'?: number; 'through'?: string };
+export type RecordsPerson = { 'matter'?: string; 'organisation'?: string; 'staff'?: string };
 export type RecordsReader = { 'by'?: string; 'chain'?: string; 'keys'?: Array<RecordsWrappedKey>; 'member'?: string; 'sinceMs'?: number };
 export type RecordsRemoveReader = { 'member'?: string; 'record'?: string };
 export type RecordsStep = { 'operator'?: string; 'reason'?: string; 'record'?: string; 'version'?: number };
@@ -1494,13 +1520,17 @@ export type RelaySentPacket = { 'givenUp'?: Array<string>; 'outcome'?: RelayAckn
 export type RelaySentPacketState = 'SENT' | 'ACKNOWLEDGED' | 'FAILED' | 'TIMED_OUT' | 'COMPENSATED';
 export type SettlementsCompareCopy = { 'record'?: string };
 export type SettlementsDecide = { 'invoice'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string; 'verdict'?: SettlementsDecideVerdict };
-export type SettlementsDecideVerdict = 'NONE' | 'ACCEPT' | 'RELEASE';
+export type SettlementsDecideVerdict = 'NONE' | 'ACCEPT' | 'RELEASE' | 'WAIVE';
 export type SettlementsFacts = { 'accountFen'?: number; 'carePlace'?: string; 'cashFen'?: number; 'date'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number; 'voucher'?: string };
 export type SettlementsLink = { 'invoice'?: string; 'record'?: string };
-export type SettlementsNumber = { 'copy'?: string; 'invoice'?: string; 'settlement'?: string };
-export type SettlementsPair = { 'differing'?: Array<string>; 'distinct'?: boolean; 'invoice'?: string; 'linked'?: boolean; 'named'?: string; 'proposal'?: SettlementsDecide; 'proposer'?: string; 'refusedAtOrigin'?: boolean; 'released'?: Array<string>; 'reservedAtOrigin'?: boolean };
+export type SettlementsNumber = { 'chain'?: string; 'copy'?: string; 'invoice'?: string; 'settlement'?: string };
+export type SettlementsPair = { 'awaitsOrigin'?: boolean; 'differing'?: Array<string>; 'distinct'?: boolean; 'invoice'?: string; 'linked'?: boolean; 'named'?: string; 'needsOrigin'?: boolean; 'numberReserved'?: boolean; 'numberTaken'?: boolean; 'olderOrigin'?: boolean; 'proposal'?: SettlementsDecide; 'proposer'?: string; 'refusedAtOrigin'?: boolean; 'released'?: Array<string>; 'reservedAtOrigin'?: boolean; 'reservedFen'?: number; 'reservedInvoice'?: string; 'waived'?: boolean };
 export type SettlementsPut = { 'draft'?: RecordsDraft; 'facts'?: SettlementsFacts };
-export type SettlementsState = { 'claims'?: Array<string>; 'facts'?: SettlementsFacts; 'head'?: RecordsHead; 'invoice'?: string; 'pair'?: SettlementsPair; 'status'?: SettlementsStateStatus };
+export type SettlementsReservation = { 'compared'?: boolean; 'distinct'?: boolean; 'ends'?: boolean; 'institution'?: string; 'invoice'?: string; 'origin'?: string; 'otherFundsFen'?: number; 'pooledFen'?: number; 'record'?: string; 'round'?: number; 'totalFen'?: number };
+export type SettlementsReservationState = { 'asked'?: SettlementsReservation; 'channel'?: string; 'failure'?: RelayFailure; 'granted'?: SettlementsReservation; 'result'?: string; 'sentMs'?: number; 'sequence'?: number; 'underWay'?: boolean };
+export type SettlementsRoute = { 'channel'?: string; 'recipient'?: string };
+export type SettlementsState = { 'claims'?: Array<string>; 'facts'?: SettlementsFacts; 'head'?: RecordsHead; 'invoice'?: string; 'pair'?: SettlementsPair; 'status'?: SettlementsStateStatus; 'unfundedFen'?: number };
+export type SettlementsStateFunds = { 'otherFen'?: number; 'otherFundsFen'?: number; 'record'?: string };
 export type SettlementsStateStatus = 'SETTLED' | 'CONFIRMED' | 'VOID' | 'REVOKED' | 'REFUNDED' | 'ANNULLED';
 export type StatementsFacts = { 'date'?: number; 'dueMs'?: number; 'insurance'?: string; 'lines'?: Array<StatementsLine>; 'period'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort };
 export type StatementsFactsSort = 'LEDGER' | 'PAYMENT_FORM' | 'FUND_REPORT' | 'COLLECTION' | 'GAP' | 'GAP_SHARE' | 'FINDING' | 'GROUPING' | 'LIST' | 'HAND_OVER';

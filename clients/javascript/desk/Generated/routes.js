@@ -324,6 +324,10 @@ export class Routes {
     return this.#caller.file('POST', 'claim/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
+  claimCheckDebt(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/checkDebt', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
   claimComplete(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'claim/{key}/complete', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -424,8 +428,16 @@ export class Routes {
     return this.#caller.json('POST', 'claim/{key}/withdraw', { key, fields, parameters, idempotencyKey, once: true });
   }
 
+  claimWriteOff(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/writeOff', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
   confirmAppointment(key, fields) {
     return this.#caller.json('POST', 'staff/{key}/confirm', { key, fields });
+  }
+
+  debts() {
+    return this.#caller.json('GET', 'debts', {  });
   }
 
   decisions() {

@@ -393,6 +393,11 @@ class Routes:
         its originals are compared by."""
         return self._caller.file("POST", "claim/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
+    def claim_check_debt(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "claim/{key}/checkDebt", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
     def claim_complete(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven
         receipt."""
@@ -452,7 +457,7 @@ class Routes:
         return self._caller.json("POST", "claim/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def claim_papers(self, key: str, fields: dict) -> dict:
-        """POST /v1/claim/{key}/papers. Opens a claim and its invoices, and gives the payee and
+        """POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
         today's calculation."""
         return self._caller.json("POST", "claim/{key}/papers", key=key, fields=fields)
 
@@ -511,10 +516,20 @@ class Routes:
         receipt."""
         return self._caller.json("POST", "claim/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
+    def claim_write_off(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/writeOff. Calls `claim.writeOff`, and answers with the proven
+        receipt."""
+        return self._caller.json("POST", "claim/{key}/writeOff", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
     def confirm_appointment(self, key: str, fields: dict) -> dict:
         """POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
         second half, or drops it."""
         return self._caller.json("POST", "staff/{key}/confirm", key=key, fields=fields)
+
+    def debts(self) -> dict:
+        """GET /v1/debts. The money that was paid too much, and is not repaid, set off or written
+        off."""
+        return self._caller.json("GET", "debts")
 
     def decisions(self) -> dict:
         """GET /v1/decisions. The newest proposals that are no longer open, and how each ended."""
