@@ -104,7 +104,7 @@ extension SettlementPutView {
       draft.writeHead(by: member, of: organisation, to: &$0)
     }
     state.span(SettlementStateField.facts, facts.bytes)
-    if let pair { state.span(SettlementStateField.pair, pair.span) }
+    if let pair { state.span(SettlementStateField.pair, pair.span, evenEmpty: true) }
   }
 
   fileprivate func writeDetails(to put: inout WireWriter) {
