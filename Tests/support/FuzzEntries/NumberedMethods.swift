@@ -38,5 +38,11 @@ enum NumberedMethods {
     fund-generate fund-add fund-accept fund-review fund-recheck fund-approve fund-stop fund-order
     fund-report fund-correct fund-reconcile fund-return fund-revoke fund-release fund-setBudget
     fund-annul fund-addReader fund-removeReader
+    relay-open relay-dispute account-openForRecord account-attach account-shareStanding
+    account-recordCheck account-adoptFiling authorisation-hit invoice-matchPayer
+    invoice-confirmPayer invoice-confirmEvidence invoice-supply settlement-reserve settlement-decide
+    settlement-confirmDecision settlement-compareCopy settlement-attach claim-namePayee
+    claim-confirmBasis claim-decide claim-complete fund-setTerms fund-override fund-write
+    fund-receive
     """
 }
