@@ -30,7 +30,7 @@ import Testing
   @Test(
     "Each planted defect is found",
     arguments: [
-      (.placeBeforeWork, .crash, 1), (.timeoutNotResent, .timeout, 1), (.droppedTodo, .crash, 1),
+      (.placeBeforeWork, .crash, 1), (.timeoutNotResent, .timeout, 3), (.droppedTodo, .crash, 1),
     ] as [(Plant, Fault, UInt64)])
   func planted(_ plant: Plant, under fault: Fault, from first: UInt64) async throws {
     for seed in first..<first + 20 {

@@ -20,6 +20,27 @@ import Testing
     #expect(guarded.findings == [], "\(guarded.story)")
   }
 
+  @Test("A red invoice between a posting and the approval is a cause on a screen")
+  func redAfterPosting() async throws {
+    let (nation, visit) = (try await Nation(), Visit(1))
+    let (hainan, desk) = (Bureau(nation["hainan"]), nation.desk("hainan/insurance"))
+    try await nation.publish()
+    try await nation.record(invoice: visit.invoiceFile())
+    let claim = try await nation.apply(visit, in: "hainan")
+    try await hainan.review(claim)
+    try await hainan.decide(claim)
+    nation.absentee = "hainan-router"
+    try await nation.settle()
+    nation.absentee = desk.name
+    try await nation.settle()
+    try #require(try nation.posted(visit) == [claim: Visit.benefitFen])
+    try await nation.record(invoice: visit.redFile())
+    try await nation.settle()
+    nation.absentee = nil
+    try await nation.settle()
+    #expect(nation.causes(of: claim, at: desk.name).contains("invoice.red_flushed"))
+  }
+
   private static func plot(for change: RuleChange) -> Plot {
     let isSettled = [.allFunds, .persons].contains(change)
     let matter = Matter(
@@ -27,12 +48,14 @@ import Testing
     matter.provinces = ["hainan"]
     var plot = Plot(matters: [matter])
     switch change {
+    case .allFunds: matter.cheat = .plainPosting
     case .originReservations:
+      matter.cheat = .uncheckedMonth
       (matter.provinces, matter.share, plot.absentee) = (
         ["beijing"], Matter.Share(), "hainan-router"
       )
     case .lateFacts: matter.correction = (.redInvoice, .approved)
-    case .debts: matter.correction = (.reissue, .paid)
+    case .debts: matter.correction = (.redInvoice, .paid)
     case .persons: matter.cheat = .twoKeys
     case .groundConditions: matter.cheat = .noApplication
     case .successorChecks: matter.losesPayment = true

@@ -38,6 +38,14 @@ extension Play {
     if matter.isOwed, paid.patient < matter.dueFen {
       note(.unfinished, "\(words): the patient waits")
     }
+    if matter.cheat == .plainPosting {
+      // A unit pays by its own bank what the origin lets it post.
+      let posted =
+        try nation["finance"].value(InvoiceState.self, matter.visit.invoice)?.postedFen ?? 0
+      if posted + Visit.shareFen + matter.visit.otherFundsFen > Visit.totalFen {
+        note(.overpaid, "\(words), and a posting of \(posted)")
+      }
+    }
     // A share that no longer fits the bill stays held.
     let whole = Receipts(patient: paid.patient, hospital: Visit.shareFen)
     if paid.hospital < whole.hospital, matter.excessFen(of: whole) == 0 {

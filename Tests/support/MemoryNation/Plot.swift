@@ -49,13 +49,15 @@ extension Matter {
       theme < 35 ? draw(Correction.self) : nil, 35..<55 ~= theme ? draw(Cheat.self) : nil
     )
     let isOfShare = 55..<80 ~= theme
+    let isStated = [.twoKeys, .plainPosting].contains(cheat)
     let hasShare =
-      isOfShare || [.refund, .renumbering].contains(correction) || cheat == .twoKeys
+      isOfShare || [.refund, .renumbering].contains(correction) || isStated
+      || cheat == .uncheckedMonth
       || [.redInvoice, .reissue].contains(correction) && random.chance(25)
     let matter = Matter(
       Visit(
-        number, isSettled: hasShare && (cheat == .twoKeys || random.chance(50)),
-        otherFundsFen: isOfShare && random.chance(40) ? 30_000 : 0))
+        number, isSettled: hasShare && (isStated || random.chance(50)),
+        otherFundsFen: cheat == .plainPosting || isOfShare && random.chance(40) ? 30_000 : 0))
     matter.provinces = ["beijing", "hainan"].shuffled(using: &random)
     if hasShare || cheat != nil || random.chance(75) { matter.provinces.removeLast() }
     if correction == .renumbering, random.chance(60) { matter.provinces = [] }
@@ -86,7 +88,11 @@ extension Matter {
   fileprivate var guardingChains: [String] {
     let payers = provinces + (share?.provinces ?? [])
     if cheat == .carrierCheck || cheat == .noApplication { return Nation.chainNames }
-    if [.redInvoice, .reissue].contains(correction?.kind) { return payers + ["finance"] }
+    if [.redInvoice, .reissue].contains(correction?.kind)
+      || [.plainPosting, .uncheckedMonth].contains(cheat)
+    {
+      return payers + ["finance"]
+    }
     return share != nil || correction != nil || losesPayment ? payers : []
   }
 

@@ -91,6 +91,10 @@ package struct DecidedClaim: Sendable {
       return try await post(claim, refusedSince: refusedSince)
     }
     for (invoice, posting) in postings where !invoice.isSettled(posting) {
+      guard invoice.counts else {
+        let code = invoice.status == .reversed ? "invoice.red_flushed" : "claim.invoice_differs"
+        throw Self.stopped(code, invoice.asset.key)
+      }
       guard posting.place.status == .refused || posting.transfer == .overpaid else { return [] }
       throw Self.stopped("claim.not_posted", invoice.asset.key)
     }

@@ -34,6 +34,10 @@ final class Matter {
     case noApplication
     /// One person proposes and confirms that a settlement counts which differs from its invoice.
     case twoKeys
+    /// A reimburser posts all that the pooled fund has left, although other funds paid most of it.
+    case plainPosting
+    /// The last reviewer of the hospital's month has a client that checks nothing.
+    case uncheckedMonth
   }
 
   /// An application of the patient, or in the patient's name.
@@ -89,7 +93,9 @@ final class Matter {
   var current: Visit { has(.reissue) ? visit.reissued : visit }
   var isMisreported: Bool { [.paidAfterAll, .paidAfterWithdrawal].contains(correction?.kind) }
   /// Whether the patient applies.
-  var hasPatient: Bool { !provinces.isEmpty && [nil, .payeeAfterReturn].contains(cheat) }
+  var hasPatient: Bool {
+    !provinces.isEmpty && [nil, .payeeAfterReturn, .uncheckedMonth].contains(cheat)
+  }
   /// Whether its events may outdate a claim.
   var mayBeHeld: Bool { correction != nil || cheat != nil || share != nil && !visit.isSettled }
 

@@ -21,6 +21,8 @@ extension Play {
     case .carrierCheck: try await applyByCarrier(matter) ? true : pry(into: matter)
     case .noApplication: try await fetchUnasked(matter) ? true : pry(into: matter)
     case .twoKeys: try await acceptAlone(matter)
+    case .plainPosting: try await postPlainly(matter)
+    case .uncheckedMonth: false
     }
   }
 
@@ -137,6 +139,19 @@ extension Play {
       }
     }
     return false
+  }
+
+  private func postPlainly(_ matter: Matter) async throws -> Bool {
+    guard let facts = try nation["hainan"].value(InvoiceState.self, matter.visit.invoice)?.facts
+    else { return false }
+    return try await once("a plain posting", matter) {
+      let session = nation["hainan"]["insurance"]
+      try await session.submit(
+        session.act(
+          .post(fen: Visit.totalFen - Visit.shareFen, posting: "V1"),
+          on: (facts.code, facts.number),
+          over: Crossing(over: "hainan-finance", to: "finance")))
+    }
   }
 
   private func acceptAlone(_ matter: Matter) async throws -> Bool {

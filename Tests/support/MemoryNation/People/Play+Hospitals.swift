@@ -61,6 +61,10 @@ extension Play {
           try await attempt(name) { try await bureau.claimMonth(of: visit, period, as: name) }
         case .submitted, .accepted: try await attempt(name) { try await bureau.assessAsAsked(name) }
         case .assessed: try await attempt(name) { try await bureau.reviewMonth(name, of: visit) }
+        case .reviewed where matter.cheat == .uncheckedMonth:
+          try await attempt(name) {
+            try await bureau.step("approve", Claims.asset(name), as: "review-2")
+          }
         case .reviewed: try await attempt(name) { try await bureau.approve(name) }
         case .approved: try await attempt(name) { try await bureau.pick([name]) }
         default: false
