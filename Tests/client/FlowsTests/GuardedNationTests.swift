@@ -42,7 +42,7 @@ import Testing
   }
 
   private static func plot(for change: RuleChange) -> Plot {
-    let isSettled = [.allFunds, .persons].contains(change)
+    let isSettled = [.allFunds, .debts, .persons].contains(change)
     let matter = Matter(
       Visit(1, isSettled: isSettled, otherFundsFen: change == .allFunds ? 30_000 : 0))
     matter.provinces = ["hainan"]
@@ -55,7 +55,7 @@ import Testing
         ["beijing"], Matter.Share(), "hainan-router"
       )
     case .lateFacts: matter.correction = (.redInvoice, .approved)
-    case .debts: matter.correction = (.redInvoice, .paid)
+    case .debts: (matter.provinces, matter.correction) = ([], (.refund, .paid))
     case .persons: matter.cheat = .twoKeys
     case .groundConditions: matter.cheat = .noApplication
     case .successorChecks: matter.losesPayment = true
