@@ -195,7 +195,7 @@ extension Province {
     let terms = try value(of: Channel.asset(packet.channel), as: WireChannelRecord.self)
     let touches =
       [type.delivery(packet), RelayContract.receivedKey(packet), Member.asset(packet.recipient)]
-      + type.besides(packet, .received)
+      + type.besides(packet, .received) + [FundContract.comparison]
     try run(touches, by: Self.gateway) { (scope) throws(Refusal) in
       let (failure, result) = try scope.deliver(packet, RelaySealed(), terms, isWhole: true)
       (outcome.failure, outcome.result) = (failure, result.data)
