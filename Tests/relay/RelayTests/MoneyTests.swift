@@ -86,7 +86,9 @@ struct MoneyTests {
   ) throws -> Int {
     let origin = try #require(try chains[0].invoice(number))
     #expect(origin.postedFen <= amount, "\(place)")
-    #expect(origin.status != .reversed || origin.postings.isEmpty, "\(place)")
+    // From version 3 on a reversed invoice keeps its postings, and nothing is paid on them.
+    let live = TestRules.current < 3 ? origin.postings : origin.postings.filter(origin.isSettled)
+    #expect(origin.status != .reversed || live.isEmpty, "\(place)")
     // What each chain has reimbursed by itself: settled, and not being taken back.
     let money = try chains.flatMap { chain in
       try chain.invoice(number)?.postings.filter { $0.chain.isEmpty && !$0.hasPassage } ?? []
@@ -141,7 +143,9 @@ private struct NaiveInvoices {
     postings[number, default: [:]][name] = fen
   }
 
-  mutating func reverse(_ number: String) { if posted(number) == 0 { reversed.insert(number) } }
+  mutating func reverse(_ number: String) {
+    if TestRules.current >= 3 || posted(number) == 0 { reversed.insert(number) }
+  }
 
   /// Reads the packets that arrived in time, but not what the contract made of them.
   mutating func follow(_ exchange: Exchange) throws {
