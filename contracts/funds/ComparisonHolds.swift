@@ -6,7 +6,7 @@ internal import Wire
 extension FundContract {
   package static let notCompared: Refusal.Code = Refusal.Code(
     "fund.not_compared",
-    "the chain may have lost records: 'yilian chain compare' there shows each hold and its next step"
+    "the chain may have lost records: 'yilian chain compare' there shows each hold and next step"
   )
 
   package static let olderBatch: Refusal.Code = Refusal.Code(

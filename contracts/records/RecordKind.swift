@@ -133,7 +133,8 @@ struct RecordKind<State: Recorded>: Sendable {
     guard let value = question.value, let head = Records.head(of: value) else { return false }
     if head.owner == asker.id || !head.contents(readableBy: asker.id).isEmpty { return true }
     if head.hasOrigin,
-      (try? State(strict: value, limit: Limits.valueBytes) as? any Deposited)?.isShown(to: asker) == true
+      (try? State(strict: value, limit: Limits.valueBytes) as? any Deposited)?
+        .isShown(to: asker) == true
     {
       return true
     }

@@ -61,14 +61,15 @@ public enum RelayContract {
     name,
     methods: [
       update,
-      send.withGrounds.askingDeciders.passingDocuments.uploadingShares.sendingReservations.keepingConditions
-        .sendingCompared,
+      send.withGrounds.askingDeciders.passingDocuments.uploadingShares.sendingReservations
+        .keepingConditions.sendingCompared,
       receive.reservingArrivals.passingOn.receivingReservations
         .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) }.reachingClaims,
       skip,
       acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.reachingClaims,
       timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
-      deposit.reservingDeposits.reachingClaims.arrivingCompared { (call: RelayDeposit) in [call.packet] },
+      deposit.reservingDeposits.reachingClaims
+        .arrivingCompared { (call: RelayDeposit) in [call.packet] },
       settle.answeringUploads.reachingClaims, giveUp, open, dispute,
     ], codes: codes + messageCodes,
     assets: assets.showingOrders,

@@ -76,7 +76,9 @@ extension SettlementContract {
   static func endInvoice(
     _ call: RecordStep, _ settlement: inout SettlementState, _ scope: inout CallScope
   ) throws(Refusal) {
-    try changeInvoice(of: settlement, &scope, isFact: scope.has(.lateFacts)) { $0.link.ended = true }
+    try changeInvoice(of: settlement, &scope, isFact: scope.has(.lateFacts)) {
+      $0.link.ended = true
+    }
   }
 
   /// Z3. The invoice of an annulled settlement waits for the right one.

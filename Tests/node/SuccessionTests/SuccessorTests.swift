@@ -117,7 +117,7 @@ struct SuccessorTests {
       for change in changes {
         var call = WireCastVote()
         call.changes = [change]
-        #expect(forms.map { (try? $0.prepare(call.encoded)) != nil } == [false, true])
+        #expect(forms.map { (try? $0.prepare(call.encoded)) != nil } == [false, true, true])
       }
     }
   }

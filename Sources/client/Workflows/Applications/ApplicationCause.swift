@@ -26,7 +26,7 @@ package enum ApplicationCause {
     "the pooled fund paid a part of the invoice: the sender must add that settlement to the list")
   static let paidElsewhere: Refusal.Code = Refusal.Code(
     "application.paid_elsewhere",
-    "another province reimbursed this visit under an earlier invoice: apply there for the difference"
+    "another province reimbursed this visit on an earlier invoice: apply there for the difference"
   )
   static let notReleased: Refusal.Code = Refusal.Code(
     "application.not_released",

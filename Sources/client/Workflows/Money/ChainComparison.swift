@@ -89,8 +89,8 @@ package struct ChainComparison {
       } else {
         differences.append(
           "\(own.hold): this chain had sent \(own.sent) packets and received \(own.received); the "
-            + "neighbour has received \(theirs.received) and sent \(theirs.sent). Name the invoices "
-            + "of the lost packets with --stop, then use --waive")
+            + "neighbour has received \(theirs.received) and sent \(theirs.sent). Name the "
+            + "invoices of the lost packets with --stop, then use --waive")
       }
     }
     return differences

@@ -29,7 +29,7 @@ extension RemoteLedger {
   }
 
   /// The open debts, proven to be complete: those of claims, then those of months.
-  /// - Parameter agency: Leaves out the debts to agencies that this organisation does not speak for.
+  /// - Parameter agency: Selects the debts to the agencies that this organisation speaks for.
   package func debts(of agency: String) async throws -> [Debt] {
     let (listed, registers) = (try await debtList(), try await standing().registers)
     let claims = try await read(ClaimState.self, listed.filter { $0.namespace == Claims.name })

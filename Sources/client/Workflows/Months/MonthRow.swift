@@ -57,7 +57,7 @@ package struct MonthRow: Sendable {
     return claim.facts.hasAssessment ? claim.grantedFen : claim.facts.askedFen
   }
   package var unclaimedFen: Int64 { month.unclaimedFen }
-  /// Whether settlements or debts changed after the open claim was made. Nobody can approve it then.
+  /// Whether settlements or debts changed after the open claim was made, which bars its approval.
   package var isStale: Bool {
     guard let claim = open?.value else { return false }
     let due = debts?.setOffs(in: month.period, due: claim.coveredFen) ?? []

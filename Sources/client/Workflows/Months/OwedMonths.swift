@@ -81,7 +81,7 @@ extension RemoteLedger {
 }
 
 extension Session {
-  /// Has the ledger bring the debts of institutions up to date: a month may have been settled again.
+  /// Has the ledger update the debts of institutions: a month may have been settled again.
   /// - Returns: Their entries. None for a member who may not read them: the approval checks.
   func checkDebts(of debtors: [Debtor], before period: UInt32? = nil) async throws
     -> [Debtor: ClaimDebtor]

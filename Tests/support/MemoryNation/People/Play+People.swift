@@ -60,7 +60,7 @@ extension Play {
       .compactMap(\.failure?.code) + [refusals[request.claim]?.cause].compactMap(\.self)
   }
 
-  /// The way on from a hold that lasts: staff end the batch or claim, and the patient applies again.
+  /// The way on from a lasting hold: staff end the batch or claim, and the patient applies again.
   /// - Returns: Whether there was one.
   func endHeldWork() async throws -> Bool {
     let before = (nation.revision, matters.flatMap(\.requests).count)
