@@ -27,11 +27,16 @@ extension Registers {
     return register(InvoiceContract.name, for: name).flatMap { $0.chain.isEmpty ? nil : $0 }
   }
 
-  /// The same for a settlement's invoice. Without one, the province of care decides: the code of an
-  /// invoice begins with its province's two digits.
+  /// The same for a settlement's invoice. Without one, the institution's province decides, whichever
+  /// province records the settlement: the code of an invoice begins with those two digits.
   package func origin(of settlement: SettlementState) -> WireRegister? {
     guard settlement.paidInvoice.isEmpty else { return origin(ofInvoice: settlement.paidInvoice) }
-    let province = String(settlement.facts.carePlace.prefix(2))
+    // A national code is a letter and eleven digits, which begin with the region's.
+    let digits = settlement.facts.institution.utf8.dropFirst()
+    let isNational =
+      digits.count == 11 && digits.allSatisfy { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 }
+    let region = isNational ? Array(digits) : Array(settlement.facts.carePlace.utf8)
+    let province = String(decoding: region.prefix(2), as: UTF8.self)
     return origin(ofInvoice: province)
       ?? records.first {
         $0.kind == InvoiceContract.name && !$0.chain.isEmpty

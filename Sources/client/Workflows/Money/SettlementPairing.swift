@@ -77,21 +77,23 @@ extension Books {
     var routed: [[UInt8]: Bool] = [:]
     for index in pairs.indices where pairs[index].invoice == nil {
       let (settlement, pair) = (pairs[index].settlement, pairs[index].settlement.pair)
-      guard let neighbour = registers.origin(of: settlement)?.source else { continue }
+      guard let origin = registers.origin(of: settlement) else { continue }
+      let neighbour = origin.source
       if !settlement.paidInvoice.isEmpty {
         pairs[index].isOfOtherChain = true
       } else if pair.needsOrigin, !pair.numberReserved, !pair.olderOrigin {
         if routed[neighbour] == nil {
-          routed[neighbour] = try await sendsReservations(to: neighbour)
+          routed[neighbour] = try await sendsReservations(to: origin)
         }
         pairs[index].isOfOtherChain = routed[neighbour] == true
       }
     }
   }
 
-  private func sendsReservations(to chain: [UInt8]) async throws -> Bool {
-    let routes = try await read(SettlementRoute.self, [SettlementContract.route(to: chain)])
-    return try await read(WireChannelRecord.self, routes.map { Channel.asset($0.value.channel) })
+  private func sendsReservations(to origin: WireRegister) async throws -> Bool {
+    let routes = try await read(SettlementRoute.self, [SettlementContract.route(to: origin.source)])
+    let channels = origin.namesHub ? [origin.through] : routes.map(\.value.channel)
+    return try await read(WireChannelRecord.self, channels.map(Channel.asset))
       .contains(where: \.value.carriesReservations)
   }
 
