@@ -18,9 +18,10 @@ internal import Wire
 ///     mailbox   03 ‖ id        JournalEntry of a document for the system
 ///     mailbox   04 ‖ number 8  that Document, until the system answers
 ///     mailbox   05 ‖ number 8  its id
+///     mailbox   08 ‖ key       the id of the newest payment order with this business key
 package final class Mailbox: Gateway {
   private enum Kind: UInt8 {
-    case count, outgoing, outgoingDocument, incoming, waiting, incomingID, settled, answered
+    case count, outgoing, outgoingDocument, incoming, waiting, incomingID, settled, answered, order
   }
 
   private typealias Entry = WireGatewayJournalEntry
@@ -52,6 +53,19 @@ package final class Mailbox: Gateway {
       guard clock.nowMs() < document.heading.timeoutMs else { return .refused(.late) }
       guard try count(.incoming) - count(.answered) < Self.openMax else {
         throw GatewayFault.busy(retryAfter: .seconds(10))
+      }
+      if document.heading.messageType == "payment.order" {
+        let order = key(.order, document.heading.businessKey)
+        // The chain sends a batch again if its packet was settled by hand, or lost in a restore.
+        if let first = try store.get(Self.table, order),
+          try self.entry(at: first)?.outcome.status != .refused
+        {
+          var refused = Entry()
+          (refused.digest, refused.outcome) = (digest, WireGatewayOutcome(.refused(.conflict)))
+          batch.put(Self.table, place, refused.encoded)
+          return .refused(.conflict)
+        }
+        batch.put(Self.table, order, place)
       }
       var entry = Entry()
       (entry.number, entry.digest) = (try next(.incoming, &batch), digest)

@@ -38,10 +38,7 @@ private struct QueuedOrder {
     try await chain.approveAllowances(1)
     try await chain.generate("B1", [MemoryChain.row(1)])
     try await chain.approve(batch: "B1")
-    try await chain["treasurer"].order(
-      batch: Self.batch, as: .text, from: MemoryChain.payer,
-      over: Crossing(over: "pay", to: "cashier"), Decision(), checksPayees: true
-    ) { _, _ in }
+    try await Self.send(on: chain)
     let keys = chain["router"].identity
     gateway = YilianGateway(
       ledgers: [chain.ledger], channel: "pay", member: "router", signing: keys.signing,
@@ -49,6 +46,13 @@ private struct QueuedOrder {
     mailbox = Mailbox("pay", store: MemoryChain.Store(), clock: chain.clock)
     let page = try await gateway.documents(after: nil, limit: 1)
     document = try #require(page.documents.first)
+  }
+
+  static func send(on chain: MemoryChain) async throws {
+    try await chain["treasurer"].order(
+      batch: batch, as: .text, from: MemoryChain.payer, over: Crossing(over: "pay", to: "cashier"),
+      Decision(), checksPayees: true
+    ) { _, _ in }
   }
 
   func deliver() async throws -> GatewayOutcome {
@@ -110,6 +114,20 @@ private struct QueuedOrder {
     #expect(try await order.chain.payment("P1").hasUnapplied == isGuarded)
     #expect(try await order.deliver() == (isGuarded ? .pending : .refused(.withdrawn)))
     #expect(try await order.mailbox.waiting().count == (isGuarded ? 1 : 0))
+  }
+
+  @Test("A mailbox takes a batch again only if its system refused it", arguments: [true, false])
+  func sentAgain(wasRefused: Bool) async throws {
+    let order = try await QueuedOrder(rules: TestRules.atLeast(2))
+    try #require(try await order.deliver() == .pending)
+    if wasRefused { try await order.mailbox.answer(1, .refused(.late)) }
+    try await order.gateway.settle(order.document.id, as: .refused(.late))
+    try await QueuedOrder.send(on: order.chain)
+    let page = try await order.gateway.documents(
+      after: GatewayCursor(Array("pay:1".utf8)), limit: 1)
+    let outcome = try await order.mailbox.deliver(#require(page.documents.first))
+    #expect(outcome == (wasRefused ? .pending : .refused(.conflict)))
+    #expect(try await order.mailbox.waiting().count == 1)
   }
 
   @Test("No order reaches a bank that has not compared")
