@@ -163,6 +163,16 @@ import Testing
     #expect(try await nation.dueFen(in: "beijing") == (namesInvoice ? 0 : Visit.shareFen))
   }
 
+  @Test("Behind an older hub, a settlement of another province's hospital needs a waiver")
+  func olderHub() async throws {
+    let nation = try await nation(["national": 2])
+    try await nation.settle(visit, in: "beijing", namesInvoice: false)
+    let bureau = Bureau(nation["beijing"])
+    await #expect(throws: Objection.self) { try await bureau.approveMonth(of: visit) }
+    #expect(await nation.decide(.waive, visit, in: "beijing") == nil)
+    try await bureau.approve("110000:M1")
+  }
+
   @Test("Under version 2, the copy of the same settlement stops a month's approval")
   func copyOfSameNumber() async throws {
     let nation = try await nation(Nation.everywhere(2))

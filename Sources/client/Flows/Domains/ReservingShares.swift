@@ -45,7 +45,7 @@ extension FlowContext {
   /// Sends the reservations that have not failed before. The others are to-dos.
   func reserveShares(of assets: [AssetID]) async throws {
     let due = try await reservations(of: assets)
-    if !due.isEmpty { try await session.route(over: waysToPartners) }
+    if !assets.isEmpty { try await session.route(over: waysToPartners) }
     for channel in Set(due.map(\.channel)).sorted() {
       let new = due.filter { $0.channel == channel && $0.failure == nil }
       let refusals = try await session.send(new.compactMap(\.plan), over: channel)

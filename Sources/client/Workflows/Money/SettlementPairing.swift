@@ -79,20 +79,26 @@ extension Books {
       let (settlement, pair) = (pairs[index].settlement, pairs[index].settlement.pair)
       guard let origin = registers.origin(of: settlement) else { continue }
       let neighbour = origin.source
+      // An older origin keeps no numbers, so only the institution's own province goes on.
+      let isAtHome = pairs[index].name.hasPrefix(origin.prefix.prefix(2))
       if !settlement.paidInvoice.isEmpty {
         pairs[index].isOfOtherChain = true
-      } else if pair.needsOrigin, !pair.numberReserved, !pair.olderOrigin {
+      } else if pair.needsOrigin, !pair.numberReserved, !pair.olderOrigin || !isAtHome {
         if routed[neighbour] == nil {
-          routed[neighbour] = try await sendsReservations(to: origin)
+          routed[neighbour] = try await sendsReservations(to: origin, registers)
         }
         pairs[index].isOfOtherChain = routed[neighbour] == true
       }
     }
   }
 
-  private func sendsReservations(to origin: WireRegister) async throws -> Bool {
+  private func sendsReservations(to origin: WireRegister, _ registers: Registers) async throws
+    -> Bool
+  {
     let routes = try await read(SettlementRoute.self, [SettlementContract.route(to: origin.source)])
-    let channels = origin.namesHub ? [origin.through] : routes.map(\.value.channel)
+    // Until a desk has named the way, the channel to the hub shows whether the nation reserves.
+    let hubs = registers.records.filter(\.namesHub).map(\.through)
+    let channels = routes.isEmpty ? hubs : routes.map(\.value.channel)
     return try await read(WireChannelRecord.self, channels.map(Channel.asset))
       .contains(where: \.value.carriesReservations)
   }

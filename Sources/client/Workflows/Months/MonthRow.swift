@@ -89,7 +89,8 @@ package struct MonthRow: Sendable {
   var unknownShares: Words? {
     guard let (count, first) = unreserved else { return doubt }
     return "the invoices' own chain does not know the fund's share of \(count) "
-      + "settlements, such as \(first): wait for its answer, or run 'settlement upload'"
+      + "settlements, such as \(first): wait for its answer, or run 'settlement upload'; "
+      + "if neither helps, two people waive or release it with 'settlement decide'"
   }
 
   /// Counts a settlement in force.
