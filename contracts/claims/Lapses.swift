@@ -96,6 +96,12 @@ extension ClaimState {
         if !isRefunded { causes.append(asset) }
       } else if status != .paid {
         if own.isEmpty || !own.allSatisfy(invoice.isSettled) { causes.append(asset) }
+        // Z12. Other funds' shares have become known since the approval.
+        if max(invoice.otherFundsFen, invoice.link.otherFundsFen) > 0,
+          invoice.postedFen + invoice.fundFen > invoice.facts.amountFen
+        {
+          causes.append(asset)
+        }
         causes += held.filter { $0.claim != holder }.prefix(1).map { ClaimContract.asset($0.claim) }
       }
     }

@@ -27,8 +27,8 @@ extension Registers {
     return register(InvoiceContract.name, for: name).flatMap { $0.chain.isEmpty ? nil : $0 }
   }
 
-  /// The same for a settlement's invoice. Without one, the institution's province decides, whichever
-  /// province records the settlement: the code of an invoice begins with those two digits.
+  /// The same for a settlement's invoice. Without one, the institution's province decides,
+  /// wherever the settlement is recorded: the code of an invoice begins with those two digits.
   package func origin(of settlement: SettlementState) -> WireRegister? {
     guard settlement.paidInvoice.isEmpty else { return origin(ofInvoice: settlement.paidInvoice) }
     // A national code is a letter and eleven digits, which begin with the region's.

@@ -72,6 +72,23 @@ import Testing
     }
   }
 
+  @Test("Other funds that become known after an approval stop the claim while they count")
+  func lateFunds() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3))
+    try await nation.publish(in: ["hainan"])
+    let (visit, bureau) = (Visit(1, otherFundsFen: 30_000), Bureau(nation["hainan"]))
+    try await nation.record(invoice: visit.invoiceFile())
+    let name = try await nation.apply(visit, in: "hainan")
+    try await bureau.review(name)
+    try await bureau.decide(name)
+    try await nation.settle()
+    try await nation.recordSettlement(of: visit)
+    #expect(try nation.claim(name, on: "hainan").stopCause == "\(visit.invoice)")
+    try await bureau.step("void", visit.settlement, as: "insurance")
+    try await nation.settle()
+    #expect(try nation.claim(name, on: "hainan").stopCause == nil)
+  }
+
   @Test("What the hospital bears is no fund's share")
   func hospitalsShare() async throws {
     let nation = try await Nation(rules: Nation.everywhere(3))

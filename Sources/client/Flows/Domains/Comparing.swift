@@ -49,6 +49,11 @@ extension FlowContext {
           try await todos.remove(job)
         }
       }
+      let funded = events.filter {
+        $0.event.asset.namespace == InvoiceContract.name
+          && ["link", "unsettle", "stateFunds"].contains($0.event.operation)
+      }
+      try await session.checkClaims(on: funded.assets)
       let attributed = events.filter {
         ["put", "putBlue", "adopt", "attribute", "confirmPayer", "reverse", "confirmDecision"]
           .contains($0.event.operation)

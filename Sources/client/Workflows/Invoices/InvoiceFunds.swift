@@ -1,11 +1,32 @@
 internal import BuiltinContracts
 internal import Documents
 internal import LedgerClient
-internal import LedgerModel
+package import LedgerModel
+internal import LightVerifier
 
 extension Invoice {
   /// What its file says that funds paid beside the pooled one.
   var otherFundsFen: Int64 { max(0, min(payment?.otherFunds ?? .zero, totalAmount).rawValue) }
+}
+
+extension Session {
+  /// Has the ledger stop or free the approved claims on invoices whose funds' shares have changed.
+  package func checkClaims(on invoices: [AssetID]) async throws {
+    let postings = try await visible(invoices).values.flatMap {
+      try ledger.invoiceState($0.value).postings.filter { !$0.claim.isEmpty }
+    }
+    guard !postings.isEmpty, try await ledger.standing().settings.has(.allFunds),
+      try await member().roles.contains(AccountContract.handler)
+    else { return }
+    for part in postings.chunks(of: Self.reservationsAtOnce) {
+      let calls = part.flatMap { posting in
+        ClaimMethods.checkDebt { $0.record = ClaimContract.claim(ofPosting: posting.postingID) }
+          .calls
+      }
+      // A refused call leaves its claim as it is.
+      _ = try await ledger.submit(calls, by: identity)
+    }
+  }
 }
 
 extension RemoteLedger {
