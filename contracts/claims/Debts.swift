@@ -90,12 +90,19 @@ extension ClaimContract {
   package static func repaymentAssets(of name: String, _ bytes: (AssetID) -> [UInt8]?) -> [AssetID]
   {
     (ClaimState(stored: bytes(asset(name)))?.overpaid ?? []).flatMap { name in
-      let (basis, payment) = (basis(payment: name), FundContract.payment(name))
+      let (bases, payment) = (repayments(of: name), FundContract.payment(name))
       let claims =
-        [ClaimBasis(stored: bytes(basis))?.claim ?? ""]
+        bases.compactMap { ClaimBasis(stored: bytes($0))?.claim }
         + (FundPaymentState(stored: bytes(payment))?.facts.claims ?? [])
-      return [basis, payment] + claims.filter { !$0.isEmpty }.map(asset)
+      return bases + [payment] + claims.filter { !$0.isEmpty }.map(asset)
     }
+  }
+
+  private static let instalmentsMax: Int = 12
+
+  /// A basis serves one claim, so further instalments rest on `payment/NAME.2` and so on.
+  fileprivate static func repayments(of payment: String) -> [AssetID] {
+    (1...instalmentsMax).map { basis(payment: $0 == 1 ? payment : "\(payment).\($0)") }
   }
 }
 
@@ -103,12 +110,24 @@ extension ClaimWriteOff: Reasoned {}
 
 extension ClaimState {
   /// What its payee owes the fund because of it.
-  public var owedFen: Int64 {
-    let isUncollected = facts.business == .month && [.approved, .paying].contains(status)
+  public var owedFen: Int64 { max(0, excessFen - debt.writtenOffFen) }
+
+  /// A write-off ends with its debt, so that it hides no later one.
+  func limitingWriteOff(_ debt: ClaimDebt) -> ClaimDebt {
+    guard debt.writtenOffFen > 0 else { return debt }
+    var claim = self
+    claim.debt = debt
+    claim.debt.writtenOffFen = min(debt.writtenOffFen, claim.excessFen)
+    return claim.debt
+  }
+
+  /// What its payee has too much.
+  private var excessFen: Int64 {
+    let isUncollected = [.month, .clearing].contains(facts.business) && [.approved, .paying].contains(status)
     let hasMoney = status == .paid || status == .paying && !overpaid.isEmpty
     let lapsed = hasMoney ? max(0, debt.lapsedFen - recovery.paidFen - debt.setOffFen) : 0
     let month = isUncollected ? max(0, -grantedFen) : 0
-    return max(0, lapsed + paidTwiceFen + month - debt.writtenOffFen)
+    return lapsed + paidTwiceFen + month
   }
 
   /// What the bank paid besides its grant, and is not back.
@@ -119,19 +138,19 @@ extension ClaimState {
   }
 
   /// What came back by claims that have an `overpaid` payment as their basis. It counts for that
-  /// payment's claims in their order.
+  /// payment's claims in their order. A RECOVERY that corrects a claim counts for that claim alone.
   package func repaidFen(named name: String, _ bytes: (AssetID) -> [UInt8]?) -> Int64 {
     overpaid.reduce(0) { sum, payment in
-      guard let basis = ClaimBasis(stored: bytes(ClaimContract.basis(payment: payment))),
-        !basis.claim.isEmpty,
-        let back = ClaimState(stored: bytes(ClaimContract.asset(basis.claim))),
-        back.status == .paid
-      else { return sum }
+      let back = ClaimContract.repayments(of: payment)
+        .compactMap { ClaimBasis(stored: bytes($0))?.claim }.filter { !$0.isEmpty }
+        .compactMap { ClaimState(stored: bytes(ClaimContract.asset($0))) }
+        .filter { $0.status == .paid && $0.facts.corrects.isEmpty }
+        .reduce(Int64(0)) { $0 - $1.grantedFen }
       let all = FundPaymentState(stored: bytes(FundContract.payment(payment)))?.facts.claims ?? []
       let earlier = all.prefix { $0 != name }
         .compactMap { ClaimState(stored: bytes(ClaimContract.asset($0))) }
         .reduce(0) { $0 + ($1.overpaid.contains(payment) ? $1.grantedFen : 0) }
-      return sum + max(0, min(grantedFen, -back.grantedFen - earlier))
+      return sum + max(0, min(grantedFen, back - earlier))
     }
   }
 }

@@ -158,7 +158,7 @@ extension CallScope {
   mutating func noteDebt(of month: ClaimFacts) throws(Refusal) {
     guard has(.debts) else { return }
     let year = value(of: month.year, as: ClaimYear.self) ?? ClaimYear()
-    let owed = year.clearings.isEmpty ? Int64(clamping: -unclaimed(month, in: year)) : 0
+    let owed = Int64(clamping: -unclaimed(month, in: year))
     try changeDebtor(of: month) { $0[month.period] = owed }
   }
 
@@ -176,11 +176,13 @@ extension CallScope {
   /// - Parameter sign: 1 for an approval, -1 for its end.
   fileprivate mutating func setOff(by held: Holding, sign: Int64) throws(Refusal) {
     let facts = held.facts
-    if facts.business == .clearing, sign > 0 {
-      // CL9. The clearing takes back whatever the year's months got too much.
-      try changeDebtor(of: facts) { $0.months.removeAll { $0.period / 100 == facts.period / 100 } }
+    if facts.business == .clearing { try clearMonths(by: held, sign: sign) }
+    if facts.business == .month { try setOffMonths(by: held, sign: sign) }
+    guard ![.month, .clearing].contains(facts.business) else {
+      // A negative claim takes over the debt.
+      if held.claim.owedFen > 0 { try listDebt(of: ClaimContract.asset(held.name)) }
+      return
     }
-    guard facts.business != .month else { return try setOffMonths(by: held, sign: sign) }
     for setOff in held.claim.setOffs {
       let (asset, other) = try record(setOff.claim, of: ClaimContract.claims)
       if sign > 0 {
@@ -209,17 +211,47 @@ extension CallScope {
       throw Refusal(ClaimContract.otherDebt, field: "\(facts.debtor)", value: "\(due.fen)")
     }
     for setOff in claim.setOffs {
-      let month = claim.month(setOff.period)
-      guard var year = value(of: month.year, as: ClaimYear.self), year.clearings.isEmpty else {
-        continue
-      }
-      try year.claim(-sign * setOff.fen, of: month)
-      try append(to: month.year, "setOff", value: year, details: RecordListed(held.name))
-      try changeDebtor(of: facts) { $0[setOff.period] -= sign * setOff.fen }
+      let (month, fen) = (claim.month(setOff.period), sign * setOff.fen)
+      try takeBack(fen, of: month, by: held)
+      guard month.year != facts.year else { continue }
+      try changeYear(of: month, by: held) { $0.setOffFen -= fen }
+      try changeYear(of: facts, by: held) { $0.setOffFen += fen }
     }
     try noteDebt(of: facts)
-    // A negative claim takes over its month's debt.
-    guard claim.owedFen > 0 else { return }
-    try listDebt(of: ClaimContract.asset(held.name))
+  }
+
+  /// CL9. A clearing takes back whatever the year's months got too much until then.
+  private mutating func clearMonths(by held: Holding, sign: Int64) throws(Refusal) {
+    let facts = held.facts
+    let owed = value(of: facts.debtor, as: ClaimDebtor.self)?.months ?? []
+    let cleared = value(of: facts.year, as: ClaimYear.self)?.cleared ?? []
+    var debts =
+      sign > 0
+      ? owed.filter { $0.period / 100 == facts.period / 100 }
+      : cleared.filter { $0.claim == held.name }
+    guard !debts.isEmpty else { return }
+    for (place, debt) in debts.enumerated() {
+      try takeBack(sign * debt.fen, of: held.claim.month(debt.period), by: held)
+      debts[place].claim = held.name
+    }
+    try changeYear(of: facts, by: held) {
+      $0.cleared = sign > 0 ? cleared + debts : cleared.filter { $0.claim != held.name }
+    }
+  }
+
+  /// Lowers what was claimed of a month, and with it the month's debt.
+  private mutating func takeBack(_ fen: Int64, of month: ClaimFacts, by held: Holding)
+    throws(Refusal)
+  {
+    try changeYear(of: month, by: held) { (year) throws(Refusal) in try year.claim(-fen, of: month) }
+    try changeDebtor(of: month) { $0[month.period] -= fen }
+  }
+
+  private mutating func changeYear(
+    of facts: ClaimFacts, by held: Holding, _ change: (inout ClaimYear) throws(Refusal) -> Void
+  ) throws(Refusal) {
+    var year = value(of: facts.year, as: ClaimYear.self) ?? ClaimYear()
+    try change(&year)
+    try append(to: facts.year, "setOff", value: year, details: RecordListed(held.name))
   }
 }

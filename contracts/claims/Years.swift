@@ -106,7 +106,7 @@ extension CallScope {
     var year = try openYear(for: facts)
     try year.claim(facts.askedFen, of: facts)
     if facts.business == .clearing {
-      try checkClears(held)
+      try checkClears(held, in: year)
       year.clearings.append(held.name)
     }
     try append(to: facts.year, "claim", value: year, details: RecordListed(held.name))
@@ -126,13 +126,13 @@ extension CallScope {
   }
 
   /// CL9. With a clearing the year's claims make what its statement says is due.
-  private func checkClears(_ held: Holding) throws(Refusal) {
+  private func checkClears(_ held: Holding, in year: ClaimYear) throws(Refusal) {
     let facts = held.facts
     let due = try record(facts.ground?.name ?? "", of: StatementContract.statements).1.facts.lines
     let list = ClaimContract.list(
       facts.period / 100, of: facts.institution, insurance: facts.insurance)
     let granted = value(of: list, as: RecordTotals.self)?.fen.last ?? 0
-    let rest = Int128(due.fen) - Int128(granted)
+    let rest = Int128(due.fen) - Int128(granted) - Int128(year.setOffFen)
     guard Int128(held.claim.grantedFen) == rest else {
       throw Refusal(
         ClaimContract.ledgerDiffers, field: "assessment.granted_fen",

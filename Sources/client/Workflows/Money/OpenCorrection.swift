@@ -21,7 +21,8 @@ extension Session {
         }
         guard let basis = AssetID(named: claim.facts.basis), basis.namespace == Payments.name
         else { continue }
-        found += try await visible([basis]).values
+        let payment = basis.key.replacing(/\.\d+$/, with: "")
+        found += try await visible([Payments.asset(payment)]).values
           .flatMap { FundPaymentState(stored: $0.value)?.facts.claims ?? [] }.map(Claims.asset)
       case let invoice as InvoiceState: if !invoice.counts { ended.append(value.asset) }
       case let settlement as SettlementState: if !settlement.isInForce { ended.append(value.asset) }
