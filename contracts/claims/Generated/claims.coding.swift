@@ -244,11 +244,15 @@ extension ClaimYear: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.packed(1, WireReader.sint64(of:)) { self.claimedFen = value }
     while let value = reader.string(2, evenEmpty: true) { self.clearings.append(value) }
+    while let value = reader.message(3, ClaimSetOff.self) { self.cleared.append(value) }
+    if let value = reader.sint64(4) { self.setOffFen = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.packed(1, self.claimedFen, WireWriter.varint(of:))
     for value in self.clearings { writer.string(2, value, evenEmpty: true) }
+    for value in self.cleared { writer.message(3, value) }
+    writer.sint64(4, self.setOffFen)
   }
 }
 

@@ -718,6 +718,12 @@ public nonisolated struct ClaimYear: Sendable {
   /// 年度清算: the approved ones, the oldest first
   public var clearings: [String] = []
 
+  /// 清算扣回: the months' debts that each clearing took back
+  public var cleared: [ClaimSetOff] = []
+
+  /// 跨年抵扣: what its months set off, less its debts so ended
+  public var setOffFen: Int64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1737,7 +1743,7 @@ nonisolated extension ClaimWriteOff: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Year"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}claimed_fen\0\u{1}clearings\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}claimed_fen\0\u{1}clearings\0\u{1}cleared\0\u{3}set_off_fen\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1747,6 +1753,8 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       switch fieldNumber {
       case 1: try { try decoder.decodeRepeatedSInt64Field(value: &self.claimedFen) }()
       case 2: try { try decoder.decodeRepeatedStringField(value: &self.clearings) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.cleared) }()
+      case 4: try { try decoder.decodeSingularSInt64Field(value: &self.setOffFen) }()
       default: break
       }
     }
@@ -1759,12 +1767,20 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if !self.clearings.isEmpty {
       try visitor.visitRepeatedStringField(value: self.clearings, fieldNumber: 2)
     }
+    if !self.cleared.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.cleared, fieldNumber: 3)
+    }
+    if self.setOffFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.setOffFen, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: ClaimYear, rhs: ClaimYear) -> Bool {
     if lhs.claimedFen != rhs.claimedFen {return false}
     if lhs.clearings != rhs.clearings {return false}
+    if lhs.cleared != rhs.cleared {return false}
+    if lhs.setOffFen != rhs.setOffFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -398,6 +398,8 @@ extension Schema {
     message yilian.claims.v1.Year
       1 claimedFen *sint64 已月结: by approved MONTH claims, for each month
       2 clearings *string 年度清算: the approved ones, the oldest first
+      3 cleared *yilian.claims.v1.SetOff 清算扣回: the months' debts that each clearing took back
+      4 setOffFen sint64 跨年抵扣: what its months set off, less its debts so ended
     message yilian.claims.v1.Basis
       1 claim string the approved claim that rests on it; empty if none does now
     message yilian.claims.v1.Worker

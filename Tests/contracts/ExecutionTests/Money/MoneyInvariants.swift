@@ -111,8 +111,8 @@ struct MoneyInvariants {
     let year: ClaimYear = try chain.chain.value(
       ClaimContract.year(2_026, of: TestChain.hospital, insurance: "310"))
     let months = own.filter { $0.facts.business == .month }
-    try expect(
-      months.reduce(0) { $0 + $1.facts.askedFen } == year.claimed(in: 202_601), "claimed months")
+    let claimed = year.claimed(in: 202_601) + year.cleared.fen
+    try expect(months.reduce(0) { $0 + $1.facts.askedFen } == claimed, "claimed months")
     try expect(own.count { $0.facts.business == .clearing } == year.clearings.count, "clearings")
     guard let newest = year.clearings.last,
       let basis = (chain.records["claim"]?[newest] as? ClaimState)?.facts.basis.split(
