@@ -76,7 +76,7 @@ extension ClaimState {
   package func debt(named name: String, _ bytes: (AssetID) -> [UInt8]?) -> ClaimDebt {
     var debt = debt
     (debt.causes, debt.lapsedFen) = ([], 0)
-    guard [.approved, .paying, .paid].contains(status) else { return debt }
+    guard [.approved, .paying, .paid].contains(status) else { return limitingWriteOff(debt) }
     let holder = Holding(name: name, claim: self).holder
     let ended = facts.settlements.map(SettlementContract.settlements.asset)
       .map { (asset: $0, state: SettlementState(stored: bytes($0)) ?? SettlementState()) }
@@ -106,7 +106,7 @@ extension ClaimState {
       }
     }
     debt.causes = causes.distinct.map { "\($0)" }
-    return debt
+    return limitingWriteOff(debt)
   }
 
   /// The record that forbids its payment, as `KIND/NAME`; `nil` if none does.
