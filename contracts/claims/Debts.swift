@@ -123,7 +123,8 @@ extension ClaimState {
 
   /// What its payee has too much.
   private var excessFen: Int64 {
-    let isUncollected = [.month, .clearing].contains(facts.business) && [.approved, .paying].contains(status)
+    let isUncollected =
+      [.month, .clearing].contains(facts.business) && [.approved, .paying].contains(status)
     let hasMoney = status == .paid || status == .paying && !overpaid.isEmpty
     let lapsed = hasMoney ? max(0, debt.lapsedFen - recovery.paidFen - debt.setOffFen) : 0
     let month = isUncollected ? max(0, -grantedFen) : 0

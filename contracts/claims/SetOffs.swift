@@ -243,7 +243,8 @@ extension CallScope {
   private mutating func takeBack(_ fen: Int64, of month: ClaimFacts, by held: Holding)
     throws(Refusal)
   {
-    try changeYear(of: month, by: held) { (year) throws(Refusal) in try year.claim(-fen, of: month) }
+    try changeYear(of: month, by: held) { (year) throws(Refusal) in try year.claim(-fen, of: month)
+    }
     try changeDebtor(of: month) { $0[month.period] -= fen }
   }
 
