@@ -138,7 +138,7 @@ extension CallScope {
       if signed == nil { try checkRegistrar(of: asked.facts) }
       person = try verified(account, for: name)
       if let signed { try rely(on: signed, for: &state) }
-      try checkPatientsAct(signed)
+      if try ownAccount(account).1.facts.type != .unitCode { try checkPatientsAct(signed) }
     } else {
       try checkNextReviewer(of: asked)
       let levels = levels(of: asked.facts)

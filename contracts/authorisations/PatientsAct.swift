@@ -36,12 +36,18 @@ extension CallScope {
       value: check?.meansName ?? "at the counter")
   }
 
-  /// The same for a consent that is used: it may be older than the safeguard.
-  func checkPatientsAct(behind consent: String) throws(Refusal) {
+  /// The same for a consent that is used: it may be older than the safeguard. Only the records
+  /// show that its grantor is a unit, because a registrar can give any account that type.
+  func checkPatientsAct(behind consent: String, for records: [AssetID]) throws(Refusal) {
     guard needsPatientsAct,
       let state = value(of: AuthorisationContract.asset(consent), as: AuthorisationState.self),
       state.facts.custodian.isEmpty
     else { return }
+    let tags = subjects(of: AuthorisationContract.asset(consent)).subjects.map(\.tag)
+    let isOfUnit = records.allSatisfy { record in
+      subjects(of: record).subjects.contains { $0.part == .unit && tags.contains($0.tag) }
+    }
+    guard !isOfUnit else { return }
     let kept = AccountContract.asset(ofCheck: state.check)
     try checkPatientsAct(
       state.check.isEmpty ? nil : value(of: kept, as: AccountRecordCheck.self)?.check)

@@ -42,7 +42,10 @@ extension AuthorisationContract {
         state.status = call.authorisation.isEmpty ? .answered : .asked
         state.timeMs = scope.timeMs
         let consent = try call.authorisation.isEmpty ? nil : scope.takeConsent(for: call)
-        if consent != nil { try scope.checkPatientsAct(behind: call.authorisation) }
+        if consent != nil {
+          let records = call.records.compactMap { record($0, in: rules) }
+          try scope.checkPatientsAct(behind: call.authorisation, for: records)
+        }
         state.registrar = consent?.registrar ?? ""
         var opened: Set<AssetID> = []
         for (index, name) in call.records.enumerated() {

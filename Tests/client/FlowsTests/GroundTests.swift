@@ -118,6 +118,32 @@ import Wire
     #expect(try nation.holds(visit.invoice, on: "national") == !isGuarded)
   }
 
+  @Test("The invoice of a patient who cannot act passes the hub under its custodian's consent")
+  func custodian() async throws {
+    let nation = try await Nation {
+      for id in ["review-1", "review-2"] {
+        try $0.chains[2].participants?.add(id, of: "finance-platform", roles: ["reviewer"])
+      }
+    }
+    try await nation.record(invoice: visit.invoiceFile())
+    let (finance, name) = (nation["finance"], String(repeating: "c", count: 32))
+    var facts = AuthorisationFacts(
+      kinds: ["invoice"], records: ["\(visit.invoice)"], from: 20_250_101, until: 0,
+      purpose: Crossing(over: "", to: "").purpose, expiresMs: nation.time.nowMs + 86_400_000,
+      uses: 1, outlet: .counter)
+    (facts.grantee, facts.custodian, facts.levels) = ("finance-platform", "finance-platform", 1)
+    try await finance["finance"].submit(
+      AuthorisationMethods.request { ($0.name, $0.facts, $0.operator) = (name, facts, "staff:1") })
+    try await finance["review-1"].submit(
+      AuthorisationMethods.approve { ($0.name, $0.operator) = (name, "staff:2") })
+    try await finance["review-2"].submit(
+      AuthorisationMethods.accept { ($0.name, $0.operator) = (name, "staff:3") })
+    #expect(
+      try await nation.refusal(sharing: visit.invoice, policy: "authorisation/\(name)") == nil)
+    #expect(try await nation.refusal(sharing: visit.invoice, over: "beijing-national") == nil)
+    #expect(try nation.holds(visit.invoice, on: "beijing"))
+  }
+
   @Test("The condition stays when other terms change")
   func terms() async throws {
     let ledger = try await Nation()["finance"].ledger

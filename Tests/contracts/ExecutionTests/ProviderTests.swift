@@ -155,6 +155,19 @@ struct ProviderTests {
     #expect(try chain.refusal(of: use) == "authorisation.not_patients_act")
   }
 
+  @Test("A unit consents at the counter, but not for a person's record", arguments: [true, false])
+  func unit(isOfUnit: Bool) throws {
+    var chain = try TestChain(safeguards: [])
+    try chain.given("desk", chain.openAccount(0x11, type: .unitCode))
+    try chain.givenPatients()
+    try chain.given(
+      "hospital", chain.blue("1") { $0.subjects.subjects[0].part = isOfUnit ? .unit : .person })
+    try chain.givenVerified()
+    try chain.given("desk", chain.grant())
+    let code = try chain.refusal(of: chain.useConsent(["1"]), by: "fund")
+    #expect(code == (isOfUnit ? nil : "authorisation.not_patients_act"))
+  }
+
   @Test("A failure is kept, and allows no consent")
   func failure() throws {
     var chain = try TestChain()

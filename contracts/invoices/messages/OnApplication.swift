@@ -66,7 +66,9 @@ extension Method {
       perform: { (call, scope, send) throws(Refusal) in
         try send(&scope)
         guard scope.has(.groundConditions) else { return }
-        if let name = call.packet.consent?.name { try scope.checkPatientsAct(behind: name) }
+        if let (name, record) = call.packet.consent {
+          try scope.checkPatientsAct(behind: name, for: [record])
+        }
         if let share = call.packet.share { try scope.checkCondition(of: share, in: call.packet) }
       })
   }
@@ -139,15 +141,16 @@ extension CallScope {
   }
 
   /// The owner at the origin sends it under a consent or, without the safeguard `patients`, by
-  /// hand. A hub may pass on what came by hand, but never what came for an application.
+  /// hand. A hub may pass on what came so, but never what came for an application.
   private func isOwnersWill(_ packet: RelayPacket, _ invoice: InvoiceState) -> Bool {
     guard invoice.head.owner == caller.id else { return false }
     guard let arrival = invoice.arrival else {
       return !has(.patients) || has(.grounds) && packet.consent != nil
     }
-    guard !has(.patients), let came = value(of: arrival, as: RelayReceivedPacket.self) else {
+    guard let came = value(of: arrival, as: RelayReceivedPacket.self) else {
       return false
     }
-    return !OnApplication.namesRequest(came.packet.policy)
+    return has(.patients)
+      ? came.packet.consent != nil : !OnApplication.namesRequest(came.packet.policy)
   }
 }
