@@ -132,13 +132,14 @@ extension CallScope {
 }
 
 extension FundComparison {
-  /// The missing order that has a batch's bank and sums, best with its number too.
+  /// The missing order that has a batch's bank, sum and number. If that number is taken, the batch
+  /// adds `-again` and any ending.
   package func missingOrder(like batch: FundState, named name: String) -> Int? {
-    let alike = missing.indices.filter {
-      missing[$0].bank == batch.facts.bank && missing[$0].lines.fen == batch.waiting.fen
+    missing.firstIndex { order in
+      let own = "\(name.place):\(order.number)"
+      return order.bank == batch.facts.bank && order.lines.fen == batch.waiting.fen
+        && (name == own || name.utf8.starts(with: "\(own)-again".utf8))
     }
-    return alike.first { "\(name.place):\(missing[$0].number)" == name }
-      ?? alike.first { missing[$0].batch.isEmpty } ?? alike.first
   }
 
   /// Refuses a claim's records while one of them is held.

@@ -49,10 +49,13 @@ extension MemoryChain {
   @Test("A lost payment is not ordered again", arguments: [true, false])
   func again(isGuarded: Bool) async throws {
     let book = BuiltinContracts.rules
-    let (chain, _) = try await afterLoss(book: isGuarded ? book : book.without(.successorChecks))
+    let (chain, file) = try await afterLoss(book: isGuarded ? book : book.without(.successorChecks))
     try await chain.approve("B2", paying: MemoryChain.row(1))
     let code = try await refusal { try await chain.order("B2") }
     #expect(code == (isGuarded ? "fund.not_compared" : nil))
+    // An equal sum does not make it the missing order.
+    try await chain["bank"].compare(orders: [("order", file)])
+    #expect(try await refusal { try await chain.order("B2") } == code)
   }
 
   @Test("Money moves once a batch has the accounts and amounts of the bank's order")
@@ -64,11 +67,12 @@ extension MemoryChain {
     #expect(try await chain.holds() == ["order:bank:B1"])
 
     try await chain.approve(
-      "B3", paying: MemoryChain.row(1, payment: "Q", account: MemoryChain.account(7)))
-    #expect(try await chain.order("B3").isEmpty)
+      "B1-again", paying: MemoryChain.row(1, payment: "Q", account: MemoryChain.account(7)))
+    #expect(try await chain.order("B1-again").isEmpty)
     try await bank.compare(orders: [("order", file)])
     #expect(try await refusal { try await chain.order("B2") } == "fund.not_compared")
-    try await bank.report(.one(("Q1", .failed, "", "")), to: "460000:B3", needsNumber: true)
+    try await bank.report(
+      .one(("Q1", .failed, "", "")), to: "460000:B1-again", needsNumber: true)
 
     try await chain.approve("B1", paying: MemoryChain.row(1))
     #expect(try await chain.order("B1").isEmpty)
