@@ -80,7 +80,8 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
     let opened = record.files.map(\.bytes)
     try save(opened)
     let session = Session(ledger, as: identity, clock: .system)
-    if let caution = try await session.caution(on: name.asset, opened.first ?? []) {
+    let main = opened.first ?? []
+    if let caution = try await session.caution(on: name.asset, main, by: opening.person.name) {
       Terminal.error("note: \(caution)")
     }
     let outlines = opened.compactMap { Outline(of: $0, in: name.asset, reader: FileReader()) }

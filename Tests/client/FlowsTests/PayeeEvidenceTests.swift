@@ -1,5 +1,6 @@
 import BuiltinContracts
 import Cryptography
+import Documents
 import Foundation
 import LedgerClient
 import LedgerModel
@@ -95,6 +96,15 @@ import Testing
   func guardian(isStated: Bool) async throws {
     let nation = try await nation()
     try await make(paying: Self.relative, checkedBy: nil, nation)
+    let unstated = try await objection { try await pass(Self.relative, nation) }
+    #expect(unstated.hasPrefix("claim.no_relation"))
+    if !isStated {
+      // A table of payees states no relation, and none is added afterwards.
+      try await nation["hainan"]["review-1"]
+        .namePayees([entry(Self.relative, Self.atCounter)], .of("review-1"))
+      let late = try await objection { try await pass(Self.relative, as: .guardian, nation) }
+      #expect(late.hasPrefix("claim.no_relation"))
+    }
     try await pass(Self.relative, as: isStated ? .guardian : nil, nation)
     let reason = try await objection {
       let found = try await marks(nation)
@@ -127,6 +137,29 @@ import Testing
     try await nation.send(application.sortedJSON(), asApplication: application.number, to: "hainan")
     try await nation.settle()
     try await expectTyping(nation.claimName(of: application), nation)
+  }
+
+  @Test("A handler who links a patient's invoice to himself is no patient")
+  func ownLink() async throws {
+    let nation = try await nation()
+    var taken = Visit(2)
+    try await nation.record(
+      invoice: taken.invoiceFile().replacing(taken.person, with: "110101********1023"))
+    try await nation.settle()
+    taken.person = Visit(3).person
+    let handler = nation["hainan"]["insurance"]
+    try await handler.submit(
+      handler.attribute(
+        invoice: taken.invoice, parser: InvoiceParser(), person: taken.person, for: "归户", by: nil))
+    let name = try await nation.apply(taken, in: "hainan", with: ["payee": Self.stranger])
+    try await expectTyping(name, nation)
+
+    let second = nation["hainan"]["review-1"]
+    #expect(try await second.caution(on: Claims.asset(name), content(of: name, nation)) != nil)
+    let proxy = try await objection {
+      try await second.checkProxy(entry(Self.stranger, name), by: nil)
+    }
+    #expect(proxy.hasPrefix("claim.no_proxy"))
   }
 
   private func nation(rules: UInt64 = 3) async throws -> Nation {

@@ -17,6 +17,7 @@ package struct Counter: Sendable {
     package var facts: ClaimFacts
     /// The payers as the invoices' own files name them.
     package var payers: [String] = []
+    var payerNumbers: [String?] = []
     /// Only of a checked application from another chain. Otherwise the reviewer types the payee.
     package var payee: (name: String, account: String)?
     /// Whether no SMS showed the patient that payee.
@@ -141,12 +142,26 @@ package struct Counter: Sendable {
       let decision = Decision(by: intake.person, basedOn: claim.head.version)
       // It refuses another payee than the claim's, also if that is confirmed already.
       let plan = try await session.namePayee(payee, decision, replaces: false).plan
-      if claim.payee.confirmedBy.isEmpty { try await session.submit(plan) }
+      if claim.payee.confirmedBy.isEmpty {
+        try await checkHolder(payee, of: claim)
+        try await session.submit(plan)
+      }
       claim = try await current(nil)
     }
     try await session.check(claim, named: name, before: "review", by: intake.person)
     let decision = Decision(reason: reason, by: intake.person, basedOn: claim.head.version)
     try await session.submit(session.step("review", with: Claims.asset(name), claim.head, decision))
+  }
+
+  /// Refuses now a holder for whom the batch's review would miss a relation.
+  private func checkHolder(_ payee: PayeeEntry, of claim: ClaimState) async throws {
+    guard payee.relation == nil, !claim.facts.invoices.isEmpty,
+      try await ledger.value(of: Claims.asset(name)).fact?.subjects?.subjects.count == 1,
+      try await !inspect(claim).papers.payers.allSatisfy({ $0.isSameName(as: payee.name) })
+    else { return }
+    throw Objection(
+      "claim.no_relation: the holder is not the payer on the invoices of \(name): state the "
+        + "relation, or return the claim")
   }
 
   private func current(_ version: UInt32?) async throws -> ClaimState {
@@ -176,7 +191,9 @@ package struct Counter: Sendable {
       let region = Application.region(in: content) ?? String(name.prefix(6))
       result = try await papers(claim.facts, in: region, under: use)
     }
-    guard let application = try await session.arrivedApplication(in: content, of: name) else {
+    guard let application = try await session.arrivedApplication(in: content, of: name),
+      application.isOfPayers(result.papers.payerNumbers)
+    else {
       return result
     }
     let payee = application.payee
@@ -196,6 +213,7 @@ package struct Counter: Sendable {
     for asset in facts.invoices.map(InvoiceRelease.asset) {
       let file = try await session.invoice(asset, under: use, readBy: intake.release.parser)
       papers.payers.append(file.payer.name)
+      papers.payerNumbers.append(file.payer.identifier)
     }
     do {
       let work = try await intake.assessing(name, facts, in: region, under: use)

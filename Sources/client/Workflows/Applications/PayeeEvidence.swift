@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Documents
 internal import Foundation
 internal import LedgerClient
 package import LedgerModel
@@ -16,6 +17,13 @@ extension Application {
     guard let check, check.outcome.signed.means == .sms else { return false }
     let shown = ShownPayee(name: payee.name, account: payee.account)
     return check.outcome.terms.purpose == ShownPayee.purpose(of: shown.digest, salt: check.salt)
+  }
+
+  /// Whether each invoice's own file has the applicant's identity number. Its link to a person is
+  /// no evidence, because one handler can make that.
+  func isOfPayers(_ numbers: [String?]) -> Bool {
+    let own = BlindIndex.normalised(applicant.identityNumber)
+    return !numbers.isEmpty && numbers.allSatisfy { $0.map(BlindIndex.normalised) == own }
   }
 
   /// The application as a claim at the counter keeps it: without the payee that the handler typed.
@@ -66,8 +74,9 @@ extension Session {
     let asset = Claims.asset(entry.claim)
     let file = try await content(of: asset, under: open([asset], for: "claim payee", by: person))
     guard let application = Application(file, paying: entry.name, entry.account),
-      try await claim(entry.claim, madeFrom: application) != nil,
-      application.isPayeeConfirmed
+      let claim = try await claim(entry.claim, madeFrom: application),
+      application.isPayeeConfirmed,
+      try await application.isOfPayers(payerNumbers(of: claim, by: person))
     else {
       throw Objection(
         "claim.no_proxy: the patient of \(entry.claim) has not named this holder and account with "
@@ -76,16 +85,41 @@ extension Session {
   }
 
   /// A warning for the reader of a claim whose main content could pass for a checked application.
-  package func caution(on record: AssetID, _ content: [UInt8]) async throws -> Words? {
+  package func caution(on record: AssetID, _ content: [UInt8], by person: String? = nil)
+    async throws -> Words?
+  {
     guard record.namespace == Claims.name, try await !member().wrappedIndexKey.isEmpty,
       let claim = try await ledger.record(record).record as? ClaimState, !claim.head.hasOrigin,
       !claim.facts.application.isEmpty || (try? Application(json: content)) != nil
     else { return nil }
-    guard let application = try await arrivedApplication(in: content, of: record.key) else {
+    var application = try await arrivedApplication(in: content, of: record.key)
+    // The invoices are opened only for somebody who may yet confirm the payee.
+    if let found = application, claim.payee.confirmedBy.isEmpty,
+      claim.payee.enteredBy != identity.member,
+      try await !found.isOfPayers(payerNumbers(of: claim, by: person))
+    {
+      application = nil
+    }
+    guard let application else {
       return "this content is no evidence of the payee: read that in the patient's original papers"
     }
     if application.isPayeeConfirmed { return nil }
     return "no SMS showed the patient this application's payee: ask the patient about it"
+  }
+
+  /// The identity numbers in the files of a claim's invoices; none if the member cannot open all.
+  private func payerNumbers(of claim: ClaimState, by person: String?) async throws -> [String?] {
+    let invoices = try await ledger.invoices(of: claim)
+    guard invoices.allSatisfy({ !$0.head.contents(readableBy: identity.member).isEmpty }) else {
+      return []
+    }
+    let use = try await open(invoices.map(\.asset), for: "claim payee", by: person)
+    var numbers: [String?] = []
+    for asset in invoices.map(\.asset) {
+      numbers.append(
+        try? await invoice(asset, under: use, readBy: InvoiceParser()).payer.identifier)
+    }
+    return numbers
   }
 
   /// The claim, if it was made from this application, and a provider checked its patient for that.

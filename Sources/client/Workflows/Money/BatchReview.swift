@@ -145,7 +145,8 @@ extension Session {
         else { continue }
         throw Objection(
           "fund.other_payee: \(row.payment) pays \(row.name), and \(record) is of \(holder): "
-            + "return the batch, or have this payment stopped")
+            + "return the batch, or have this payment stopped. To pay this holder, use 'claim "
+            + "annulReview', make the claim again, and confirm its payee with --relation")
       }
     }
     return others
@@ -247,7 +248,7 @@ extension FileContent {
 
 extension String {
   /// Whether two names can be one, whatever their blanks and dots. A masked name fits any.
-  fileprivate func isSameName(as other: String) -> Bool {
+  func isSameName(as other: String) -> Bool {
     let letters = { (name: String) in name.lowercased().filter(\.isLetter) }
     return contains { "*＊".contains($0) } || letters(self) == letters(other)
   }

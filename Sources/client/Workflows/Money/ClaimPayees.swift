@@ -100,6 +100,13 @@ extension Session {
     let clerk = try await PayeeClerk(self, decision, replaces: replaces)
     switch try clerk.plan(entry, claim) {
     case (let plan?, .confirmed):
+      if let relation = entry.relation, !claim.payee.confirmedBy.isEmpty,
+        try await ledger.relation(ofPayee: claim, named: entry.claim) != relation
+      {
+        throw Objection(
+          "claim.no_relation: the payee of \(entry.claim) was confirmed without this relation: "
+            + "use 'claim annulReview', and make the claim again")
+      }
       if entry.relation == .proxy { try await checkProxy(entry, by: decision.person) }
       return (plan, true)
     case (let plan?, _): return (plan, false)

@@ -73,7 +73,8 @@ extension Desk {
       files = opened.files
       answer = ["use": .text(use.key), "proof": proof(opened.bundle, for: call)]
       answer["provenBy"] = opened.foreign.map { JSON($0.grade) }
-      answer["caution"] = try await session.caution(on: asset, files.first?.bytes ?? [])
+      answer["caution"] = try await session
+        .caution(on: asset, files.first?.bytes ?? [], by: call.user.name)
         .map { .text("\($0)") }
     }
     answer["files"] = try await describe(files, of: asset)

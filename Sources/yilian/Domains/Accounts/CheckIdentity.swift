@@ -24,8 +24,15 @@ struct CheckIdentity: AsyncParsableCommand {
   @Option(name: .customLong("for"), help: "The authorisation that it is for.")
   var purpose: String = ""
   @OptionGroup var service: ProviderOptions
+  @Option(help: "For an application's code: the payee's name, which the SMS shows.")
+  var holder: String?
+  @Option(name: .customLong("account"), help: "With --holder: the payee's account.")
+  var payeeAccount: String?
 
   func validate() throws {
+    guard (holder == nil) == (payeeAccount == nil), holder == nil || means == "sms" else {
+      throw ValidationError("Give --holder and --account together, with --means sms.")
+    }
     let isTyped = outcome != nil || provider != nil
     guard isTyped ? outcome != nil && provider != nil && !service.isGiven : service.isGiven else {
       throw ValidationError(
@@ -52,8 +59,10 @@ struct CheckIdentity: AsyncParsableCommand {
     try await account.connection.act(as: Accounts.recorder) { session in
       try await service.use(account.connection, session) { provider in
         if means == "sms", let phone = evidence.phone, evidence.challenge ?? evidence.code == nil {
+          let payee = holder.map { ShownPayee(name: $0, account: payeeAccount ?? "") }
           return try show(
-            await provider.sendCode(to: phone, number: evidence.number, name: evidence.name))
+            await provider.sendCode(
+              to: phone, number: evidence.number, name: evidence.name, showing: payee))
         }
         let occasion: CheckOccasion = purpose.isEmpty ? .other(purpose: "") : .request(purpose)
         try show(await session.checkPerson(evidence, for: occasion, at: provider))
@@ -64,6 +73,10 @@ struct CheckIdentity: AsyncParsableCommand {
   private func show(_ sent: SentCode) throws {
     guard !account.options.json else { return try Terminal.json(sent) }
     if let notice = sent.notice { Terminal.error("\(notice)") }
+    guard holder == nil else {
+      return Terminal.print(
+        "sent a code: give it in 'verify', with the challenge \(sent.challenge)")
+    }
     Terminal.print("sent a code: repeat this with --challenge \(sent.challenge) --sms-code CODE")
   }
 
