@@ -16,11 +16,12 @@ extension RecordPerson {
   /// The matter of the steps that a record's `hands` count.
   static let steps: String = ""
 
-  /// The staff number that an operator is, in lower case; `nil` for a login or a desk.
+  /// The staff number that an operator is, in lower case and without blanks; `nil` for a login.
   package static func staff(_ name: String) -> String? {
     let prefix = "staff:".utf8
-    guard name.utf8.count > prefix.count, name.utf8.starts(with: prefix) else { return nil }
-    return String(decoding: name.utf8.map { 0x41...0x5a ~= $0 ? $0 | 0x20 : $0 }, as: UTF8.self)
+    let bytes = name.utf8.filter { $0 != 0x20 }
+    guard bytes.count > prefix.count, name.utf8.starts(with: prefix) else { return nil }
+    return String(decoding: bytes.map { 0x41...0x5a ~= $0 ? $0 | 0x20 : $0 }, as: UTF8.self)
   }
 }
 

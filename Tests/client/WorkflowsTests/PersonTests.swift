@@ -26,6 +26,7 @@ import Testing
   func secondPerson(work: Work) async throws {
     let second = try await begin(work, on: chain(rules: TestRules.atLeast(3), [.staff]))
     #expect(try await refusal { try await second("staff:a7") }?.hasSuffix(".same_staff") == true)
+    #expect(try await refusal { try await second("staff:A7 ") }?.hasSuffix(".same_staff") == true)
     for nobody in [nil, "window", "staff:"] {
       #expect(try await refusal { try await second(nobody) } == "record.no_staff")
     }

@@ -101,10 +101,14 @@ extension Session {
       application = nil
     }
     guard let application else {
-      return "this content is no evidence of the payee: read that in the patient's original papers"
+      let caution: Words =
+        "this content is no evidence of the payee: read that in the patient's original papers"
+      return caution
     }
     if application.isPayeeConfirmed { return nil }
-    return "no SMS showed the patient this application's payee: ask the patient about it"
+    let caution: Words =
+      "no SMS showed the patient this application's payee: ask the patient about it"
+    return caution
   }
 
   /// The identity numbers in the files of a claim's invoices; none if the member cannot open all.
