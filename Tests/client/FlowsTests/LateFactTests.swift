@@ -57,7 +57,10 @@ import Testing
     #expect(try await office.debts() == [Visit.benefitFen] && office.todos == ["claim.owed"])
     var another = Visit(2)
     another.person = visit.person
-    try await office.pay(office.approve(another))
+    try await office.issue(
+      another.invoiceFile().replacing(
+        "<BizCode>", with: "<MedicalDate>20250701</MedicalDate><BizCode>"))
+    try await office.pay(office.approve(office.nation.apply(another, in: "hainan")))
     #expect(office.paid(to: another.account) == Visit.benefitFen)
     let second = try await office.approve(visit.reissued)
     #expect(try office.bureau.claim(second)?.grantedFen == 0)
@@ -65,6 +68,40 @@ import Testing
     #expect(try await office.debts().isEmpty && office.todos.isEmpty)
     try await office.bureau.withdraw(second)
     #expect(try await office.debts() == [Visit.benefitFen])
+  }
+
+  @Test("A reissued invoice with a new serial number sets the debt off too")
+  func newNumber() async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    var again = Visit(2)
+    again.person = visit.person
+    #expect(try await office.bureau.claim(office.approve(again))?.grantedFen == 0)
+  }
+
+  @Test("A treatment that is settled directly afterwards waits for the patient's repayment")
+  func settledAfterwards() async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    let settled = Visit(1, isSettled: true).reissued
+    try await office.record(settled)
+    let refusal = await code { _ = try await office.bureau.approveMonth(of: settled) }
+    #expect(refusal?.contains("paid the patient") == true, "\(refusal ?? "approved")")
+  }
+
+  @Test("A reissued invoice's claim is not ordered if the bank paid the first claim after all")
+  func reissuedAndPaidAfterAll() async throws {
+    let office = try await Office(approving: visit)
+    office.bureau.mistakenAccounts = [visit.account]
+    let batch = try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    try await office.bureau.withdraw(office.claim)
+    let second = try await office.approve(visit.reissued)
+    try await office.bureau.correctToPaid("\(batch)-1", in: batch)
+    #expect(await code { try await office.pay(second) } == "fund.not_approved")
+    #expect(office.paid(to: visit.account) == Visit.benefitFen)
   }
 
   @Test(

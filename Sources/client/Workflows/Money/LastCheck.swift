@@ -59,9 +59,11 @@ extension Session {
 
   /// The record that forbids each claim's payment, by the claim's name.
   private func stopCauses(in batch: WholeBatch) async throws -> [String: String] {
-    let listed = try await ledger.debtList()
     // After the order only the bank ends a payment, and what it pays too much is a debt.
-    let owing = try await batch.state.status == .approved ? debts(among: listed, in: batch) : []
+    let (listed, isOpen) = (try await ledger.debtList(), batch.state.status == .approved)
+    let indebted = try await ledger.read(
+      ClaimState.self, listed.filter { isOpen && $0.namespace == Claims.name })
+    let owing = try await isOpen ? debts(of: indebted, listed.compactMap(Debtor.init), batch) : []
     let (marked, payees) = (Set(listed), Set(owing.map(\.facts.institution)))
     let since = try await firstPositionOfStops()
     let names = batch.ordered.filter { value, payment in
@@ -83,7 +85,9 @@ extension Session {
       try await PersonRecords(around: claim.facts.invoices, for: "fund order", by: nil, in: self)
         .checkNotPaid(except: name)
     }
-    return causes
+    guard !indebted.isEmpty else { return causes }
+    let all = Set(batch.ordered.flatMap(\.state.facts.claims))
+    return try await self.claims(among: all, repeating: indebted).merging(causes) { $1 }
   }
 
   /// The position in the log from which corrections stop payments by themselves.
@@ -96,16 +100,15 @@ extension Session {
   }
 
   /// The debts that no invoice ties to a claim of the batch.
-  private func debts(among listed: [AssetID], in batch: WholeBatch) async throws -> [Owing] {
-    let claims = try await ledger.read(
-      ClaimState.self, listed.filter { $0.namespace == Claims.name }
-    )
-    .filter { _, claim in
+  private func debts(of claims: Named<ClaimState>, _ debtors: [Debtor], _ batch: WholeBatch)
+    async throws -> [Owing]
+  {
+    let claims = claims.filter { _, claim in
       claim.facts.invoices.isEmpty
         && (claim.isPaidWithoutGrant || claim.status == .approved && claim.owedFen > 0)
     }
     let payees = Set(batch.ordered.map(\.state.facts.institution))
-    let debtors = listed.compactMap(Debtor.init).filter { payees.contains($0.institution) }
+    let debtors = debtors.filter { payees.contains($0.institution) }
     let months = try await ledger.months(owedBy: debtors).map(\.month).filter {
       $0.unclaimedFen < 0
     }

@@ -56,9 +56,10 @@ struct PersonRecords {
 
   /// Each own invoice with the further ones of its visit. Files are opened only if some invoice of
   /// the same institution `matters`.
-  func twins(where matters: (_ own: InvoiceState, _ other: InvoiceState) -> Bool) async throws
-    -> [(own: InvoiceState, other: InvoiceState)]
-  {
+  /// - Parameter isWary: Takes any later invoice for a replacement if a file cannot be opened.
+  func twins(
+    isWary: Bool = false, where matters: (_ own: InvoiceState, _ other: InvoiceState) -> Bool
+  ) async throws -> [(own: InvoiceState, other: InvoiceState)] {
     var pairs = own.enumerated().flatMap { place, invoice in
       (others + own.prefix(place)).filter {
         $0.facts.institution == invoice.facts.institution && !$0.isRed && matters(invoice, $0)
@@ -70,11 +71,17 @@ struct PersonRecords {
     return pairs.filter { own, other in
       let (one, two) = (own.facts, other.facts)
       if !other.counts, !one.settled.id.isEmpty, one.settled.id == two.settled.id { return true }
+      let follows = !other.counts && one.issueDate >= two.issueDate
+      let isEqual = one.amountFen == two.amountFen
       guard let visit = ownVisits[own.asset], let theirs = otherVisits[other.asset] else {
-        return !other.counts && one.amountFen == two.amountFen
+        return !other.counts && isEqual || isWary && follows
+      }
+      // A replacement may have a serial number of its own.
+      if follows, visit.firstDay == theirs.firstDay, visit.firstDay != nil || isEqual {
+        return true
       }
       // Files that do not tell are taken for an invoice and its replacement.
-      return visit.isSame(as: theirs) ?? (!other.counts && one.issueDate >= two.issueDate)
+      return visit.isSame(as: theirs) ?? follows
     }
   }
 

@@ -178,6 +178,7 @@ package struct WholeMonth: Sendable {
         let alone = pairs.filter { reserves && $0.invoice == nil }
         let likely = try await ledger.likelyPairs(of: alone.map { ($0.name, $0.settlement) })
         var doubts = try await ledger.recordedTwice(among: reserves ? pairs : [])
+        try await doubts.merge(session.reimbursedBefore(among: pairs)) { $1 }
         for pair in likely { doubts[pair.name] = pair.words }
         for (pair, place) in zip(pairs, own) {
           rows[place].add(pair, reserves: reserves)

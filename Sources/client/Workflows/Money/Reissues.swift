@@ -1,0 +1,63 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
+internal import Wording
+
+// A debt and a later payment of the same treatment may share no record: the invoice was reissued.
+
+extension Session {
+  /// Those of some claims whose treatment the bank paid under a claim that had ended, each with
+  /// that claim as `KIND/NAME`.
+  func claims(among names: Set<String>, repeating ended: Named<ClaimState>) async throws
+    -> [String: String]
+  {
+    var causes: [String: String] = [:]
+    for (cause, paid) in ended where paid.isPaidWithoutGrant {
+      let records = try await PersonRecords(
+        around: paid.facts.invoices, for: "fund order", by: nil, in: self)
+      for (name, claim) in records.claims where names.contains(name) {
+        let found = try await reissues(
+          of: paid, among: claim.facts.invoices, for: "fund order", isWary: paid.owedFen > 0)
+        if !found.isEmpty { causes[name] = "\(Claims.asset(cause))" }
+      }
+    }
+    return causes
+  }
+
+  /// The settlements of treatments for which the patient still owes, with the cause in words.
+  func reimbursedBefore(among pairs: [SettlementPairing]) async throws -> [String: Words] {
+    guard !pairs.isEmpty, try await !member().wrappedIndexKey.isEmpty else { return [:] }
+    let listed = try await ledger.debtList().filter { $0.namespace == Claims.name }
+    let owing = try await ledger.read(ClaimState.self, listed).filter { $1.owedFen > 0 }
+    guard !owing.isEmpty else { return [:] }
+    let settlements = Dictionary(pairs.map { ($0.invoiceName, $0.name) }) { $1 }
+    let institutions = Set(pairs.map(\.settlement.facts.institution))
+    let reversed = try await Set(
+      ledger.read(
+        InvoiceState.self, owing.flatMap(\.value.facts.invoices).map(InvoiceRelease.asset)
+      )
+      .filter { !$1.counts && institutions.contains($1.facts.institution) }.map(\.name))
+    var causes: [String: Words] = [:]
+    for (name, claim) in owing where !reversed.isDisjoint(with: claim.facts.invoices) {
+      let settled = try await PersonRecords(
+        around: claim.facts.invoices, for: "month", by: nil, in: self
+      ).others.map(\.asset.key).filter { settlements[$0] != nil }
+      let found = try await reissues(of: claim, among: settled, for: "month", isWary: false)
+      for settlement in found.compactMap({ settlements[$0] }) {
+        causes[settlement] =
+          "claim \(name) paid the patient for the treatment of settlement \(settlement): recover "
+          + "or write off that debt first, or revoke the settlement"
+      }
+    }
+    return causes
+  }
+
+  private func reissues(
+    of claim: ClaimState, among invoices: [String], for purpose: String, isWary: Bool
+  ) async throws -> [String] {
+    try await PersonRecords(around: invoices, for: purpose, by: nil, in: self)
+      .twins(isWary: isWary) { !$1.counts && claim.facts.invoices.contains($1.asset.key) }
+      .map(\.own.asset.key)
+  }
+}
