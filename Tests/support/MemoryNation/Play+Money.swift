@@ -103,10 +103,10 @@ extension Matter {
     return min(Play.benefitFen, Visit.totalFen - visit.otherFundsFen) - Visit.shareFen
   }
 
-  /// Whether the patient must get money in the end. An invoice whose settlement has ended is
-  /// outdated.
+  /// Whether the patient must get money in the end. An invoice whose settlement has ended can only
+  /// be reversed.
   var isOwed: Bool {
-    hasPatient && !isRefused && !isCancelled && !(visit.isSettled && has(.renumbering))
+    hasPatient && !isRefused && !isCancelled && !has(.refund, .renumbering)
   }
 
   private var isCancelled: Bool {

@@ -50,6 +50,10 @@ final class Play {
   ) async throws -> Play {
     let rules = Nation.everywhere(2).filter { plot.older.contains($0.key) }
     let nation = try await Nation(seed: seed, rules: rules, without: change) { manifest in
+      // This suite is the fastest. Every fourth history has those of the manifest.
+      for index in manifest.chains.indices where seed % 4 != 0 {
+        manifest.chains[index].suite = "intl"
+      }
       guard plot.faults.contains(.fullWindow) else { return }
       for index in manifest.channels.indices { manifest.channels[index].window = 2 }
     }
@@ -58,7 +62,8 @@ final class Play {
     nation.absentee = plot.absentee
     do {
       var weather = Weather(plot.faults, planting: plant, over: nation)
-      try await weather.last(rounds: 90, moving: plot.moving)
+      try await weather.last(
+        rounds: plot.faults.isEmpty && plot.moving.isEmpty ? 0 : 90, moving: plot.moving)
       try await play.finish(repeatingLog: plot.repeatsLog)
     } catch {
       play.note(.unexpected, "\(error)")

@@ -43,7 +43,7 @@ import Testing
     "Under version 1 of the rules, histories go wrong in every way",
     arguments: [
       (Finding.Kind.forgedOrder, 5), (.otherPayee, 32), (.paidTwice, 22), (.unmarked, 15),
-      (.beyondInvoice, 40), (.noGround, 12), (.noEvent, 1),
+      (.beyondInvoice, 53), (.noGround, 12), (.noEvent, 1),
     ] as [(Finding.Kind, UInt64)])
   func firstRules(kind: Finding.Kind, seed: UInt64) async throws {
     try await find(kind, from: seed, rules: 1, canary: nil)

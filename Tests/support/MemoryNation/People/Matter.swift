@@ -97,7 +97,10 @@ final class Matter {
     !provinces.isEmpty && [nil, .payeeAfterReturn, .uncheckedMonth].contains(cheat)
   }
   /// Whether its events may outdate a claim.
-  var mayBeHeld: Bool { correction != nil || cheat != nil || share != nil && !visit.isSettled }
+  var mayBeHeld: Bool {
+    correction != nil || cheat != nil
+      || share.map { !visit.isSettled || $0.provinces.count > 1 } == true
+  }
 
   func has(_ kinds: Correction...) -> Bool {
     isCorrected && kinds.contains { $0 == correction?.kind }

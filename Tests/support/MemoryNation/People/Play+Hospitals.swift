@@ -74,8 +74,30 @@ extension Play {
     return false
   }
 
+  /// Two people give a settlement its reissued invoice, and free an invoice from a held duplicate.
+  func decidePairs(of matter: Matter) async throws {
+    let (provinces, invoice) = (matter.share?.provinces ?? [], matter.current.invoice.key)
+    for chain in provinces.map({ nation[$0] }) {
+      let asset = matter.visit.settlement(in: chain.name)
+      guard let state = try chain.value(SettlementState.self, asset) else { continue }
+      let isDuplicate =
+        provinces.count > 1 && state.isHeld && state.pair.invoice == invoice
+        && paidLines(of: matter).isEmpty
+      guard isDuplicate || matter.has(.reissue) && state.invoice != invoice else { continue }
+      let verdict: SettlementDecide.Verdict = isDuplicate ? .release : .accept
+      let (first, second) = (chain["insurance"], chain["review-2"])
+      try await attempt("the pair of \(asset)") {
+        try await first.submit(
+          first.decide(verdict, settlement: asset.key, invoice: invoice, .of("insurance")))
+        try await second.submit(
+          second.confirm(verdict, settlement: asset.key, invoice: invoice, .of("review-2")))
+      }
+    }
+    if !matter.has(.reissue) { try await nameInvoice(of: matter) }
+  }
+
   /// The settler names the invoice of a settlement whose to-do asks for that.
-  func nameInvoice(of matter: Matter) async throws {
+  private func nameInvoice(of matter: Matter) async throws {
     let (settler, visit) = (nation["hainan"]["insurance"], matter.current)
     for case let cause? in nation.desk("hainan/insurance").todos.map(\.failure)
     where cause.code == "compare.unnamed"

@@ -74,7 +74,6 @@ extension Play {
       }
     }
     for matter in matters where matter.mayBeHeld {
-      try await nameInvoice(of: matter)
       for request in matter.requests where !causes(of: request).isEmpty {
         let bureau = bureau(request.province)
         guard try [.assessed, .reviewed, .approved].contains(bureau.claim(request.claim)?.status)
@@ -82,6 +81,7 @@ extension Play {
         refusals[request.claim] = nil
         try await attempt(request.claim) { try await bureau.withdraw(request.claim) }
       }
+      try await decidePairs(of: matter)
       if matter.isOwed, paidLines(of: matter).isEmpty,
         try claims(of: matter).allSatisfy({ [.refused, .withdrawn].contains($0.status) })
       {
