@@ -17,6 +17,8 @@ package struct Debt: Encodable, Sendable {
   package let insurance: String
   package let period: UInt32
   package let fen: Int64
+  /// A write-off that waits for a reviewer; 0 if there is none.
+  package let proposedFen: Int64
   /// The records that made it, as `KIND/NAME`.
   package let causes: [String]
 }
@@ -42,13 +44,13 @@ extension RemoteLedger {
     return claims.map { name, claim in
       Debt(
         claim: name, institution: claim.facts.institution, insurance: claim.facts.insurance,
-        period: claim.facts.period, fen: claim.owedFen,
+        period: claim.facts.period, fen: claim.owedFen, proposedFen: claim.waitingWriteOffFen,
         causes: claim.debt.causes + claim.overpaid.map { "\(Payments.asset($0))" })
     }
       + months.map { month, _ in
         Debt(
           claim: "", institution: month.institution, insurance: month.insurance,
-          period: month.period, fen: -month.unclaimedFen, causes: [])
+          period: month.period, fen: -month.unclaimedFen, proposedFen: 0, causes: [])
       }
   }
 
@@ -101,6 +103,20 @@ extension Session {
     }
   }
 
+  /// Whether the member's write-off ends the debt, and is no mere proposal.
+  /// - Throws: If the debt has another amount.
+  package func confirmsWriteOff(_ fen: Int64, of name: String) async throws -> Bool {
+    try await needDebts()
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    if claim.owedFen == 0, claim.debt.writtenOffFen == fen { return true }
+    guard fen == claim.owedFen else {
+      throw Objection(
+        "claim.other_debt: the debt is \(Fen(rawValue: claim.owedFen)) yuan: write off all of it")
+    }
+    let reviews = try await member().roles.contains(AccountContract.reviewer)
+    return reviews && claim.waitingWriteOffFen > 0 && claim.debt.proposer.member != identity.member
+  }
+
   private func needDebts() async throws {
     guard try await !ledger.standing().settings.has(.debts) else { return }
     throw Objection(
@@ -110,6 +126,9 @@ extension Session {
 }
 
 extension ClaimState {
+  /// A proposal counts only while the debt has its amount.
+  var waitingWriteOffFen: Int64 { debt.proposedFen == owedFen ? owedFen : 0 }
+
   /// Whether it has ended, and the bank paid it nevertheless.
   var isPaidWithoutGrant: Bool { [.withdrawn, .recovered].contains(status) && paidTwiceFen > 0 }
 }

@@ -74,21 +74,29 @@ extension ClaimState {
       return .refused(
         code: "claim.stopped", field: "record", value: cause,
         remedy: "the named record has ended, is disputed or was paid, so the claim is not paid: a "
-          + "reviewer annuls its review, and a new claim takes the invoices that count")
+          + "reviewer who has not worked on it annuls its review, and a new claim takes the "
+          + "invoices that count")
     }
     guard owedFen > 0 else { return nil }
+    if waitingWriteOffFen > 0 {
+      return .refused(
+        code: "claim.write_off_waits", field: "debt", value: yuan,
+        remedy: "a write-off of the named amount is proposed: a reviewer confirms it with the same "
+          + "step")
+    }
     if paidTwiceFen > 0 {
       return .refused(
         code: "claim.paid_twice", field: "payment/\(overpaid.first ?? "")", value: yuan,
-        remedy: "the bank paid so many yuan besides the grant: submit a RECOVERY with this payment "
-          + "as its basis, or have two people write the debt off")
+        remedy: "the named amount is still owed, because the bank paid it besides the grant: "
+          + "submit a RECOVERY with this payment as its basis, or have two people write it off")
     }
     // The treasurer has a negative month among the claims to pay.
     guard !cause.isEmpty else { return nil }
     return .refused(
       code: "claim.owed", field: cause, value: yuan,
-      remedy: "this record ended after so many yuan were paid: a claim on the reissued invoice "
-        + "sets them off. Else submit a RECOVERY, or have two people write the debt off")
+      remedy: "the named amount is still owed, because this record ended after the payment: a "
+        + "claim on the reissued invoice sets it off. Else submit a RECOVERY, or have two people "
+        + "write it off")
   }
 }
 
@@ -97,7 +105,7 @@ extension Int64 {
     guard self > 0 else { return nil }
     return .refused(
       code: "claim.month_owed", field: debtor.asset.key, value: "\(Fen(rawValue: self))",
-      remedy: "settlements of so many yuan ended after their month was approved: the institution's "
-        + "next month sets them off, or claim that month again")
+      remedy: "the named amount is still owed, because settlements ended after their month was "
+        + "approved: the institution's next month sets it off, or claim that month again")
   }
 }

@@ -107,8 +107,19 @@ function forClerks({ code, value, remedy }) {
         t('不能重复报销。请查看那张报销单。', 'It cannot be claimed twice. Look at that claim.')];
     case 'claim.stopped':
       return [t(`已止付：${value} 已失效、有争议或已支付。`, `Stopped: ${value} has ended, is disputed or was paid.`),
-        t('请审核岗撤销审核，再按有效的票据重新申报。',
-          'A reviewer annuls the review, and a new claim takes the invoices that count.')];
+        t('请未经手此单的审核岗撤销审核，再按有效的票据重新申报。',
+          'A reviewer who has not worked on it annuls the review. Claim the invoices that count.')];
+    case 'claim.recalled':
+      return [t(`不应支付：${value} 已失效、有争议或已支付。`,
+        `It must not be paid: ${value} has ended, is disputed or was paid.`), remedy];
+    case 'claim.write_off_waits':
+      return [t(`核销 ${value} 元，待审核岗确认。`, `A write-off of ${value} yuan waits for a reviewer.`),
+        remedy];
+    case 'sync.share_owed':
+      return [t(`结算 ${value} 的基金支付尚未退回。`, `The share of settlement ${value} is still owed.`), remedy];
+    case 'fund.not_compared':
+      return [t('链可能丢失了记录，核对之前暂停支付。', 'The chain may have lost records, so money is held.'),
+        remedy];
     case 'claim.owed': case 'claim.paid_twice': case 'claim.month_owed':
       return [t(`多付了 ${value} 元。`, `${value} yuan were paid too much.`), remedy];
     case 'claim.listed':

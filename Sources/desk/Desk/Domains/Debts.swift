@@ -13,6 +13,6 @@ extension Desk {
 
   private static let debt: JSON = .shape([
     "claim": .string, "institution": .string, "insurance": .string, "period": .whole, "fen": .whole,
-    "causes": .array(.string),
+    "proposedFen": .whole, "causes": .array(.string),
   ])
 }

@@ -165,6 +165,8 @@ struct InvoiceView: Encodable {
     if lacksShare == true {
       rows.append(["paid by fund", "unknown until the owner runs 'yilian invoice supply'"])
       rows.append(["posted", "\(postedYuan) yuan"])
+    } else if redFlushed {
+      rows.append(["posted", "\(postedYuan) yuan"])
     } else {
       rows.append(["posted", "\(postedYuan) yuan, \(remainingYuan) remain"])
     }
@@ -186,7 +188,8 @@ struct InvoiceView: Encodable {
     for posting in postings {
       rows.append(["", "\(posting.yuan) yuan by \(posting.unit), \(posting.posting)"])
       if let settled = posting.settled {
-        let status: Words = settled ? "settled" : "not settled: \(posting.obstacle ?? "")"
+        let cause: Words = posting.obstacle ?? "the invoice or its settlement has ended"
+        let status: Words = settled ? "settled" : "not settled: \(cause)"
         rows.append(["", "  \(status)"])
       }
       if let paid = posting.payment {

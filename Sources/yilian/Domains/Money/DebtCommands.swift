@@ -26,6 +26,9 @@ struct ListDebts: SessionCommand {
         let causes = debt.causes.joined(separator: " ")
         return ["\(name)", "\(debt.insurance)", "\(Fen(rawValue: debt.fen)) yuan", "\(causes)"]
       })
+    for debt in debts where debt.proposedFen > 0 {
+      Terminal.print("the write-off of \(debt.claim) waits for a reviewer")
+    }
     let fen = Fen(rawValue: debts.reduce(0) { $0 + $1.fen })
     Terminal.print("open debts: \(debts.count), for \(fen) yuan")
   }
@@ -47,9 +50,13 @@ struct WriteOffDebt: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    let done: Words = "recorded: the debt of \(name.record) ends with a reviewer's confirmation"
-    try await options.run(connection, as: Claims.recorder, done: done) {
-      try await $0.writeOff(amount.fen, of: name.record, why.value)
+    try await connection.act(as: Claims.recorder) { session in
+      let done: Words =
+        try await session.confirmsWriteOff(amount.fen, of: name.record)
+        ? "wrote off the debt of \(name.record)"
+        : "recorded: the debt of \(name.record) ends with a reviewer's confirmation"
+      try await options.run(
+        session.writeOff(amount.fen, of: name.record, why.value), in: session, done: done)
     }
   }
 }

@@ -10,7 +10,7 @@ import { amount, counted, t, word, yuan } from '../words.js';
 /**
  * @typedef {import('./work.js').Proven} Proven
  * @typedef {{ claim: string, institution: string, insurance: string, period: number, fen: number,
- *   causes: string[] }} Debt
+ *   proposedFen: number, causes: string[] }} Debt
  */
 
 /** @param {string} name As `KIND/NAME`. */
@@ -27,6 +27,10 @@ export const causesOf = ({ value }) => [...value.debt?.causes ?? [],
 export const setOffOf = ({ value }) =>
   value.setOffs.reduce((/** @type {number} */ sum, /** @type {any} */ { fen }) => sum + fen, 0);
 
+/** @param {number} fen */
+const proposal = (fen) => fen > 0
+  && t(` 核销 ${yuan(fen)}，待审核岗确认。`, ` A write-off of ${yuan(fen)} waits for a reviewer.`);
+
 /**
  * What a claim's page says of a later fact.
  * @param {Proven} record
@@ -35,14 +39,15 @@ export function lateNote(record) {
   const causes = causesOf(record);
   /** @type {Record<string, string>} */
   const next = {
-    APPROVED: t('已止付。请审核岗撤销审核，再按有效的票据重新申报。',
-      'It is stopped. A reviewer annuls its review, and a new claim takes the invoices that count.'),
+    APPROVED: t('已止付。请未经手此单的审核岗撤销审核，再按有效的票据重新申报。',
+      'It is stopped. A reviewer who has not worked on it annuls its review, and a new claim takes '
+      + 'the invoices that count.'),
     PAYING: t('不应支付。请立即通知银行止付。', 'It must not be paid. Ask the bank at once to stop it.'),
   };
   return causes.length > 0 && payNothing('bad',
     next[record.value.status] ?? t('付款之后情况有变。还欠多少见“欠款”。',
       'Facts changed after the payment. Debts shows what is still owed.'),
-    t(' 原因：', ' Cause: '), joined(causes.map(causeLink)));
+    proposal(record.value.debt?.proposedFen ?? 0), t(' 原因：', ' Cause: '), joined(causes.map(causeLink)));
 }
 
 export async function debtsPage() {
@@ -62,7 +67,7 @@ export async function debtsPage() {
         debt.claim ? linkTo({ kind: kindNamed('claim'), key: debt.claim })
           : recorded(`${debt.institution} · ${debt.period}`),
         insuranceOf(debt.insurance),
-        debt.causes.length > 0 ? joined(debt.causes.map(causeLink))
+        debt.causes.length > 0 ? [joined(debt.causes.map(causeLink)), proposal(debt.proposedFen)]
           : t('月结之后有结算撤销', "Settlements ended after the month's approval"),
         amount(debt.fen)])),
       note(t('重开票据的报销和机构的下一次月结会自动抵扣。其余的请申报追回，或由两人核销。',

@@ -15,10 +15,19 @@ export const readJobs = async () => (await call('GET', '/todos')).todos;
 const recordsOf = ({ records }) =>
   records.map(({ kind, key }) => ({ kind: kindNamed(kind), key })).filter(({ kind }) => kind);
 
+/** Problems that hold money, and are no failure of the desk. */
+const HOLDS = ['fund.not_compared', 'sync.share_owed'];
+
 /** The question of a job, and the words of its two buttons. */
 function wordsOf({ rule, details, problem }) {
   const [again, drop] = [t('再试一次', 'Try again'), t('不再办理', 'Give up')];
-  if (problem) return [t('工作台没能办成这件事。', 'The desk could not do this.'), again, drop];
+  if (problem) {
+    const isHold = rule === 'corrections' || HOLDS.includes(problem.code);
+    const cause = isHold && new Problem(problem).what;
+    // The desk refuses to give these up: only the ledger ends them.
+    const stays = ['corrections', 'postings'].includes(rule) && problem.code !== 'desk.turned_off';
+    return [cause || t('工作台没能办成这件事。', 'The desk could not do this.'), again, !stays && drop];
+  }
   return desk.kinds.map((kind) => kind.decisions?.[rule]?.(details)).find(Boolean)
     ?? [word(rule), t('办理', 'Do it'), drop];
 }
@@ -53,7 +62,7 @@ export async function jobPage({ key }) {
     heading({
       above: word(job.rule), title: question,
       below: job.retried && t('工作台会自己重试。', 'The desk tries again by itself.'),
-      actions: [button(no, decide(no, 'decline'), { key: 'R' }),
+      actions: [no && button(no, decide(no, 'decline'), { key: 'R' }),
         button(yes, decide(yes, 'perform'), { key: 'A', look: 'main' })],
     }),
     job.problem && failure(new Problem(job.problem)),

@@ -1,0 +1,124 @@
+"""A red invoice comes after the payment: the debt is listed until two people write it off."""
+
+import json
+import re
+
+import network
+from clerk import PHONE, WIDE, Story
+from network import FIXTURES
+
+HOME = network.FOLDER / "debts"
+CLAIM, BATCH = "460000:C1", "460000:B1"
+CODE, NUMBER = "46060125", "3361672518"
+(BLUE,) = (FIXTURES / "invoices").glob("0005-*")
+
+
+def yilian(line, *files, by=None):
+    signer = ("--as", by, "--operator", f"staff:{by}") if by else ()
+    return network.yilian(*line.split(), *files, *signer, home=HOME)
+
+
+def written(name, text):
+    (HOME / name).write_text(text)
+    return HOME / name
+
+
+def issue(text):
+    """The invoice says nothing of a settlement, so the claim needs none."""
+    text = re.sub("<SettlementID>.*</OtherPayAmount>", "", text)
+    yilian("invoice import --owner insurance", written("invoice.xml", text))
+
+
+def red_invoice():
+    text = BLUE.read_text().replace(NUMBER, "7000000099")
+    text = re.sub("<(TotalAmount|ItemAmount|AuxItemAmount|AuxItemQuantity)>", r"<\1>-", text)
+    return text.replace(
+        "</MainExt>",
+        f"<RelatedInvoiceCode>{CODE}</RelatedInvoiceCode>"
+        f"<RelatedInvoiceNumber>{NUMBER}</RelatedInvoiceNumber></MainExt>",
+    )
+
+
+def approve():
+    facts = {
+        "business": "SCATTERED",
+        "agency": "insurance-bureau",
+        "insurance": "310",
+        "date": 20251009,
+        "totalFen": 57780,
+        "askedFen": 57780,
+        "invoices": [f"{CODE}:{NUMBER}"],
+    }
+    line = {"name": CLAIM, "person": "460106201101199865", "facts": facts}
+    yilian("claim import --as insurance", written("claim.jsonl", json.dumps(line)))
+    yilian(f"claim accept {CLAIM}", by="insurance")
+    yilian(f"claim assess {CLAIM} --granted 400.00", by="insurance")
+    for member in ("insurance", "review-1"):
+        yilian(f"claim payee {CLAIM} --name 周伟 --account 9900000000000201", by=member)
+    yilian(f"claim review {CLAIM}", by="review-1")
+    yilian(f"claim approve {CLAIM}", by="review-2")
+
+
+def pay():
+    account, file = "--account 9900000000000009", HOME / "order.txt"
+    yilian(f"fund pick {BATCH} {CLAIM} --bank bank {account}")
+    yilian(f"fund accept {BATCH}")
+    for number, step in enumerate(("review", "recheck", "approve"), 1):
+        yilian(f"fund {step} {BATCH}", by=f"review-{number}")
+    yilian(f"fund order {BATCH} {account} --out", file)
+    file.write_bytes(file.read_bytes().rstrip() + b"|0000|\r\n")
+    yilian(f"fund report {BATCH}", file)
+
+
+class Debts(Story):
+    @classmethod
+    def setUpClass(cls):
+        yilian(
+            f"network create --nodes 1 --base-port {network.free_base()} "
+            "--desks insurance,review-3 --participants",
+            FIXTURES / "../../genesis/fund.json",
+        )
+        cls.addClassCleanup(yilian, "network stop")
+        yilian("network start")
+        issue(BLUE.read_text())
+        approve()
+        pay()
+        issue(red_invoice())
+        super().setUpClass()
+
+    def person(self, member, language, width):
+        home = HOME / f"desk-{member}"
+        port = json.loads((home / "desk.json").read_text())["port"]
+        clerk = self.clerk(f"http://127.0.0.1:{port}", language, width)
+        return clerk.logs_in("/claim", password=(home / "first-password").read_text().strip())
+
+    def writes_off(self, clerk):
+        clerk.presses("欠款|Debts")
+        clerk.sees("1 笔欠款未结，共 400.00 元。|1 open debt, ¥400.00 in all.", NUMBER)
+        clerk.inspect("debts")
+        clerk.front.get_by_role("link", name=CLAIM).click()
+        clerk.front.get_by_text(clerk.words("其他办理|Other steps")).click()
+        clerk.presses("核销|Write off")
+        clerk.fills(amountFen="100")
+        clerk.presses("核销|Write off")
+        clerk.sees("claim.other_debt")
+        clerk.was_answered(409)
+        clerk.fills(amountFen="400")
+        clerk.presses("核销|Write off")
+        clerk.sees("核销 400.00 元？|Write off ¥400.00?")
+        with clerk.page.expect_response("**/writeOff") as answer:
+            clerk.presses("确认|Confirm")
+        self.assertEqual(answer.value.status, 200)
+
+    def test_debt_is_listed_until_two_people_write_it_off(self):
+        handler = self.person("insurance", "zh", WIDE)
+        handler.page.goto("/")
+        handler.sees("多付了 400.00 元。")
+        self.writes_off(handler)
+        handler.page.goto("/debts")
+        handler.sees("核销 400.00 元，待审核岗确认。")
+        # The handler has only proposed it, so the reviewer still finds the debt.
+        self.writes_off(self.person("review-3", "en", PHONE))
+        handler.page.goto("/debts")
+        handler.sees("没有未结的欠款。")
+        handler.inspect("debts-none")
