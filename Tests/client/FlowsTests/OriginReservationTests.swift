@@ -109,7 +109,16 @@ import Testing
     #expect(try nation.reservedFen(visit) == Visit.shareFen)
     #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["sync.share_owed"])
 
-    try await bureau.withdraw("460000:M1")
+    // An approved repayment is no money yet.
+    try await bureau.claimMonth(of: visit, 202_507, as: "460000:M2")
+    try await bureau.assessAsAsked("460000:M2")
+    try await bureau.step("review", Claims.asset("460000:M2"), as: "review-1")
+    try await bureau.approve("460000:M2")
+    nation.pass(seconds: 600)
+    try await nation.settle()
+    #expect(try nation.reservedFen(visit) == Visit.shareFen)
+
+    for claim in ["460000:M2", "460000:M1"] { try await bureau.withdraw(claim) }
     nation.pass(seconds: 600)
     try await nation.settle()
     #expect(try nation.reservedFen(visit) == 0)

@@ -85,15 +85,27 @@ extension Session {
       isTooSoon: hasFailed && refusal(sent.failure, sent.result.octets, sentMs: sent.sentMs) != nil)
   }
 
-  /// Whether a settlement has ended, and its month was paid more than is due now.
+  /// Whether a settlement has ended, and the institution has yet to return money of its month.
   private func isOwed(_ name: String) async throws -> Bool {
     let state = try await ledger.existing(SettlementState.self, Settlements.asset(name))
     guard !state.isInForce else { return false }
     let facts = state.facts
     do {
-      return try await InstitutionMonth(
-        facts.institution, insurance: facts.insurance, period: facts.date / 100, in: ledger
-      ).unclaimedFen < 0
+      let (institution, period) = (facts.institution, facts.date / 100)
+      let list = ClaimContract.list(period / 100, of: institution, insurance: facts.insurance)
+      let claims = try await ledger.read(
+        ClaimState.self, ledger.listed(in: [list]).map(Claims.asset)
+      ).map(\.value)
+      // A year's clearing ends all that its months left open.
+      if claims.contains(where: { $0.facts.business == .clearing && $0.status == .paid }) {
+        return false
+      }
+      let isUncollected = claims.contains {
+        $0.facts.period == period && $0.grantedFen < 0 && [.approved, .paying].contains($0.status)
+      }
+      let month = try await InstitutionMonth(
+        institution, insurance: facts.insurance, period: period, in: ledger)
+      return isUncollected || month.unclaimedFen < 0
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
       return false
     }
