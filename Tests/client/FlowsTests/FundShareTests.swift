@@ -89,6 +89,21 @@ import Testing
     #expect(try nation.claim(name, on: "hainan").stopCause == nil)
   }
 
+  @Test("A share counts against a reissued invoice of the same visit, whatever its total")
+  func correctedTotal() async throws {
+    let (nation, visit) = (try await Nation(rules: Nation.everywhere(2)), Visit(1))
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.recordSettlement(of: visit)
+    try await nation.record(invoice: visit.redFile())
+    try await nation.record(invoice: visit.reissued.invoiceFile())
+    try await nation.settle()
+    let stored = try nation["hainan"].value(InvoiceState.self, visit.reissued.invoice)
+    var invoice = try #require(stored)
+    invoice.facts.amountFen -= 80
+    let counted = try await nation["hainan"]["insurance"].countingFunds([invoice], settledBy: [])
+    #expect(counted.map(\.fundFen) == [Visit.shareFen])
+  }
+
   @Test("What the hospital bears is no fund's share")
   func hospitalsShare() async throws {
     let nation = try await Nation(rules: Nation.everywhere(3))

@@ -62,11 +62,19 @@ extension Session {
     if invoice.isPaid(by: settlement, named: name) { return true }
     guard invoice.lacksSettlement else { return false }
     guard !settlement.paidInvoice.isEmpty else { return invoice.isLike(settlement) }
-    guard invoice.mayReplaceInvoice(of: settlement) else { return false }
+    guard invoice.facts.issueDate >= settlement.facts.date,
+      !settlement.isReleased(from: invoice.asset.key)
+    else { return false }
     let former = AssetID(namespace: InvoiceContract.name, key: settlement.paidInvoice)
     // A chain without a copy of that one does not learn of its reversal.
-    let status = try await ledger.message(InvoiceState.self, of: former).message?.status
-    return status.map { $0 == .reversed } ?? invoice.isLike(settlement)
+    guard let status = try await ledger.message(InvoiceState.self, of: former).message?.status
+    else { return invoice.isLike(settlement) }
+    guard status == .reversed else { return false }
+    if invoice.mayReplaceInvoice(of: settlement) { return true }
+    // A correction may have changed the total.
+    let records = try await PersonRecords(
+      around: [invoice.asset.key], for: "settlement/\(name)", by: nil, in: self)
+    return try await !records.twins(where: { $1.asset == former }).isEmpty
   }
 
   /// Takes the other funds from the files that the member can read, where the ledger may lack them.
