@@ -48,6 +48,16 @@ paths:
                 number: {type: string, description: The identity number.}
                 name: {type: string}
                 phone: {type: string}
+                consent:
+                  type: object
+                  description: >-
+                    The SMS must say that its code lets this organisation read the person's records for this purpose. The code
+                    then counts only for a check with that grantee and purpose. In that outcome the provider replaces the first
+                    16 digits of `terms.id` by `636f6e73656e743a`. It must refuse a check whose id begins so.
+                  required: [grantee, purpose]
+                  properties:
+                    grantee: {type: string}
+                    purpose: {type: string}
                 payee:
                   type: object
                   description: >-

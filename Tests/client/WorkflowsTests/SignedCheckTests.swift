@@ -17,7 +17,7 @@ import Wire
   private static let consent = String(repeating: "a", count: 32)
   private static let other = "460106201101199865"
   private let key: PrivateKey
-  private let chain: MemoryChain
+  private var chain: MemoryChain
 
   init() throws {
     key = try SMSuite().generateSigningKey()
@@ -34,16 +34,36 @@ import Wire
     "An owner denies a consent whose check was of another person than the account's",
     arguments: [MemoryChain.patient, other])
   func holder(checked: String) async throws {
+    #expect(try await isReleased(to: "bank", checking: checked) == (checked == MemoryChain.patient))
+  }
+
+  @Test("A registrar reads only if the patient's SMS showed that", arguments: [true, false])
+  mutating func shown(isShown: Bool) async throws {
+    chain = try await MemoryChain(
+      "test-chain", of: MemoryChain.fund(), rules: 3, safeguards: [.patients],
+      providers: chain.ledger.settings().providers.records)
+    let isReleased = try await isReleased(to: "insurance", checking: MemoryChain.patient) {
+      $0.means = .sms
+      if isShown { $0.markConsentShown() }
+    }
+    #expect(isReleased == isShown)
+  }
+
+  private func isReleased(
+    to reader: String, checking checked: String,
+    _ change: (inout AccountSignedCheck) -> Void = { _ in }
+  ) async throws -> Bool {
+    let grantee = try await chain[reader].member().organisation
     let registrar = chain["insurance"]
     try await recordArchive()
     let account = try await registrar.account(of: .person(MemoryChain.patient))
     let terms = CheckTerms(
-      id: Self.consent, chain: chain.ledger.genesis.chainID.hex, account: account, grantee: "bank",
+      id: Self.consent, chain: chain.ledger.genesis.chainID.hex, account: account, grantee: grantee,
       purpose: "理赔", authorisation: Self.consent)
     let index = try await chain.ledger.blindIndex(for: registrar.identity)
     try await registrar.submit(
       AccountMethods.recordCheck {
-        $0.check = try signed(terms, of: checked)
+        $0.check = try signed(terms, of: checked, change)
         $0.sealed = try index.sealed(checked, "salt", of: $0.check).data
       })
     try await registrar.submit(
@@ -53,14 +73,13 @@ import Wire
         $0.facts = AuthorisationFacts(
           kinds: ["archive"], records: [], from: 20_250_101, until: 0, purpose: "理赔",
           expiresMs: chain.clock.timeMs(inSeconds: 86_400), uses: 0, outlet: .counter)
-        $0.facts.grantee = "bank"
+        $0.facts.grantee = grantee
       })
-    let (use, _) = try await chain["bank"].ask(
+    let (use, _) = try await chain[reader].ask(
       for: ["archive/460000:A1"], under: Self.consent, purpose: "理赔", by: nil,
       named: String(repeating: "b", count: 32), waitSeconds: 0)
 
-    let isReleased = try await chain["finance"].answer(use, trusting: [], deniesStale: false)
-    #expect(isReleased == (checked == MemoryChain.patient))
+    return try await chain["finance"].answer(use, trusting: [], deniesStale: false)
   }
 
   @Test("The check of an applicant from another chain counts for its application and person only")

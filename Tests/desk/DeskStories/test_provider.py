@@ -140,6 +140,17 @@ class Checks(unittest.TestCase):
         self.assertEqual(answer["check"]["outcome"]["terms"]["purpose"], f"payee:{salted}")
         self.assertFalse(self.desk.done(CHECKS, body)["verified"])
 
+    def test_a_code_counts_only_for_the_consent_that_its_sms_showed(self):
+        shown = {"grantee": "insurance-bureau", "purpose": "理赔"}
+        sent = self.desk.done("/v1/identity/codes", WHO | PHONE | shown)
+        body = WHO | PHONE | {"means": "sms", "challenge": sent["challenge"], "code": "123456"}
+        self.assertFalse(self.desk.done(CHECKS, body)["verified"])
+        body |= shown | {"authorisation": secrets.token_hex(16)}
+        self.assertFalse(self.desk.done(CHECKS, body | {"purpose": "核查"})["verified"])
+        answer = self.desk.done(CHECKS, body)
+        self.assertTrue(answer["verified"])
+        self.assertEqual(answer["check"]["outcome"]["terms"]["id"][:16], b"consent:".hex())
+
     def test_a_failed_check_is_recorded_and_allows_no_consent(self):
         number = self.request(self.nation.desk("province", "insurer"))
         before = self.operations()

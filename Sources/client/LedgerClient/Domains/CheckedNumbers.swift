@@ -40,11 +40,23 @@ extension BlindIndex {
   }
 }
 
+extension AccountSignedCheck {
+  /// Only a provider writes an id that begins so: `consent:` in hexadecimal.
+  private static let shownMark: String = "636f6e73656e743a"
+
+  /// Whether the provider says that its SMS showed the grantee and the purpose.
+  package var showedConsent: Bool { id.hasPrefix(Self.shownMark) }
+
+  package mutating func markConsentShown() {
+    id = Self.shownMark + id.dropFirst(Self.shownMark.count)
+  }
+}
+
 extension RemoteLedger {
   /// Whether a consent rests on a provider's check of somebody else than its grantor. A member
-  /// without the index key cannot tell. It relies on the registrar, but under the safeguard
-  /// `patients` not on one that gains by the consent.
-  func restsOnOtherPerson(
+  /// without the index key cannot tell, and relies on the registrar. Under the safeguard `patients`
+  /// nobody relies on a registrar that gains by the consent, and its SMS must have shown that.
+  func restsOnOtherCheck(
     _ consent: String, as identity: Identity
   ) async throws(LedgerClientFault) -> Bool {
     guard !consent.isEmpty,
@@ -52,17 +64,18 @@ extension RemoteLedger {
         AuthorisationState.self, of: AuthorisationContract.asset(consent)
       ).message, !state.check.isEmpty
     else { return false }
-    guard try await !member(identity.member).wrappedIndexKey.isEmpty else {
-      let standing = try await standing()
-      let (registrar, grantee) = (state.registrar, state.facts.grantee)
-      return standing.settings.safeguards.contains(.patients)
-        && (standing.registers.speaks(registrar, for: grantee)
-          || standing.registers.speaks(grantee, for: registrar))
-    }
+    let standing = try await standing()
+    let (registrar, grantee) = (state.registrar, state.facts.grantee)
+    let isDoubted =
+      standing.settings.safeguards.contains(.patients)
+      && (standing.registers.speaks(registrar, for: grantee)
+        || standing.registers.speaks(grantee, for: registrar))
+    guard try await !member(identity.member).wrappedIndexKey.isEmpty else { return isDoubted }
     let asset = AccountContract.asset(ofCheck: state.check)
     guard let recorded = try await message(AccountRecordCheck.self, of: asset).message else {
       return true
     }
+    if isDoubted, recorded.check.means == .sms, !recorded.check.showedConsent { return true }
     return try await !blindIndexes(for: identity).contains { $0.isOfHolder(recorded) }
   }
 }

@@ -51,7 +51,7 @@ extension RemoteLedger {
     var answer = AuthorisationAnswer()
     answer.name = use.key
     guard try await trusts(state.registrar, among: registrars, as: identity),
-      try await !restsOnOtherPerson(state.use.authorisation, as: identity)
+      try await !restsOnOtherCheck(state.use.authorisation, as: identity)
     else {
       answer.denied = "registrar"
       try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)

@@ -71,12 +71,16 @@ package struct IdentityProvider: Sendable {
 
   /// Has the provider send a code to the person's phone.
   package func sendCode(
-    to phone: String, number: String, name: String, showing payee: ShownPayee? = nil
+    to phone: String, number: String, name: String, showing payee: ShownPayee? = nil,
+    for consent: ShownConsent? = nil
   ) async throws -> SentCode {
     try CheckEvidence.check([("person", number), ("name", name), ("phone", phone)])
     try CheckEvidence.check([("holder", payee?.name), ("account", payee?.account)])
+    try CheckEvidence.check([("grantee", consent?.grantee), ("purpose", consent?.purpose)])
     var sent: SentCode = try await post(
-      CodeRequest(number: BlindIndex.normalised(number), name: name, phone: phone, payee: payee),
+      CodeRequest(
+        number: BlindIndex.normalised(number), name: name, phone: phone, payee: payee,
+        consent: consent),
       to: "/v1/codes")
     sent.notice = sent.notice.map(Self.shown)
     return sent
@@ -92,6 +96,7 @@ package struct IdentityProvider: Sendable {
     if !expected.application.isEmpty, signed.purpose.hasPrefix(ShownPayee.purposePrefix) {
       expected.purpose = signed.purpose
     }
+    if signed.showedConsent { expected.markConsentShown() }
     guard signed.signedText == expected.signedText else {
       throw wrongAnswer("it is about another check")
     }

@@ -11,6 +11,7 @@ package struct CodeRequest: Codable, Sendable {
   package var name: String
   package var phone: String
   package var payee: ShownPayee?
+  package var consent: ShownConsent?
 }
 
 /// The holder and account that an SMS shows beside its code. The provider says so in the purpose of

@@ -11,4 +11,11 @@ package enum StandInSMS {
   {
     String(AccountSignedCheck.person(number, salt: phone).prefix(32)) + (payee?.digest ?? "")
   }
+
+  /// The code of an SMS that showed a consent fits only that one.
+  package static func challenge(_ number: String, _ phone: String, for consent: ShownConsent)
+    -> String
+  {
+    challenge(number, [phone, consent.grantee, consent.purpose].joined(separator: "\n"))
+  }
 }

@@ -19,14 +19,19 @@ extension Desk {
     roles: [["registrar", "sender", "handler"]],
     body: .fields([
       "person": .string, "name": .string, "phone": .string, "holder": .string, "account": .string,
+      "grantee": .string, "purpose": .string,
     ]),
     answer: .shape(["challenge": .string, "standIn": .boolean, "notice": .string]), once: .answer
   ) { desk, call in
     let payee = try (call.fields["holder"] ?? call.fields["account"]).map { _ in
       try ShownPayee(name: call.text("holder"), account: call.text("account"))
     }
+    let consent = try (call.fields["grantee"] ?? call.fields["purpose"]).map { _ in
+      try ShownConsent(grantee: call.text("grantee"), purpose: call.text("purpose"))
+    }
     let sent = try await desk.identityProvider().sendCode(
-      to: call.text("phone"), number: call.text("person"), name: call.text("name"), showing: payee)
+      to: call.text("phone"), number: call.text("person"), name: call.text("name"), showing: payee,
+      for: consent)
     desk.logger.info("had a code sent", metadata: ["operator": "\(call.user.name)"])
     return WebResponse(try JSON(encoding: sent))
   }

@@ -3,6 +3,7 @@ package import Clocks
 internal import Cryptography
 internal import Foundation
 internal import HTTPServer
+internal import LedgerClient
 internal import LedgerModel
 package import Logging
 package import NetworkLayout
@@ -68,7 +69,10 @@ package struct StandInProvider: Service {
 
   private func sendCode(_ request: CodeRequest) -> SentCode {
     SentCode(
-      challenge: StandInSMS.challenge(request.number, request.phone, showing: request.payee),
+      challenge: request.consent.map {
+        StandInSMS.challenge(request.number, request.phone, for: $0)
+      }
+        ?? StandInSMS.challenge(request.number, request.phone, showing: request.payee),
       standIn: true,
       notice: "\(Self.notice) No SMS is sent: the code is \(StandInSMS.code).")
   }
@@ -82,13 +86,22 @@ package struct StandInProvider: Service {
     }
     let sent = StandInSMS.challenge(evidence.number, evidence.phone ?? "")
     let payee = isOfApplication ? String(evidence.challenge?.dropFirst(sent.count) ?? "") : ""
+    let consent = ShownConsent(grantee: request.terms.grantee, purpose: request.terms.purpose)
+    let isShown =
+      !request.terms.authorisation.isEmpty
+      && evidence.challenge
+        == StandInSMS.challenge(evidence.number, evidence.phone ?? "", for: consent)
     let hasCode =
       evidence.knownMeans != .sms
       || evidence.code == StandInSMS.code
-        && evidence.challenge == sent + payee
+        && (isShown || evidence.challenge == sent + payee)
     var check = request.outcome(
       hasCode && evidence.name != Self.failingName ? .verified : .failed, by: name, standIn: true,
       atMs: clock.nowMs())
+    guard !check.showedConsent else {
+      throw Problem.invalid("id", .text(check.id), remedy: "use a random id")
+    }
+    if isShown { check.markConsentShown() }
     if !payee.isEmpty { check.purpose = ShownPayee.purpose(of: payee, salt: request.salt) }
     do { try check.checkForm() } catch {
       throw Problem.invalid(error.field, .text(error.value), remedy: "correct \(error.field)")

@@ -62,7 +62,8 @@ struct CheckIdentity: AsyncParsableCommand {
           let payee = holder.map { ShownPayee(name: $0, account: payeeAccount ?? "") }
           return try show(
             await provider.sendCode(
-              to: phone, number: evidence.number, name: evidence.name, showing: payee))
+              to: phone, number: evidence.number, name: evidence.name, showing: payee,
+              for: session.shownConsent(purpose)))
         }
         let occasion: CheckOccasion = purpose.isEmpty ? .other(purpose: "") : .request(purpose)
         try show(await session.checkPerson(evidence, for: occasion, at: provider))

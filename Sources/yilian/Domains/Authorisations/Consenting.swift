@@ -174,6 +174,15 @@ struct GrantAuthorisation: AsyncParsableCommand {
   private func askProvider() async throws {
     let evidence = try service.evidence(by: means, of: owner)
     try await connection.act(as: Accounts.recorder) { session in
+      if means == "sms", let phone = evidence.phone, evidence.challenge ?? evidence.code == nil {
+        let consent = ShownConsent(grantee: grantee, purpose: try scope.facts().purpose)
+        let sent = try await service.use(connection, session) {
+          try await $0.sendCode(
+            to: phone, number: evidence.number, name: evidence.name, for: consent)
+        }
+        throw Failure.usage(
+          "sent a code: repeat this with --challenge \(sent.challenge) --sms-code CODE")
+      }
       let number = randomBytes(16).hex
       let (plan, outcome) = try await service.use(connection, session) { provider in
         try await naming.explained {

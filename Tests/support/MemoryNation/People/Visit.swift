@@ -2,6 +2,7 @@ import BuiltinContracts
 import Cryptography
 import Documents
 import Foundation
+import LedgerClient
 import LedgerModel
 import TestSupport
 import Wire
@@ -153,6 +154,7 @@ enum Provider {
     let request = CheckRequest(terms: terms, salt: randomBytes(16).hex, evidence: evidence)
     var check = request.outcome(.verified, by: try record().name, standIn: false, atMs: time)
     if let payee { check.purpose = ShownPayee.purpose(of: payee.digest, salt: request.salt) }
+    if means == "sms", !terms.authorisation.isEmpty { check.markConsentShown() }
     let text = check.signedText
     check.signature = try SMSuite().sign(text.span, with: key()).bytes.data
     return (CheckOutcome(check), request)

@@ -35,7 +35,7 @@ export async function confirmPage(redraw) {
   }
   const ask = form([], t(`同意，向尾号 ${phoneEnd} 发验证码`, `Agree: send a code to …${phoneEnd}`),
     async () => {
-      const { challenge, standIn } = await call('POST', '/confirmation/codes', {}, token);
+      const { challenge, standIn } = await call('POST', '/confirmation/codes', { number }, token);
       advance(box, form([sentNote(phoneEnd, standIn), codeField()], t('确认同意', 'Confirm my consent'),
         async ({ code }) => {
           await call('POST', '/confirmation/consent', { number, challenge, code }, token);

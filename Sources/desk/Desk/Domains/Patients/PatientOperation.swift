@@ -100,8 +100,13 @@ extension PatientPage {
 
   fileprivate func sendCode(to patient: Patient, _ visit: Visit) async throws -> WebResponse {
     try attempt(.codesSent(phone: patient.phone), visit)
+    var consent: ShownConsent?
+    if visit.loggedIn != nil, visit.fields["number"] != nil {
+      _ = try await desk.session.authorisation(visit.number(), of: patient)
+      consent = try await desk.session.shownConsent(visit.number())
+    }
     let sent = try await provider.sendCode(
-      to: patient.phone, number: patient.number, name: patient.name)
+      to: patient.phone, number: patient.number, name: patient.name, for: consent)
     isStandIn.withLock { $0 = sent.standIn }
     return WebResponse(["challenge": .text(sent.challenge), "standIn": .flag(sent.standIn)])
   }
