@@ -66,7 +66,9 @@ final class Bureau {
   /// The treasurer makes a batch of approved claims.
   @discardableResult
   func pick(_ claims: [String]) async throws -> String {
-    let batch = chain.recordName("B\(chain.names(in: Funds.name).count + lostOrders.count + 1)")
+    // A batch that takes the place of a lost one has that one's number.
+    let start = lostOrders.last.map { "\($0.name)-again" } ?? chain.recordName("B")
+    let batch = "\(start)\(chain.names(in: Funds.name).count + 1)"
     try await chain["treasurer"].generate(
       batch: batch, paying: claims,
       BatchTerms(bank: "bank", payer: Self.fundAccount, person: Self.staff("treasurer")))

@@ -80,8 +80,9 @@ extension Play {
     for chain in provinces.map({ nation[$0] }) {
       let asset = matter.visit.settlement(in: chain.name)
       guard let state = try chain.value(SettlementState.self, asset) else { continue }
+      let link = try chain.value(InvoiceState.self, matter.current.invoice)?.link
       let isDuplicate =
-        provinces.count > 1 && state.isHeld && state.pair.invoice == invoice
+        provinces.count > 1 && state.isHeld && link?.settlement == asset.key
         && paidLines(of: matter).isEmpty
       guard isDuplicate || matter.has(.reissue) && state.invoice != invoice else { continue }
       let verdict: SettlementDecide.Verdict = isDuplicate ? .release : .accept
