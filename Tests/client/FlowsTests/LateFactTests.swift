@@ -240,6 +240,27 @@ import Testing
     #expect(try await office.debts() == [Visit.shareFen])
   }
 
+  @Test("A refund behind a plain posting is recorded once the caller confirms it")
+  func refundAfterPosting() async throws {
+    let (office, visit) = (try await Office(rules: 3), Visit(1, isSettled: true))
+    try await office.record(visit)
+    let unit = office.chain["insurance"]
+    try await unit.submit(
+      unit.act(
+        .post(fen: 100, posting: "V1"), on: ("46060125", visit.invoiceNumber),
+        over: Crossing(over: "hainan-finance", to: "finance")))
+    try await office.nation.settle()
+    let state = try #require(try office.chain.value(SettlementState.self, visit.settlement))
+    for version in [nil, state.head.version] {
+      let refusal = await code {
+        _ = try await Settlements.plan(
+          "refund", with: visit.settlement.key, state, Decision(basedOn: version), in: unit)
+      }
+      #expect(refusal?.contains("settlement.posted") == (version == nil ? true : nil))
+    }
+    try await office.bureau.step("refund", visit.settlement, as: "insurance")
+  }
+
   @Test("A month whose settlement was refunded is not ordered")
   func refundedMonth() async throws {
     let (office, visit) = (try await Office(rules: 3), Visit(1, isSettled: true))
