@@ -247,7 +247,7 @@ import Testing
     let unit = office.chain["insurance"]
     try await unit.submit(
       unit.act(
-        .post(fen: 100, posting: "V1"), on: ("46060125", visit.invoiceNumber),
+        .post(fen: 100, posting: "V1"), on: ("46060125", "7000000001"),
         over: Crossing(over: "hainan-finance", to: "finance")))
     try await office.nation.settle()
     let state = try #require(try office.chain.value(SettlementState.self, visit.settlement))
