@@ -157,7 +157,7 @@ struct ProviderTests {
 
   @Test("A unit consents at the counter, but not for a person's record", arguments: [true, false])
   func unit(isOfUnit: Bool) throws {
-    var chain = try TestChain(safeguards: [])
+    var chain = try TestChain(rules: TestRules.atLeast(2), safeguards: [])
     try chain.given("desk", chain.openAccount(0x11, type: .unitCode))
     try chain.givenPatients()
     try chain.given(
