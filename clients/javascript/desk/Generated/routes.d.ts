@@ -511,7 +511,7 @@ export class Routes {
   /**
    * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
    */
-  debts(): Promise<{ 'debts'?: Array<{ 'causes'?: Array<string>; 'claim'?: string; 'fen'?: number; 'institution'?: string; 'insurance'?: string; 'period'?: number }> }>;
+  debts(): Promise<{ 'debts'?: Array<{ 'causes'?: Array<string>; 'claim'?: string; 'fen'?: number; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'proposedFen'?: number }> }>;
   /**
    * GET /v1/decisions. The newest proposals that are no longer open, and how each ended.
    */
@@ -1077,7 +1077,7 @@ export class Routes {
    * POST /v1/identity/codes. Has the provider send a code to a person's phone, for a check by
    * SMS.
    */
-  sendSmsCode(fields: { 'account'?: string; 'holder'?: string; 'name'?: string; 'person'?: string; 'phone'?: string }, idempotencyKey?: string): Promise<{ 'challenge'?: string; 'notice'?: string; 'standIn'?: boolean }>;
+  sendSmsCode(fields: { 'account'?: string; 'grantee'?: string; 'holder'?: string; 'name'?: string; 'person'?: string; 'phone'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'challenge'?: string; 'notice'?: string; 'standIn'?: boolean }>;
   /**
    * POST /v1/settlement/{key}/addReader. Calls `settlement.addReader`, and answers with the
    * proven receipt.
@@ -1401,7 +1401,7 @@ export type ClaimsStateStatus = 'SUBMITTED' | 'ACCEPTED' | 'ASSESSED' | 'REVIEWE
 export type ClaimsSubmit = { 'draft'?: RecordsDraft; 'facts'?: ClaimsFacts };
 export type ClaimsWorker = { 'member'?: string; 'reviews'?: boolean; 'staff'?: string };
 export type ClaimsWriteOff = { 'amountFen'?: number; 'operator'?: string; 'reason'?: string; 'record'?: string };
-export type ClaimsYear = { 'claimedFen'?: Array<number>; 'clearings'?: Array<string> };
+export type ClaimsYear = { 'claimedFen'?: Array<number>; 'cleared'?: Array<ClaimsSetOff>; 'clearings'?: Array<string>; 'setOffFen'?: number };
 export type FundsAdd = { 'payments'?: Array<FundsAddEntry>; 'record'?: string };
 export type FundsAddEntry = { 'amountFen'?: number; 'claims'?: Array<string>; 'name'?: string; 'replaces'?: string };
 export type FundsBudget = { 'leastFen'?: number; 'mostFen'?: number; 'quarterFen'?: Array<number>; 'totalFen'?: number };
