@@ -114,6 +114,7 @@ class Debts(Story):
         handler = self.person("insurance", "zh", WIDE)
         handler.page.goto("/")
         handler.sees("多付了 400.00 元。")
+        handler.page.goto("/claim")
         self.writes_off(handler)
         handler.page.goto("/debts")
         handler.sees("核销 400.00 元，待审核岗确认。")
