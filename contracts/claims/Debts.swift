@@ -109,7 +109,7 @@ extension ClaimContract {
 extension ClaimWriteOff: Reasoned {}
 
 extension ClaimState {
-  /// What its payee owes the fund because of it.
+  /// The amount that its payee owes the fund because of it.
   public var owedFen: Int64 { max(0, excessFen - debt.writtenOffFen) }
 
   /// A write-off ends with its debt, so that it hides no later one.
@@ -121,7 +121,7 @@ extension ClaimState {
     return claim.debt
   }
 
-  /// What its payee has too much.
+  /// The amount that its payee has in excess.
   private var excessFen: Int64 {
     let isUncollected =
       [.month, .clearing].contains(facts.business) && [.approved, .paying].contains(status)
@@ -131,14 +131,14 @@ extension ClaimState {
     return lapsed + paidTwiceFen + month
   }
 
-  /// What the bank paid besides its grant, and is not back.
+  /// The amount that the bank paid besides its grant, less repayments.
   package var paidTwiceFen: Int64 {
     // While its own payment waits, the first other one stands for the grant.
     let count = overpaid.count - (status == .paying ? 1 : 0)
     return max(0, Int64(count) * max(0, grantedFen) - debt.repaidFen)
   }
 
-  /// What came back by claims that have an `overpaid` payment as their basis. It counts for that
+  /// The sum repaid by claims that have an `overpaid` payment as their basis. It counts for that
   /// payment's claims in their order. A RECOVERY that corrects a claim counts for that claim alone.
   package func repaidFen(named name: String, _ bytes: (AssetID) -> [UInt8]?) -> Int64 {
     overpaid.reduce(0) { sum, payment in

@@ -79,7 +79,7 @@ extension ClaimFacts {
 
   fileprivate var debtor: AssetID { ClaimContract.debtor(institution, insurance: insurance) }
 
-  /// What `noteDebt` reads and changes.
+  /// The assets that `noteDebt` reads and changes.
   var debtAssets: [AssetID] { [debtor, ClaimContract.debtList] + yearAssets + heldBack }
 }
 
@@ -88,7 +88,7 @@ extension ClaimCheckDebt {
 }
 
 extension ClaimDebtor {
-  /// What the claim of another month sets off, if it is due so much.
+  /// The debts that the claim of another month sets off, if it is due so much.
   package func setOffs(in period: UInt32, due: Int64) -> [ClaimSetOff] {
     months.filter { $0.period != period }.within(due)
   }
@@ -121,7 +121,7 @@ extension [ClaimSetOff] {
 }
 
 extension ClaimState {
-  /// What it grants and what it sets off: its postings make this.
+  /// The sum of its grant and set-offs: its postings make this.
   public var coveredFen: Int64 { grantedFen + setOffs.fen }
 
   /// The most that another claim can set off. The payee still has what was written off.

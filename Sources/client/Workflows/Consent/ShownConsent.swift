@@ -15,7 +15,7 @@ package struct ShownConsent: Codable, Sendable {
 }
 
 extension Session {
-  /// What the SMS for a requested consent shows; `nil` without the safeguard `patients`.
+  /// The terms that a requested consent's SMS shows; `nil` without the safeguard `patients`.
   package func shownConsent(_ number: String) async throws -> ShownConsent? {
     guard !number.isEmpty, try await ledger.standing().settings.safeguards.contains(.patients)
     else { return nil }

@@ -5,7 +5,7 @@ package import LedgerModel
 internal import LightVerifier
 
 extension Invoice {
-  /// What its file says that funds paid beside the pooled one.
+  /// The other funds' shares, as its file states them.
   var otherFundsFen: Int64 { max(0, min(payment?.otherFunds ?? .zero, totalAmount).rawValue) }
 }
 

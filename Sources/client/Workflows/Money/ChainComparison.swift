@@ -13,7 +13,7 @@ package struct ChainComparison {
   private let decision: JointDecision
   private let governors: [Governor]
   private let hours: UInt64
-  /// Of a governor who may hold, if there is one.
+  /// The session of a governor who may hold, if there is one.
   package let session: Session
 
   package init(_ decision: JointDecision, by governors: [Governor], hours: UInt64) async throws {

@@ -131,7 +131,7 @@ extension Session {
 }
 
 extension [InvoiceState] {
-  /// What no fund paid at the hospital.
+  /// The amount that no fund paid at the hospital.
   var unfundedFen: Int64 { reduce(0) { $0 + Swift.max(0, $1.facts.amountFen - $1.fundFen) } }
 
   /// Refuses an amount above that, unless the contract refuses it by the recorded values.

@@ -26,7 +26,7 @@ extension MoneyCheck {
     note(.differ, "claim/\(name)", words: "\(yuan) yuan are owed, since \(cause) has ended")
   }
 
-  /// What the claims of an institution's other months have set off against this one.
+  /// The amount that the claims of an institution's other months have set off against this one.
   func setOffFen(in year: AssetID) async throws -> Int64 {
     try await books.read(ClaimState.self, books.listed(in: [year]).map(Claims.asset))
       .filter(\.value.isGranted).flatMap(\.value.setOffs).filter { $0.period == period }.fen

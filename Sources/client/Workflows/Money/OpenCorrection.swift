@@ -6,7 +6,7 @@ package import LightVerifier
 internal import Wire
 internal import Wording
 
-// What a correction leaves for people to do: a stopped payment, a recalled one, or a debt.
+// The work that a correction leaves: a stopped payment, a recalled one, or a debt.
 
 extension Session {
   /// The claims and debtors that changed records may leave work for.

@@ -143,7 +143,7 @@ extension Session {
         let hasMoney = claim.isGranted && claim.status != .recovered || claim.isPaidWithoutGrant
         guard invoice.counts else { return hasMoney }
         let isFamily = family.contains(other) || family.contains(claim.facts.corrects)
-        // Of two rivals that are reviewed at once, neither is approved.
+        // If two rival claims are reviewed at once, neither is approved.
         return !isFamily && (hasMoney || claim.status == .reviewed)
       }
     }

@@ -24,7 +24,7 @@ extension Invoice {
     public let selfPaid: Fen?
     /// What the patient bore outside of it (个人自费); it overlaps the others.
     public let selfFunded: Fen?
-    /// What funds paid beside the pooled one, without accounts; it overlaps the others.
+    /// The other funds' shares, without accounts; it overlaps the others.
     package internal(set) var otherFunds: Fen = .zero
   }
 

@@ -37,7 +37,7 @@ extension Settlement {
     return shares.fund == .zero || shares.fund == nil && isAccountedFor ? .zero : nil
   }
 
-  /// What funds paid beside the pooled one, without accounts; `nil` if the message leaves it open.
+  /// The other funds' shares, without accounts; `nil` if the message leaves it open.
   package var otherFunds: Fen? {
     guard let stated = shares.fund, let pooled = pooledFund else { return nil }
     // The stated sum may include lines that are no fund's.
