@@ -72,6 +72,7 @@ extension Play {
     if matter.has(.refund, .renumbering) {
       return try chain.value(SettlementState.self, visit.settlement)?.isInForce ?? true
     }
+    if matter.cheat == .twoKeys { return try chain.stored.asset(visit.invoice) == nil }
     guard let mistaken = try self.bureau(matter.home).mistakenPayment(to: visit.account) else {
       return false
     }

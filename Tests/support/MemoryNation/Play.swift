@@ -80,7 +80,7 @@ final class Play {
     try await nation.settle()
     if let absentee = nation.absentee.take() { nation.history.append("\(absentee) is back") }
     try await rest()
-    for _ in 0..<2 {
+    for _ in 0..<4 {
       guard try await endHeldWork() else { break }
       try await rest()
     }

@@ -87,8 +87,6 @@ extension Matter {
   /// The chains that need version 3 of the rules to withstand its events.
   fileprivate var guardingChains: [String] {
     let payers = provinces + (share?.provinces ?? [])
-    // At an older origin, or behind an older hub, a stated share counts as reserved for everybody.
-    if visit.isSettled, share?.provinces.count == 2 { return Nation.chainNames }
     if cheat == .carrierCheck || cheat == .noApplication { return Nation.chainNames }
     if [.redInvoice, .reissue].contains(correction?.kind)
       || [.plainPosting, .uncheckedMonth].contains(cheat)

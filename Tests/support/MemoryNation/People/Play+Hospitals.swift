@@ -1,5 +1,6 @@
 import BuiltinContracts
 import Flows
+import LedgerClient
 import LedgerModel
 import LedgerStore
 
@@ -74,27 +75,48 @@ extension Play {
     return false
   }
 
-  /// Two people give a settlement its reissued invoice, and free an invoice from a held duplicate.
+  /// Two people give a settlement its reissued invoice, and end another province's duplicate.
   func decidePairs(of matter: Matter) async throws {
-    let (provinces, invoice) = (matter.share?.provinces ?? [], matter.current.invoice.key)
-    for chain in provinces.map({ nation[$0] }) {
-      let asset = matter.visit.settlement(in: chain.name)
-      guard let state = try chain.value(SettlementState.self, asset) else { continue }
-      let link = try chain.value(InvoiceState.self, matter.current.invoice)?.link
-      let isDuplicate =
-        provinces.count > 1 && state.isHeld && link?.settlement == asset.key
-        && paidLines(of: matter).isEmpty
+    let invoice = matter.current.invoice.key
+    let settlements = try settlements(of: matter)
+    for (place, (bureau, asset, state)) in settlements.enumerated() {
+      let isDuplicate = place > 0 && paidLines(of: matter).isEmpty
       guard isDuplicate || matter.has(.reissue) && state.invoice != invoice else { continue }
       let verdict: SettlementDecide.Verdict = isDuplicate ? .release : .accept
-      let (first, second) = (chain["insurance"], chain["review-2"])
+      let (first, second) = (bureau.chain["insurance"], bureau.chain["review-2"])
       try await attempt("the pair of \(asset)") {
         try await first.submit(
           first.decide(verdict, settlement: asset.key, invoice: invoice, .of("insurance")))
         try await second.submit(
           second.confirm(verdict, settlement: asset.key, invoice: invoice, .of("review-2")))
+        if isDuplicate { try await bureau.step("revoke", asset, as: "insurance") }
       }
     }
     if !matter.has(.reissue) { try await nameInvoice(of: matter) }
+  }
+
+  /// Those in force. The first is the one whose number the origin has taken, or else Hainan's.
+  func settlements(of matter: Matter) throws -> [(Bureau, asset: AssetID, state: SettlementState)] {
+    let all = try (matter.share?.provinces ?? []).map(bureau).compactMap { bureau in
+      let asset = matter.visit.settlement(in: bureau.chain.name)
+      return try bureau.chain.value(SettlementState.self, asset).map {
+        (bureau, asset: asset, state: $0)
+      }
+    }.filter(\.state.isInForce)
+    let isSecond =
+      all.first?.state.pair.numberTaken == true || all.last?.state.pair.numberReserved == true
+    return isSecond ? all.reversed() : all
+  }
+
+  /// A clerk tries again each to-do about a settlement that is held back.
+  func retrySettlements(of matter: Matter) async throws {
+    for (bureau, asset, state) in try settlements(of: matter) where state.isHeld {
+      let desk = nation.desk("\(bureau.chain.name)/insurance")
+      for job in desk.todos.map(\.job)
+      where ["sync", "compare"].contains(job.rule)
+        && [asset, matter.current.invoice].contains(where: job.assets.contains)
+      { _ = try? await desk.context.decide(.perform, on: job) }
+    }
   }
 
   /// The settler names the invoice of a settlement whose to-do asks for that.

@@ -82,16 +82,16 @@ extension Play {
         try await attempt(request.claim) { try await bureau.withdraw(request.claim) }
       }
       try await decidePairs(of: matter)
+      if try settlements(of: matter).contains(where: \.state.isHeld) {
+        try await nation.settle()
+        try await retrySettlements(of: matter)
+      }
       if matter.isOwed, paidLines(of: matter).isEmpty,
         try claims(of: matter).allSatisfy({ [.refused, .withdrawn].contains($0.status) })
       {
         matter.addRequest(in: matter.home)
         // This time the patient adds the settlement, of which a silent invoice says nothing.
-        matter.requests.last?.settlements = try bureaus.compactMap { bureau in
-          let asset = matter.visit.settlement(in: bureau.chain.name)
-          let state = try bureau.chain.value(SettlementState.self, asset)
-          return state?.isInForce == true && state?.isLeftOut == false ? asset.key : nil
-        }
+        matter.requests.last?.settlements = try settlements(of: matter).prefix(1).map(\.asset.key)
       }
     }
     return before != (nation.revision, matters.flatMap(\.requests).count)
