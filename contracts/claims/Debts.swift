@@ -29,7 +29,8 @@ extension ClaimContract {
     touches: { call in call.record.isEmpty ? [] : [asset(call.record)] },
     derives: { call, state in
       call.record.isEmpty
-        ? call.month.debtAssets : repaymentAssets(of: call.record) { state($0)?.value }
+        ? call.month.debtAssets + call.month.paymentAssets(state)
+        : repaymentAssets(of: call.record) { state($0)?.value }
     },
     perform: { (call, scope) throws(Refusal) in
       if call.record.isEmpty {

@@ -8,22 +8,9 @@ extension Method {
   /// The method, after which the claims on the records that it changed are checked again. Nothing
   /// about a claim refuses the call: a check that fails is left to `checkDebt`.
   var reachingClaims: Method {
-    var method = since(RuleChange.lateFacts.since, replacing: self)
-    method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
-      let former = try decode(bytes)
-      return DecodedCall(
-        touches: former.touches,
-        derives: { state in
-          let derived = former.derived(state)
-          return derived + ClaimContract.assets(reachedFrom: former.touches + derived, state)
-        },
-        signatureChecks: former.signatureChecks,
-        perform: { (scope) throws(Refusal) in
-          try former.perform(&scope)
-          if scope.has(.lateFacts) { scope.checkClaims(on: scope.pending.map(\.asset)) }
-        })
-    }
-    return method
+    followed(
+      under: .lateFacts, derives: { ClaimContract.assets(reachedFrom: $0, $1) },
+      by: { changed, scope in scope.checkClaims(on: changed) })
   }
 }
 
@@ -88,12 +75,15 @@ extension ClaimState {
       let own = held.filter { $0.belongs(to: name) }
       let isRefunded = ended.contains {
         invoice.link.settlement == $0.asset.key || invoice.names($0.asset.key)
-          || $0.state.names(asset.key)
+          || $0.state.names(asset.key) || $0.state.mayBeNamed(with: invoice, among: facts.invoices)
       }
       let isVoid = !invoice.counts || own.contains { $0.transfer == .overpaid }
       if isRefunded || isVoid {
         debt.lapsedFen += own.reduce(0) { $0 + $1.amountFen }
         if !isRefunded { causes.append(asset) }
+      } else if case let excess = invoice.excessFen(of: name), excess > 0 {
+        debt.lapsedFen += excess
+        causes.append(asset)
       } else if status != .paid {
         if own.isEmpty || !own.allSatisfy(invoice.isSettled) { causes.append(asset) }
         // Z12. Other funds' shares have become known since the approval.
@@ -112,6 +102,32 @@ extension ClaimState {
   /// The record that forbids its payment, as `KIND/NAME`; `nil` if none does.
   package var stopCause: String? {
     debt.causes.first ?? overpaid.first.map { "\(FundContract.payment($0))" }
+  }
+}
+
+extension InvoiceState {
+  /// Z12. The part of a claim's postings that other funds turn out to have paid. The newest claim
+  /// yields first. A settlement that is held back gets no pooled share, so that one is left out.
+  fileprivate func excessFen(of claim: String) -> Int64 {
+    guard max(otherFundsFen, link.otherFundsFen) > 0 else { return 0 }
+    let linked = link.otherFundsFen + (link.differing.isEmpty ? link.pooledFen : 0)
+    var excess = postedFen + max(statedFundsFen, linked) - facts.amountFen
+    var own: Int64 = 0
+    for posting in postings.reversed() where !posting.claim.isEmpty && excess > 0 {
+      if posting.belongs(to: claim) { own += min(excess, posting.amountFen) }
+      excess -= posting.amountFen
+    }
+    return own
+  }
+
+  /// A posting that the origin refused is due again with each status that shows room for it.
+  fileprivate mutating func retryTransfer(at index: Int) {
+    let posting = postings[index]
+    guard posting.transfer == .overpaid, !posting.hasPassage, posting.retriedAt < use.events,
+      counts,
+      posting.amountFen <= facts.amountFen - fundFen - postedAtOriginFen
+    else { return }
+    (postings[index].transfer, postings[index].retriedAt) = (.due, use.events)
   }
 }
 
@@ -163,6 +179,7 @@ extension CallScope {
       for index in own {
         invoice.postings[index].claim = isPaid ? held.name : ""
         left -= invoice.postings[index].amountFen
+        if isPaid { invoice.retryTransfer(at: index) }
       }
       if isPaid, own.isEmpty {
         var posting = InvoicePosting()

@@ -51,10 +51,9 @@ extension Method {
   func notingDebt<Call: NamesRecord & WireMessage & Sendable>(_ type: Call.Type) -> Method {
     @Sendable func assets(_ name: String, _ state: AssetLookup) -> (ClaimFacts, [AssetID]) {
       let known = SettlementState(stored: state(SettlementContract.settlements.asset(name))?.value)
-      let facts = known?.facts ?? SettlementFacts()
-      let month = ClaimFacts(month: facts.date / 100, of: facts.institution, facts.insurance)
+      let month = (known?.facts ?? SettlementFacts()).month
       let claimed = ClaimYear(stored: state(month.year)?.value)?.claimed(in: month.period) ?? 0
-      return (month, claimed == 0 ? [] : month.debtAssets)
+      return (month, claimed == 0 ? [] : month.debtAssets + month.paymentAssets(state))
     }
     return amended(
       in: RuleChange.debts.since, type,
@@ -71,13 +70,13 @@ extension Method {
 }
 
 extension ClaimFacts {
-  fileprivate init(month period: UInt32, of institution: String, _ insurance: String) {
+  init(month period: UInt32, of institution: String, _ insurance: String) {
     self.init()
     (business, self.period) = (.month, period)
     (self.institution, self.insurance) = (institution, insurance)
   }
 
-  fileprivate var debtor: AssetID { ClaimContract.debtor(institution, insurance: insurance) }
+  var debtor: AssetID { ClaimContract.debtor(institution, insurance: insurance) }
 
   /// The assets that `noteDebt` reads and changes.
   var debtAssets: [AssetID] { [debtor, ClaimContract.debtList] + yearAssets + heldBack }
@@ -93,7 +92,7 @@ extension ClaimDebtor {
     months.filter { $0.period != period }.within(due)
   }
 
-  fileprivate subscript(period: UInt32) -> Int64 {
+  subscript(period: UInt32) -> Int64 {
     get { months.first { $0.period == period }?.fen ?? 0 }
     set {
       var month = ClaimSetOff()
@@ -159,7 +158,9 @@ extension CallScope {
     guard has(.debts) else { return }
     let year = value(of: month.year, as: ClaimYear.self) ?? ClaimYear()
     let owed = Int64(clamping: -unclaimed(month, in: year))
+    let before = value(of: month.debtor, as: ClaimDebtor.self)?[month.period] ?? 0
     try changeDebtor(of: month) { $0[month.period] = owed }
+    if owed > before { recallPayments(of: month) }
   }
 
   private mutating func changeDebtor(of facts: ClaimFacts, _ change: (inout ClaimDebtor) -> Void)
@@ -217,6 +218,7 @@ extension CallScope {
       try changeYear(of: month, by: held) { $0.setOffFen -= fen }
       try changeYear(of: facts, by: held) { $0.setOffFen += fen }
     }
+    if sign > 0, claim.grantedFen > 0 { try noteApproval(of: held) }
     try noteDebt(of: facts)
   }
 

@@ -222,9 +222,7 @@ public struct CallScope: Sendable {
   /// Carries out another method's call as another member, over what this call has appended so far.
   /// It has no attachments; its assets are among those that this method declares.
   public mutating func perform(_ call: DecodedCall, as member: Member) throws(Refusal) {
-    precondition(
-      call.derives == nil && call.signatureChecks == 0,
-      "a call within a call brings no assets or checks of its own")
+    precondition(call.signatureChecks == 0, "a call within a call brings no checks of its own")
     var scope = self
     scope.caller = member
     scope.attachments = []

@@ -60,6 +60,31 @@ extension Method {
     return method
   }
 
+  /// The method with a further step, which refuses nothing, for the assets that a call changed.
+  /// A bulk form stays, so it must leave all calls that need the step to the plain one.
+  /// - Parameter derives: Further assets that follow from the call's own.
+  func followed(
+    under change: RuleChange, derives: @escaping @Sendable ([AssetID], AssetLookup) -> [AssetID],
+    by step: @escaping @Sendable (_ changed: [AssetID], inout CallScope) -> Void
+  ) -> Method {
+    var method = since(change.since, replacing: self)
+    method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
+      let former = try decode(bytes)
+      return DecodedCall(
+        touches: former.touches,
+        derives: { state in
+          let derived = former.derived(state)
+          return derived + derives(former.touches + derived, state)
+        },
+        signatureChecks: former.signatureChecks,
+        perform: { (scope) throws(Refusal) in
+          try former.perform(&scope)
+          if scope.has(change) { step(scope.pending.map(\.asset), &scope) }
+        })
+    }
+    return method
+  }
+
   /// The method whose arguments get further fields in a version. Until then they are malformed, as
   /// they are for a program that does not know these fields.
   func widened<Arguments: WireMessage & Sendable>(

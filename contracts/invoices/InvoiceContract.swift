@@ -3,7 +3,7 @@ public import LedgerModel
 
 /// Medical fiscal e-invoices: recorded once, reversed once, reimbursed never above their amount.
 ///
-/// Rules I1 to I35 are in docs/spec/07-invoices.md; README.md lists methods, roles and limits.
+/// Rules I1 to I36 are in docs/spec/07-invoices.md; README.md lists methods, roles and limits.
 public enum InvoiceContract {
   /// What calls name.
   public static let name = "invoice"
@@ -47,11 +47,16 @@ public enum InvoiceContract {
   public static let contract = Contract(
     name,
     methods: [
-      reservingPutBlue, namingPutRed.reachingClaims, putDetail, print, exchangePaper, lock, unlock,
-      post.postingCompared, unpost, annul.reachingClaims,
+      reservingPutBlue, namingPutRed.listingReversed.reachingClaims, putDetail, print,
+      exchangePaper, lock, unlock,
+      post.postingCompared.postingWithKin(InvoicePost.self) {
+        [asset(code: $0.code, number: $0.number)]
+      },
+      unpost, annul.reachingClaims,
       ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply, stateFunds,
-    ] + invoices.common, codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown],
-    assets: invoices.assets + messageAssets + [questions, names] + matchAssets,
+    ] + invoices.common,
+    codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown, sameTreatment],
+    assets: invoices.assets + messageAssets + [questions, names] + matchAssets + InvoiceKin.assets,
     registers: [(name, issuer)],
     messages: [
       ShareMessage.self, RefuseMessage.self, StatusMessage.self, RequestMessage.self,

@@ -29,5 +29,5 @@ extension InvoiceContract {
       _ = try invoice.takeTurn(of: Party(id: scope.caller.organisation))
       try scope.append(to: asset, "stateFunds", value: invoice, details: call)
     }
-  ).since(RuleChange.allFunds.since)
+  ).since(RuleChange.allFunds.since).reachingClaims
 }

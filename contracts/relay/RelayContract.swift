@@ -62,15 +62,20 @@ public enum RelayContract {
     methods: [
       update,
       send.withGrounds.askingDeciders.passingDocuments.uploadingShares.sendingReservations
-        .keepingConditions.sendingCompared,
+        .keepingConditions.sendingCompared
+        .postingWithKin(RelaySend.self) { $0.packet.postedInvoices },
       receive.reservingArrivals.passingOn.receivingReservations
-        .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) }.reachingClaims,
+        .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) }
+        .postingWithKin(RelayReceive.self) { arriving($0.proof.octets).flatMap(\.postedInvoices) }
+        .listingReversed.reachingClaims,
       skip,
-      acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.reachingClaims,
+      acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.countingPostedShares
+        .reachingClaims,
       timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
-      deposit.reservingDeposits.reachingClaims
+      deposit.reservingDeposits.postingWithKin(RelayDeposit.self) { $0.packet.postedInvoices }
+        .listingReversed.reachingClaims
         .arrivingCompared { (call: RelayDeposit) in [call.packet] },
-      settle.answeringUploads.reachingClaims, giveUp, open, dispute,
+      settle.answeringUploads.countingPostedShares.reachingClaims, giveUp, open, dispute,
     ], codes: codes + messageCodes,
     assets: assets.showingOrders,
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)

@@ -8,6 +8,7 @@ struct BulkSettlementPut: Sendable {
   private static let settlements: Namespace = Namespace(kind)
   private static let days: Namespace = Namespace("\(kind).institution")
   private static let lists: Namespace = Namespace(Records.lists(of: kind))
+  private static let unpaired: Namespace = Namespace(InvoiceKin.unpairedLists)
 
   /// Whether it is the twin of the method that `SettlementContract.reserving` gives.
   private let isReserving: Bool
@@ -49,6 +50,13 @@ struct BulkSettlementPut: Sendable {
     if !facts.invoice.isEmpty {
       table.name(in: .invoiceNames) { $0.append(span: facts.invoice) }
       table.name(in: .invoices) { $0.append(span: facts.invoice) }
+    } else if needsOrigin, subjects.subjectsCount > 0,
+      subjects.subjects(0).part == RecordSubject.Part.person.rawValue
+    {
+      table.name(in: Self.unpaired) { key in
+        key.append(hexOf: subjects.subjects(0).tag)
+        key += ":\(facts.totalFen):\(facts.date / 10_000)".utf8
+      }
     }
     return true
   }
@@ -61,7 +69,7 @@ struct BulkSettlementPut: Sendable {
     var named = call.named
     let (settlement, owner) = (named.removeFirst(), named.removeFirst())
     let lists = named.prefix(1 + draft.subjects.subjectsCount)
-    // The settlement's number, and the invoice's shared name and record.
+    // The settlement's number, and the invoice's shared name and record or the list of unpaired ones.
     var reserved = named.dropFirst(lists.count)
     guard table[settlement] == nil, reserved.allSatisfy({ table[$0] == nil }),
       !isReserving || draft.subjects.bytes.isEmpty || call.caller.member.isKeeper,
@@ -86,7 +94,9 @@ struct BulkSettlementPut: Sendable {
       guard let totals = table.writeTotals(of: list, adding: facts.sums) else { return false }
       table.append(to: list, operation, value: totals, details: listed, by: call.cause)
     }
-    for field in [SettlementNumberField.settlement, InvoiceSharedNameField.settlements] {
+    let waiting =
+      facts.invoice.isEmpty ? InvoiceKinField.settlements : InvoiceSharedNameField.settlements
+    for field in [SettlementNumberField.settlement, waiting] {
       guard let asset = reserved.popFirst() else { break }
       table.append(
         to: asset, table.write(text: "reserve"), value: table.write { $0.span(field, draft.name) },

@@ -18,6 +18,11 @@ extension WireChannelRecord {
   package var carriesReservations: Bool {
     !leadsToPlace && messageTypes.contains(SettlementContract.reservationType)
   }
+
+  /// Whether an upload reaches the origin of a copy that came over it. None passes a hub.
+  package func carriesUploads(for copy: InvoiceState) -> Bool {
+    copy.head.origin.through.isEmpty && messageTypes.contains(UploadMessage.name)
+  }
 }
 
 extension Registers {
@@ -61,7 +66,9 @@ extension SettlementState {
     let isReserved = pair.reservedAtOrigin && (pair.reservedFen == 0 || pair.reservedFen >= fen)
     guard fen > 0, !isReserved, !pair.waived else { return false }
     guard let copy else { return true }
-    return canReserve(copy) || fen > copy.facts.settled.pooledFen
+    // An older origin keeps no numbers, so it cannot give a stated share to one province.
+    return canReserve(copy) || pair.olderOrigin && pair.otherProvince
+      || fen > copy.facts.settled.pooledFen
   }
 
   /// Whether `settlement.reserve` reaches the origin of a copy.
@@ -76,12 +83,13 @@ extension SettlementState {
     guard !sent.underWay else { return nil }
     let wanted = reservation(named: name, registers)
     var due = sent.granted
-    if !due.invoice.isEmpty, wanted?.invoice != due.invoice {
+    if sent.hasGranted, wanted == nil || !due.invoice.isEmpty && wanted?.invoice != due.invoice {
       due.ends = true
     } else {
       guard let wanted, !isRival else { return nil }
       let isReserved = pair.reservedAtOrigin && max(pair.reservedFen, facts.pooledFen) == fundsFen
-      if wanted.invoice.isEmpty ? pair.numberReserved : isReserved { return nil }
+      due.round = 0
+      if wanted.invoice.isEmpty ? pair.numberReserved && due == wanted : isReserved { return nil }
       due = wanted
     }
     due.round = sent.asked.round + 1
@@ -109,6 +117,9 @@ extension SettlementState {
     wanted.otherFundsFen = otherFundsFen
     wanted.compared = !partner.isEmpty
     wanted.distinct = pair.distinct
+    if paidInvoice.isEmpty {
+      (wanted.date, wanted.released, wanted.waived) = (facts.date, pair.released, pair.waived)
+    }
     return wanted
   }
 }
@@ -116,15 +127,27 @@ extension SettlementState {
 extension CallScope {
   /// A settlement with the marks that follow from its reservation. One that has counted may have
   /// been paid, so it never begins to wait.
-  func awaitingOrigin(_ settlement: SettlementState, after before: SettlementState)
+  func awaitingOrigin(_ settlement: Settling, after before: SettlementState)
     -> SettlementState
   {
-    guard has(.originReservations), settlement.hasPair else { return settlement }
-    var state = settlement
+    var state = settlement.state
+    guard has(.originReservations), state.hasPair else { return state }
     let invoice = state.paidInvoice
     if !state.pair.reservedInvoice.isEmpty {
       state.pair.reservedAtOrigin =
         state.pair.reservedInvoice == InvoiceContract.tenDigitSpelling(of: invoice)
+    }
+    if state.pair.needsOrigin, !state.partner.isEmpty,
+      let copy = InvoiceState(at: InvoiceContract.invoices.asset(state.partner), declared)
+    {
+      state.pair.otherProvince =
+        !copy.head.origin.through.isEmpty
+        && copy.facts.region.prefix(2) != settlement.name.prefix(2)
+      if copy.isSharePosted, copy.link.settlement == settlement.name, !state.pair.otherProvince,
+        !state.canReserve(copy)
+      {
+        (state.pair.reservedAtOrigin, state.pair.reservedFen) = (true, state.fundsFen)
+      }
     }
     state.pair.awaitsOrigin =
       state.pair.needsOrigin && (!before.hasPair || before.isLeftOut) && state.isInForce

@@ -11,7 +11,7 @@ extension SettlementDecide: Reasoned {
 
 extension SettlementContract {
   /// Invoices that one settlement can be released from.
-  fileprivate static let releasedMax: Int = 16
+  static let releasedMax: Int = 16
   /// The matter under which a settlement keeps the person who proposed.
   private static let proposal: String = "proposal"
 
@@ -161,8 +161,11 @@ extension CallScope {
     let invoice = invoice(spelt: name)
     let isLinked = invoice?.link.settlement == settlement.name
     let isPartner = InvoiceContract.tenDigitSpelling(of: state.partner) == spelling
-    // Z16. Clients take such an invoice for the settlement's own, unless it is released.
-    let isAlike = has(.originReservations) && invoice?.facts.amountFen == state.facts.totalFen
+    // Z16, I36. A share without an invoice in force counts against others, unless they are released.
+    let isAlike =
+      has(.originReservations)
+      && (state.paidInvoice.isEmpty || recordedInvoice(state.partner)?.status == .reversed
+        || invoice?.facts.amountFen == state.facts.totalFen)
     guard
       isLinked || isPartner || isAlike
         || InvoiceContract.tenDigitSpelling(of: state.namedInvoice) == spelling
@@ -176,13 +179,16 @@ extension CallScope {
     settlement.state.pair.released.append(spelling)
     if isLinked, let invoice { try set(nil, of: invoice) }
     if isPartner { settlement.note("", differing: []) }
+    if state.pair.needsOrigin, settlement.state.paidInvoice != state.paidInvoice {
+      (settlement.state.pair.refusedAtOrigin, settlement.state.pair.numberReserved) = (false, false)
+    }
   }
 }
 
 extension InvoiceState {
   /// The refusal of a fund's share that exceeds what postings leave.
   func hasNoRoom(for pooledFen: Int64) -> Refusal {
-    let posted = max(postedFen, use.postedFen)
+    let posted = max(postedFen, postedAtOriginFen)
     return Refusal(
       SettlementContract.exceedsInvoice, field: "pooled_fen",
       value: "\(pooledFen), \(posted) are posted of \(facts.amountFen)")

@@ -70,6 +70,7 @@ extension CallScope {
       let first = recordedInvoice(taken.invoice).flatMap { $0.isLive ? $0.facts : nil }
       if first.flatMap(SettlementContract.number(statedBy:)) != number {
         taken.invoice = name
+        try freeUnpaired(of: &taken, at: facts.institution) { _ in true }
         try append(to: number, "reserve", value: taken, details: RecordListed(name))
       }
       partners.insert(taken.settlement, at: 0)
@@ -168,7 +169,7 @@ extension CallScope {
       }
       return settlement.hold(invoice.facts.name, invoice.isLive ? .otherSettlement : .invoiceEnded)
     }
-    if state.pair.needsOrigin, state.pair.refusedAtOrigin, !state.namedInvoice.isEmpty {
+    if state.pair.needsOrigin, state.pair.refusedAtOrigin {
       settlement.state.pair.refusedAtOrigin = true
       return settlement.hold("", .refusedAtOrigin)
     }
@@ -256,7 +257,7 @@ extension CallScope {
     let kind = SettlementContract.settlements
     let asset = kind.asset(settlement.name)
     guard let before = value(of: asset, as: SettlementState.self) else { return }
-    let state = awaitingOrigin(settlement.state, after: before)
+    let state = awaitingOrigin(settlement, after: before)
     guard before != state else { return }
     if pending.contains(where: { $0.asset == asset }) {
       try revise(asset) { (value: inout SettlementState) in value = state }
@@ -285,7 +286,7 @@ extension InvoiceState {
     var link = link(to: facts, named: settlement.name)
     link.reserved = true
     link.otherFundsFen = otherFundsFen
-    let left = max(0, self.facts.amountFen - max(postedFen, use.postedFen))
+    let left = max(0, self.facts.amountFen - max(postedFen, postedAtOriginFen))
     if facts.pooledFen + otherFundsFen > left,
       !link.differing.contains("postings")
     {

@@ -106,6 +106,7 @@ extension SettlementContract {
     let rivals = [shared?.spelling ?? "", taken?.invoice ?? ""].filter { !$0.isEmpty }
     return
       (rivals.map(InvoiceContract.invoices.asset) + records(partners)
+      + (taken?.lists(at: facts.institution) ?? [])
       + partners.flatMap { assets(comparing: $0, state) }).distinct
   }
 

@@ -31,18 +31,22 @@ public enum SettlementContract {
       reserving(
         settlements.put(
           SettlementPut.self, by: settler, to: .settled, effect: checkPayer,
-          check: { facts throws(Refusal) in try facts.check() })),
+          check: { facts throws(Refusal) in try facts.check() })
+      ).listingUnpaired(SettlementPut.self) { ($0.draft.name, $0.facts, $0.draft.subjects) }
+        .listingReversed,
       settlements.step("confirm", by: .role(settler), [.settled], to: .confirmed),
       end("void", [.settled], to: .void),
       end("revoke", valid, to: .revoked),
       end("refund", valid, to: .refunded),
-      reservingLink, waivedReserve, decide, waivingDecision, compareCopy, stateFunds, route,
+      reservingLink, waivedReserve, decide,
+      waivingDecision.listingUnpaired(SettlementDecide.self) { ($0.record, nil, nil) },
+      compareCopy, stateFunds, route,
       releasing(
         settlements.annul(besides: { _, state, _ in invoice(of: state) }, effect: freeInvoice),
         RecordAnnul.self
       ).notingDebt(RecordAnnul.self),
       settlements.adopt, settlements.attach(by: settler, in: valid),
-    ] + settlements.common,
+    ] + common,
     codes: [
       sharesDiffer, otherInvoice, posted, claimed, known, unknown, shareOutside, exceedsInvoice,
       notProposed, notReserved, noRoute, noWaiver,
@@ -57,6 +61,12 @@ public enum SettlementContract {
       UploadMessage.self, UploadRevocation.self, DocumentMessage<VoucherReport>.self,
       DocumentMessage<VoucherQuery>.self, RecordMessage<SettlementShare>.self, ReserveMessage.self,
     ])
+
+  private static var common: [Method] {
+    settlements.common { attribute in
+      attribute.listingUnpaired(RecordAttribute.self) { ($0.record, nil, $0.subjects) }
+    }
+  }
 
   /// Z6. An institution's lists say what it is paid each month, so only the places of the agency
   /// that pays it write into them.

@@ -1,8 +1,8 @@
 internal import LedgerModel
 internal import Wire
 
-// Z15. Two people let a settlement count whose invoice's origin takes no reservation. If no upload
-// reaches that origin either, their decision holds for the channel.
+// Z15. Two people let a settlement count whose invoice's origin takes no reservation. If no other
+// packet reaches that origin either, their decision holds for the channel.
 
 extension SettlementContract {
   static func waiver(of channel: String) -> AssetID {
@@ -51,7 +51,9 @@ extension CallScope {
       throw Refusal(Records.duplicate, field: "record", value: settlement.name)
     }
     let copy = recordedInvoice(state.partner)
-    guard !state.isHeld, standing.registers.origin(of: state) != nil,
+    // Without an invoice, the origin has only found one that may be its own.
+    let isDoubted = state.paidInvoice.isEmpty && state.pair.refusedAtOrigin
+    guard !state.isHeld || isDoubted, standing.registers.origin(of: state) != nil,
       state.lacksReservation(of: state.fundsFen, on: copy), copy.map(state.canReserve) != true
     else { throw Refusal(SettlementContract.noWaiver, field: "record", value: settlement.name) }
     settlement.state.pair.waived = true
@@ -64,7 +66,8 @@ extension CallScope {
       state.lacksReservation(of: state.fundsFen, on: copy),
       let terms = value(of: Channel.asset(copy.head.origin.channel), as: WireChannelRecord.self),
       state.pair.olderOrigin || !terms.carriesReservations,
-      !copy.head.origin.through.isEmpty || !terms.messageTypes.contains(UploadMessage.name)
+      !terms.carriesUploads(for: copy),
+      state.pair.otherProvince || !terms.messageTypes.contains(PostMessage.name)
     else { return nil }
     return SettlementContract.waiver(of: terms.id)
   }

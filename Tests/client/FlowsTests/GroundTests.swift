@@ -144,6 +144,23 @@ import Wire
     #expect(try nation.holds(visit.invoice, on: "beijing"))
   }
 
+  @Test("An invoice that takes an annulled one's number needs its own payer's application")
+  func reusedNumber() async throws {
+    let nation = try await prepare(Nation())
+    try await nation.apply(visit)
+    let governor = nation["finance"]["governor"]
+    try nation["finance"].decide([WireChange(.annulRecord("\(visit.invoice)"))])
+    try await governor.submit(governor.annul(visit.invoice))
+    try await nation.settle()
+    var right = visit
+    right.person = other.person
+    try await nation.record(invoice: right.invoiceFile())
+    #expect(try await nation.refusal(sharing: visit.invoice, .fileAgain) == refused)
+    let claim = try await nation.apply(right, with: ["number": "right"])
+    #expect(try nation.claim(claim).status == .assessed)
+    #expect(try await nation.refusal(sharing: visit.invoice, .fileAgain) == nil)
+  }
+
   @Test("The condition stays when other terms change")
   func terms() async throws {
     let ledger = try await Nation()["finance"].ledger

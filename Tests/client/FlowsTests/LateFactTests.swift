@@ -261,118 +261,36 @@ import Testing
     try await office.bureau.step("refund", visit.settlement, as: "insurance")
   }
 
-  @Test("A month whose settlement was refunded is not ordered")
-  func refundedMonth() async throws {
+  @Test("A refund stops or recalls the payment of its month", arguments: [false, true])
+  func refundedMonth(isOrdered: Bool) async throws {
     let (office, visit) = (try await Office(rules: 3), Visit(1, isSettled: true))
     try await office.record(visit)
-    try await office.bureau.pick([office.bureau.approveMonth(of: visit)])
+    let month = try await office.bureau.approveMonth(of: visit)
+    let batch = try await isOrdered ? office.order([month]) : office.bureau.pick([month])
     try await office.bureau.step("refund", visit.settlement, as: "insurance")
-    #expect(await code { try await office.finishBatches() } == "fund.not_approved")
-  }
-
-  private func code(of work: () async throws -> Void) async -> String? {
-    do { try await work() } catch {
-      return (error as? LedgerClientFault)?.refusalCode ?? "\(error)"
+    #expect(await code { try await office.finishBatches() } == (isOrdered ? "fund.recalled" : nil))
+    if isOrdered {
+      #expect(office.nation.causes(of: ":310", at: "hainan/insurance") == ["claim.recalled"])
+      try await office.chain["bank"].stop(["\(batch)-1"], of: batch, .of("bank"))
     }
-    return nil
-  }
-}
+    #expect(try office.bureau.claim(month)?.status == .approved && office.bureau.lines.isEmpty)
+    #expect(await code { try await office.bureau.pick([month]) } == "fund.not_approved")
 
-/// One province of a nation, with its first claim.
-private struct Office {
-  let nation: Nation
-  let bureau: Bureau
-  private(set) var claim = ""
-  private let province: String
-
-  init(approving visit: Visit? = nil, in province: String = "hainan", rules: UInt64 = 3)
-    async throws
-  {
-    nation = try await Nation(rules: Nation.everywhere(rules))
-    (bureau, self.province) = (Bureau(nation[province]), province)
-    guard let visit else { return }
-    try await nation.publish()
-    claim = try await approve(visit)
+    // Another settlement of the month ends the debt.
+    try await office.record(Visit(2, isSettled: true))
+    try await office.pay(month)
+    #expect(office.paid(to: visit.hospitalAccount) == Visit.shareFen)
   }
 
-  var chain: MemoryChain { bureau.chain }
-
-  /// The causes of the to-dos about the first claim.
-  var todos: [String] {
-    nation.desk("\(province)/insurance").todos.filter { $0.job.records == ["claim/\(claim)"] }
-      .compactMap(\.failure?.code)
-  }
-
-  func paid(to account: String) -> Int64 {
-    bureau.lines.filter { $0.isPaid && $0.account == account }.reduce(0) { $0 + $1.fen }
-  }
-
-  func debts() async throws -> [Int64] {
-    try await nation.settle()
-    return try await chain["insurance"].debts().map(\.fen)
-  }
-
-  func issue(_ invoice: String) async throws {
-    try await nation.record(invoice: invoice)
-    try await nation.settle()
-  }
-
-  func record(_ visit: Visit, day: String = "2025-07-07") async throws {
-    let stated = "<SettlementDate>\(day.filter(\.isNumber))"
-    try await issue(visit.invoiceFile().replacing("<SettlementDate>20250707", with: stated))
-    guard visit.isSettled else { return }
-    try await nation.record(settlement: visit.settlementFile(insuredIn: province, day: day))
-    try await nation.settle()
-  }
-
-  func approve(_ visit: Visit) async throws -> String {
-    try await record(visit)
-    return try await approve(nation.apply(visit, in: province))
-  }
-
-  @discardableResult
-  func approve(_ claim: String) async throws -> String {
-    try await bureau.review(claim)
-    try await bureau.decide(claim)
-    try await nation.settle()
-    try #require(bureau.claim(claim)?.status == .approved, "\(nation.desks.flatMap(\.todos))")
-    return claim
-  }
-
-  /// The bank has not taken the file yet.
-  @discardableResult
-  func order(_ claims: [String]) async throws -> String {
-    let batch = try await bureau.pick(claims)
-    try await nation.settle()
-    while try chain.value(FundState.self, Funds.asset(batch))?.status != .ordered,
-      try await bureau.carryOn()
-    {}
-    return batch
-  }
-
-  @discardableResult
-  func pay(_ claim: String) async throws -> String {
-    let batch = try await bureau.pick([claim])
-    try await finishBatches()
-    return batch
-  }
-
-  /// The patient pays a recovery.
-  func collect(_ claim: String, from visit: Visit) async throws {
-    try await nation.settle()
-    let payee = try PayeeEntry(claim: claim, name: Visit.patientName, account: visit.account)
-    for member in ["insurance", "review-1"] {
-      try await chain[member].submit(
-        chain[member].namePayee(payee, .of(member), replaces: false).plan)
-    }
-    let batch = try await order([claim])
-    try await chain["bank"].report(
-      .one(("\(batch)-1", .paid, "", "")), to: batch, needsNumber: true)
-  }
-
-  func finishBatches() async throws {
-    try await nation.settle()
-    while try await bureau.carryOn() {}
-    try await nation.settle()
+  @Test("Other funds that become known after the payment make the excess a debt")
+  func lateFunds() async throws {
+    let visit = Visit(1, otherFundsFen: 30_000)
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.nation.recordSettlement(of: visit)
+    #expect(try await office.debts() == [Visit.benefitFen + 30_000 - Visit.totalFen])
+    #expect(office.todos == ["claim.owed"])
+    try await office.bureau.step("void", visit.settlement, as: "insurance")
+    #expect(try await office.debts().isEmpty)
   }
 }

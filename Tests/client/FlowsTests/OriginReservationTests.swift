@@ -53,6 +53,20 @@ import Testing
     #expect(try nation.reservedFen(visit) == Visit.shareFen)
   }
 
+  @Test("The first reviewer checks that too, so that the last one cannot pass it alone")
+  func firstReview() async throws {
+    let nation = try await nation()
+    nation.router(of: "hainan").isAway = true
+    try await nation.settle(visit, namesInvoice: false)
+    let (bureau, name) = (Bureau(nation["hainan"]), "460000:M1")
+    try await bureau.claimMonth(of: visit, 202_507, as: name)
+    try await bureau.assessAsAsked(name)
+    let claim = try nation.claim(name, on: "hainan")
+    await #expect(throws: Objection.self) {
+      try await nation["hainan"]["review-1"].check(claim, named: name, before: "review", by: nil)
+    }
+  }
+
   @Test("A share that the patient got during an outage is not paid again")
   func claimedMeanwhile() async throws {
     let nation = try await nation()
@@ -109,6 +123,18 @@ import Testing
     #expect(try nation.reservedFen(visit) == Visit.shareFen)
     #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["sync.share_owed"])
 
+    let (settler, asset) = (
+      nation["hainan"]["insurance"], SettlementContract.reservation(of: "460000:S1")
+    )
+    var end = try #require(try nation["hainan"].value(SettlementReservationState.self, asset))
+      .granted
+    (end.ends, end.round) = (true, end.round + 1)
+    let way = Crossing(over: "hainan-finance", to: "finance")
+    let refusal = await code {
+      try await settler.submit(settler.packet("settlement.reserve", end, over: way))
+    }
+    #expect(refusal == "message.no_decision")
+
     // An approved repayment is no money yet.
     try await bureau.claimMonth(of: visit, 202_507, as: "460000:M2")
     try await bureau.assessAsAsked("460000:M2")
@@ -132,7 +158,7 @@ import Testing
     try await nation.recordSettlement(of: visit)
     try await nation.record(invoice: visit.redFile())
     try await nation.record(invoice: visit.reissued.invoiceFile())
-    let claim = try await nation.apply(visit.reissued)
+    let claim = try await nation.apply(visit.reissued, with: ["settlements": ["460000:S1"]])
     #expect(try nation.claim(claim).grantedFen == Visit.benefitFen - Visit.shareFen)
     #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["compare.differs"])
     #expect(await nation.decide(.accept, visit, invoice: visit.reissued.invoice.key) == nil)
@@ -227,10 +253,42 @@ import Testing
     #expect(try nation.reservedFen(visit) == 0)
   }
 
-  @Test("Where a channel takes neither packet, a stated share counts, and one waiver serves all")
+  @Test("Without uploads, the unstated share is posted, counts once, and ends with its settlement")
+  func postedShare() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3).merging(["finance": 2]) { $1 }) {
+      $0.channels[0].messageTypes.removeAll { $0.hasPrefix("settlement.") }
+    }
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle(visit)
+    #expect(try nation.posted(visit) == ["settlement.S1": Visit.shareFen])
+    #expect(try await nation.dueFen() == Visit.shareFen)
+    #expect(await nation.act(.unpost(posting: "settlement.S1"), on: visit) == "record.in_use")
+
+    try await nation.publish(in: ["hainan"], percent: 100)
+    let (claim, bureau) = (try await nation.apply(visit, in: "hainan"), Bureau(nation["hainan"]))
+    try await bureau.review(claim)
+    try await bureau.decide(claim)
+    try await nation.settle()
+    try await bureau.step("refund", visit.settlement, as: "insurance")
+    try await nation.settle()
+    #expect(try nation.posted(visit) == [claim: Play.benefitFen - Visit.shareFen])
+  }
+
+  @Test("Behind an older hub, a stated share counts only in its invoice's province")
+  func statedShare() async throws {
+    let (nation, visit) = (try await nation(["national": 2]), Visit(1, isSettled: true))
+    try await nation.record(invoice: visit.invoiceFile())
+    for province in ["hainan", "beijing"] { try await nation.settle(visit, in: province) }
+    try await nation.apply(visit)
+    #expect(try await [nation.dueFen(), nation.dueFen(in: "beijing")] == [Visit.shareFen, 0])
+  }
+
+  @Test("Where a channel takes no packet for it, a stated share counts, and one waiver serves all")
   func waiver() async throws {
     let nation = try await Nation(rules: Nation.everywhere(3)) { manifest in
-      manifest.channels[0].messageTypes.removeAll { $0.hasPrefix("settlement.") }
+      manifest.channels[0].messageTypes.removeAll {
+        $0.hasPrefix("settlement.") || $0 == "invoice.post"
+      }
     }
     for visit in [visit, Visit(2), Visit(3, isSettled: true)] {
       try await nation.record(invoice: visit.invoiceFile())
@@ -258,52 +316,5 @@ import Testing
     nation.router(of: "hainan").isAway = false
     try await nation.settle()
     #expect(try nation.pair(visit).reservedAtOrigin)
-  }
-}
-
-extension Nation {
-  fileprivate func settle(_ visit: Visit, in province: String = "hainan", namesInvoice: Bool = true)
-    async throws
-  {
-    let file = try visit.settlementFile(
-      insuredIn: province, namesInvoice: namesInvoice, recordedIn: province)
-    try await record(settlement: file, in: province)
-    try await settle()
-  }
-
-  /// What the hospital can claim for its month.
-  fileprivate func dueFen(in province: String = "hainan") async throws -> Int64 {
-    try await InstitutionMonth(
-      Visit(1).hospital, insurance: "310", period: 202_507, in: self[province]["insurance"].ledger
-    ).unclaimedFen
-  }
-
-  fileprivate func reservedFen(_ visit: Visit) throws -> Int64? {
-    try self["finance"].value(InvoiceState.self, visit.invoice)?.fundFen
-  }
-
-  fileprivate func pair(_ visit: Visit, in province: String = "hainan") throws -> SettlementPair {
-    let state = try self[province].value(SettlementState.self, visit.settlement(in: province))
-    return try #require(state).pair
-  }
-
-  /// A settler proposes, and a reviewer confirms.
-  /// - Returns: The code of a refusal.
-  fileprivate func decide(
-    _ verdict: SettlementDecide.Verdict, _ visit: Visit, in province: String = "hainan",
-    invoice: String? = nil
-  ) async -> String? {
-    let (settler, reviewer) = (self[province]["insurance"], self[province]["review-1"])
-    let name = visit.settlement(in: province).key
-    do {
-      try await settler.submit(
-        settler.decide(verdict, settlement: name, invoice: invoice, .of("insurance")))
-      try await reviewer.submit(
-        reviewer.confirm(verdict, settlement: name, invoice: invoice, .of("review-1")))
-      try await settle()
-      return nil
-    } catch {
-      return (error as? LedgerClientFault)?.refusalCode ?? "\(error)"
-    }
   }
 }

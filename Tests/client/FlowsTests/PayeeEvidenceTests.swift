@@ -17,6 +17,20 @@ import Testing
 
   private let visit = Visit(1)
 
+  @Test("Under the safeguard, no table confirms a patient's account", arguments: [true, false])
+  func table(isGuarded: Bool) async throws {
+    let (nation, visit) = (
+      try await Nation(rules: Nation.everywhere(3), lifting: isGuarded ? [] : [.staff]), Visit(1)
+    )
+    try await nation.publish(in: ["beijing"])
+    try await nation.record(invoice: visit.invoiceFile())
+    let claim = try await nation.apply(visit)
+    let table = "受理单号,收款人,收款账号\n\(claim),\(Visit.patientName),\(visit.account)\n"
+    try await nation["beijing"]["review-1"].namePayees(
+      PayeeEntry.all(in: Array(table.utf8), region: nil), .of("review-1"))
+    #expect(try nation.claim(claim).payee.confirmedBy.isEmpty == isGuarded)
+  }
+
   @Test("A returned claim is not redirected", arguments: [2, 3] as [UInt64])
   func afterReturn(rules: UInt64) async throws {
     let nation = try await nation(rules: rules)

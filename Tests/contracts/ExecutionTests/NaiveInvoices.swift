@@ -92,10 +92,12 @@ struct NaiveInvoices {
         return true
       }
     case .post(let number, let amount, let id):
+      // All invoices have one patient, hospital and day, so each may replace a reversed one.
+      let earlier = invoices.values.filter { $0.reversedBy != nil }.map(\.postedSum).reduce(0, +)
       return change(number) { invoice in
         guard let unit = Self.units[member], amount > 0, invoice.isInForce,
           invoice.isFree(for: unit, now), invoice.posted[unit]?[id] == nil,
-          invoice.postedSum + amount <= invoice.amount
+          earlier + invoice.postedSum + amount <= invoice.amount
         else { return false }
         invoice.posted[unit, default: [:]][id] = amount
         return true

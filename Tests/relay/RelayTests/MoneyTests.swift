@@ -138,7 +138,9 @@ private struct NaiveInvoices {
   func posted(_ number: String) -> Int64 { postings[number, default: [:]].values.reduce(0, +) }
 
   mutating func post(_ number: String, _ fen: Int64, as name: String) {
-    guard !reversed.contains(number), postings[number]?[name] == nil, posted(number) + fen <= amount
+    // Both invoices have one patient, hospital and day, so one replaces the other.
+    let taken = reversed.map(posted).reduce(posted(number), +)
+    guard !reversed.contains(number), postings[number]?[name] == nil, taken + fen <= amount
     else { return }
     postings[number, default: [:]][name] = fen
   }

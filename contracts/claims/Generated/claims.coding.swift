@@ -246,6 +246,7 @@ extension ClaimYear: WireMessage {
     while let value = reader.string(2, evenEmpty: true) { self.clearings.append(value) }
     while let value = reader.message(3, ClaimSetOff.self) { self.cleared.append(value) }
     if let value = reader.sint64(4) { self.setOffFen = value }
+    while let value = reader.message(5, ClaimSetOff.self) { self.approved.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -253,6 +254,7 @@ extension ClaimYear: WireMessage {
     for value in self.clearings { writer.string(2, value, evenEmpty: true) }
     for value in self.cleared { writer.message(3, value) }
     writer.sint64(4, self.setOffFen)
+    for value in self.approved { writer.message(5, value) }
   }
 }
 

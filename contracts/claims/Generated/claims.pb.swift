@@ -724,6 +724,9 @@ public nonisolated struct ClaimYear: Sendable {
   /// 跨年抵扣: what its months set off, less its debts so ended
   public var setOffFen: Int64 = 0
 
+  /// its newest MONTH claims, without their amounts
+  public var approved: [ClaimSetOff] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1743,7 +1746,7 @@ nonisolated extension ClaimWriteOff: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Year"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}claimed_fen\0\u{1}clearings\0\u{1}cleared\0\u{3}set_off_fen\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}claimed_fen\0\u{1}clearings\0\u{1}cleared\0\u{3}set_off_fen\0\u{1}approved\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1755,6 +1758,7 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       case 2: try { try decoder.decodeRepeatedStringField(value: &self.clearings) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.cleared) }()
       case 4: try { try decoder.decodeSingularSInt64Field(value: &self.setOffFen) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.approved) }()
       default: break
       }
     }
@@ -1773,6 +1777,9 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if self.setOffFen != 0 {
       try visitor.visitSingularSInt64Field(value: self.setOffFen, fieldNumber: 4)
     }
+    if !self.approved.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.approved, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1781,6 +1788,7 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if lhs.clearings != rhs.clearings {return false}
     if lhs.cleared != rhs.cleared {return false}
     if lhs.setOffFen != rhs.setOffFen {return false}
+    if lhs.approved != rhs.approved {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -400,6 +400,7 @@ extension Schema {
       2 clearings *string 年度清算: the approved ones, the oldest first
       3 cleared *yilian.claims.v1.SetOff 清算扣回: the months' debts that each clearing took back
       4 setOffFen sint64 跨年抵扣: what its months set off, less its debts so ended
+      5 approved *yilian.claims.v1.SetOff its newest MONTH claims, without their amounts
     message yilian.claims.v1.Basis
       1 claim string the approved claim that rests on it; empty if none does now
     message yilian.claims.v1.Worker
@@ -821,6 +822,8 @@ extension Schema {
       22 lacksShare bool 待补统筹金额: from a legacy chain, until its owner calls `supply`
       40 otherFundsFen sint64 其他基金支付: beside the pooled share, as its file states
       41 originReserves bool of a copy: its channel carried `settlement.reserve` when it came
+      42 postedShare yilian.invoices.v1.PostedShare of a copy: the funds' share that its origin holds as a posting
+      43 releasedOver *string channels, if it took an annulled invoice's number
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
       1 REVERSED - 已冲红: a red invoice ended it
@@ -896,6 +899,7 @@ extension Schema {
       9 payment yilian.invoices.v1.Payment once the unit has reported it
       10 claim string the approved claim that rests on it; of a MAKE_UP, the claim that it corrects
       11 transfer yilian.invoices.v1.Posting.Transfer if it was made before the origin's share replaced this chain's record
+      20 retriedAt uint64 `use.events` when a refused transfer became due again
     enum yilian.invoices.v1.Posting.Transfer
       0 NONE -
       1 DUE - 待移交: the invoice's origin has yet to acknowledge it
@@ -927,6 +931,21 @@ extension Schema {
       1 AGREES - 一致
       2 DIFFERS - 不一致
       3 UNKNOWN - 无法核对: the invoice has no tag of its elements
+    message yilian.invoices.v1.PostedShare
+      1 settlement string
+      2 unit string
+      3 fen sint64
+      4 passage yilian.invoices.v1.Passage
+    message yilian.invoices.v1.Kin
+      1 settlements *string of this chain
+      2 invoices *yilian.invoices.v1.Kin.Entry
+      3 shares *yilian.invoices.v1.Kin.Entry that other chains have reserved, one entry for each day
+      4 released *string invoices against which those shares do not count
+    message yilian.invoices.v1.Kin.Entry
+      1 record string of several, the newest
+      2 date uint32
+      3 count uint32
+      4 fen sint64 of several, the largest
     message yilian.invoices.v1.PhoneMatch
       1 payer yilian.records.v1.Subjects whose account has the phone number; `by` matched it
       2 former yilian.records.v1.Subjects the invoice's subjects at that time
@@ -1429,13 +1448,16 @@ extension Schema {
       2 round uint64 one more with each packet about it
       3 origin bytes the chain that records its invoice
       4 institution string
-      5 invoice string in its ten-digit spelling; empty to reserve only the number
+      5 invoice string in its ten-digit spelling; empty if none is known
       6 totalFen sint64
       7 pooledFen sint64
       8 otherFundsFen sint64
       9 compared bool the source has compared it with its copy of the invoice
       10 distinct bool two people accepted that another settlement has its number
       11 ends bool the share is free again
+      12 date uint32 of a settlement without an invoice
+      13 released *string invoices that are not that one's
+      14 waived bool two people let that one count beside a posted invoice
     message yilian.settlements.v1.ReservationState
       1 asked yilian.settlements.v1.Reservation by the newest packet
       2 granted yilian.settlements.v1.Reservation that the origin holds
@@ -1499,11 +1521,17 @@ extension Schema {
       25 numberTaken bool another chain has its number
       26 olderOrigin bool the origin or its hub does not know `settlement.reserve`
       27 waived bool two people let it count without a reservation
+      28 otherProvince bool its invoice came through a hub, and is of another province
     message yilian.settlements.v1.Number
       1 settlement string that has the number
       2 invoice string that states it
       3 copy string the copy of another chain's settlement that has the number
       4 chain bytes that has reserved the number here
+      5 unpaired *yilian.settlements.v1.Number.Unpaired its reservations without an invoice
+    message yilian.settlements.v1.Number.Unpaired
+      1 record string
+      2 date uint32
+      3 totalFen sint64
     message yilian.settlements.v1.StateFunds
       1 record string
       2 otherFen sint64 其他支付: as its facts have it

@@ -234,6 +234,8 @@ extension InvoiceState: WireMessage {
     if let value = reader.bool(22) { self.lacksShare = value }
     if let value = reader.sint64(40) { self.otherFundsFen = value }
     if let value = reader.bool(41) { self.originReserves = value }
+    if let value = reader.message(42, InvoicePostedShare.self) { self.postedShare = value }
+    while let value = reader.string(43, evenEmpty: true) { self.releasedOver.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -257,6 +259,8 @@ extension InvoiceState: WireMessage {
     writer.bool(22, self.lacksShare)
     writer.sint64(40, self.otherFundsFen)
     writer.bool(41, self.originReserves)
+    if self.hasPostedShare { writer.message(42, self.postedShare) }
+    for value in self.releasedOver { writer.string(43, value, evenEmpty: true) }
   }
 }
 
@@ -463,6 +467,7 @@ extension InvoicePosting: WireMessage {
     if let value = reader.message(9, InvoicePayment.self) { self.payment = value }
     if let value = reader.string(10) { self.claim = value }
     if let value = reader.enumeration(11, Swift.type(of: self.transfer)) { self.transfer = value }
+    if let value = reader.uint64(20) { self.retriedAt = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -477,6 +482,7 @@ extension InvoicePosting: WireMessage {
     if self.hasPayment { writer.message(9, self.payment) }
     writer.string(10, self.claim)
     writer.enumeration(11, self.transfer)
+    writer.uint64(20, self.retriedAt)
   }
 }
 
@@ -535,5 +541,53 @@ extension InvoiceQuestion: WireMessage {
     if self.hasAsk { writer.message(1, self.ask) }
     writer.string(2, self.member)
     writer.enumeration(3, self.verdict)
+  }
+}
+
+extension InvoicePostedShare: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.settlement = value }
+    if let value = reader.string(2) { self.unit = value }
+    if let value = reader.sint64(3) { self.fen = value }
+    if let value = reader.message(4, InvoicePassage.self) { self.passage = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.settlement)
+    writer.string(2, self.unit)
+    writer.sint64(3, self.fen)
+    if self.hasPassage { writer.message(4, self.passage) }
+  }
+}
+
+extension InvoiceKin: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.string(1, evenEmpty: true) { self.settlements.append(value) }
+    while let value = reader.message(2, InvoiceKin.Entry.self) { self.invoices.append(value) }
+    while let value = reader.message(3, InvoiceKin.Entry.self) { self.shares.append(value) }
+    while let value = reader.string(4, evenEmpty: true) { self.released.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.settlements { writer.string(1, value, evenEmpty: true) }
+    for value in self.invoices { writer.message(2, value) }
+    for value in self.shares { writer.message(3, value) }
+    for value in self.released { writer.string(4, value, evenEmpty: true) }
+  }
+}
+
+extension InvoiceKin.Entry: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.uint32(2) { self.date = value }
+    if let value = reader.uint32(3) { self.count = value }
+    if let value = reader.sint64(4) { self.fen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.uint32(2, self.date)
+    writer.uint32(3, self.count)
+    writer.sint64(4, self.fen)
   }
 }

@@ -568,6 +568,22 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
     set {_uniqueStorage()._originReserves = newValue}
   }
 
+  /// of a copy: the funds' share that its origin holds as a posting
+  public var postedShare: InvoicePostedShare {
+    get {_storage._postedShare ?? InvoicePostedShare()}
+    set {_uniqueStorage()._postedShare = newValue}
+  }
+  /// Returns true if `postedShare` has been explicitly set.
+  public var hasPostedShare: Bool {_storage._postedShare != nil}
+  /// Clears the value of `postedShare`. Subsequent reads from it will return its default value.
+  public mutating func clearPostedShare() {_uniqueStorage()._postedShare = nil}
+
+  /// channels, if it took an annulled invoice's number
+  public var releasedOver: [String] {
+    get {_storage._releasedOver}
+    set {_uniqueStorage()._releasedOver = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -990,6 +1006,12 @@ public nonisolated struct InvoicePosting: @unchecked Sendable {
     set {_uniqueStorage()._transfer = newValue}
   }
 
+  /// `use.events` when a refused transfer became due again
+  public var retriedAt: UInt64 {
+    get {_storage._retriedAt}
+    set {_uniqueStorage()._retriedAt = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Transfer: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -1229,6 +1251,77 @@ public nonisolated struct InvoiceQuestion: Sendable {
   public init() {}
 
   fileprivate var _ask: InvoiceAsk? = nil
+}
+
+/// The part of a settlement's share that the invoice does not state, at an origin without uploads.
+public nonisolated struct InvoicePostedShare: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var settlement: String = String()
+
+  public var unit: String = String()
+
+  public var fen: Int64 = 0
+
+  public var passage: InvoicePassage {
+    get {_passage ?? InvoicePassage()}
+    set {_passage = newValue}
+  }
+  /// Returns true if `passage` has been explicitly set.
+  public var hasPassage: Bool {self._passage != nil}
+  /// Clears the value of `passage`. Subsequent reads from it will return its default value.
+  public mutating func clearPassage() {self._passage = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _passage: InvoicePassage? = nil
+}
+
+/// Records that may be of one treatment with an invoice that does not name them: the value of an
+/// asset in namespaces `invoice.reversed`, `settlement.unpaired` and `settlement.alike`.
+public nonisolated struct InvoiceKin: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// of this chain
+  public var settlements: [String] = []
+
+  public var invoices: [InvoiceKin.Entry] = []
+
+  /// that other chains have reserved, one entry for each day
+  public var shares: [InvoiceKin.Entry] = []
+
+  /// invoices against which those shares do not count
+  public var released: [String] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated struct Entry: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    /// of several, the newest
+    public var record: String = String()
+
+    public var date: UInt32 = 0
+
+    public var count: UInt32 = 0
+
+    /// of several, the largest
+    public var fen: Int64 = 0
+
+    public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    public init() {}
+  }
+
+  public init() {}
 }
 
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
@@ -1934,7 +2027,7 @@ nonisolated extension InvoicePayment: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0\u{4}\u{12}other_funds_fen\0\u{3}origin_reserves\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0\u{4}\u{12}other_funds_fen\0\u{3}origin_reserves\0\u{3}posted_share\0\u{3}released_over\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1957,6 +2050,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _lacksShare: Bool = false
     var _otherFundsFen: Int64 = 0
     var _originReserves: Bool = false
+    var _postedShare: InvoicePostedShare? = nil
+    var _releasedOver: [String] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1987,6 +2082,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _lacksShare = source._lacksShare
       _otherFundsFen = source._otherFundsFen
       _originReserves = source._originReserves
+      _postedShare = source._postedShare
+      _releasedOver = source._releasedOver
     }
   }
 
@@ -2025,6 +2122,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 22: try { try decoder.decodeSingularBoolField(value: &_storage._lacksShare) }()
         case 40: try { try decoder.decodeSingularSInt64Field(value: &_storage._otherFundsFen) }()
         case 41: try { try decoder.decodeSingularBoolField(value: &_storage._originReserves) }()
+        case 42: try { try decoder.decodeSingularMessageField(value: &_storage._postedShare) }()
+        case 43: try { try decoder.decodeRepeatedStringField(value: &_storage._releasedOver) }()
         default: break
         }
       }
@@ -2097,6 +2196,12 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       if _storage._originReserves != false {
         try visitor.visitSingularBoolField(value: _storage._originReserves, fieldNumber: 41)
       }
+      try { if let v = _storage._postedShare {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 42)
+      } }()
+      if !_storage._releasedOver.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._releasedOver, fieldNumber: 43)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2126,6 +2231,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._lacksShare != rhs_storage._lacksShare {return false}
         if _storage._otherFundsFen != rhs_storage._otherFundsFen {return false}
         if _storage._originReserves != rhs_storage._originReserves {return false}
+        if _storage._postedShare != rhs_storage._postedShare {return false}
+        if _storage._releasedOver != rhs_storage._releasedOver {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -2692,7 +2799,7 @@ nonisolated extension InvoiceHold: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Posting"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}posting_id\0\u{1}unit\0\u{1}member\0\u{3}amount_fen\0\u{3}time_ms\0\u{1}chain\0\u{1}passage\0\u{1}place\0\u{1}payment\0\u{1}claim\0\u{1}transfer\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}posting_id\0\u{1}unit\0\u{1}member\0\u{3}amount_fen\0\u{3}time_ms\0\u{1}chain\0\u{1}passage\0\u{1}place\0\u{1}payment\0\u{1}claim\0\u{1}transfer\0\u{4}\u{9}retried_at\0")
 
   fileprivate class _StorageClass {
     var _postingID: String = String()
@@ -2706,6 +2813,7 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
     var _payment: InvoicePayment? = nil
     var _claim: String = String()
     var _transfer: InvoicePosting.Transfer = .none
+    var _retriedAt: UInt64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2727,6 +2835,7 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
       _payment = source._payment
       _claim = source._claim
       _transfer = source._transfer
+      _retriedAt = source._retriedAt
     }
   }
 
@@ -2756,6 +2865,7 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
         case 9: try { try decoder.decodeSingularMessageField(value: &_storage._payment) }()
         case 10: try { try decoder.decodeSingularStringField(value: &_storage._claim) }()
         case 11: try { try decoder.decodeSingularEnumField(value: &_storage._transfer) }()
+        case 20: try { try decoder.decodeSingularUInt64Field(value: &_storage._retriedAt) }()
         default: break
         }
       }
@@ -2801,6 +2911,9 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
       if _storage._transfer != .none {
         try visitor.visitSingularEnumField(value: _storage._transfer, fieldNumber: 11)
       }
+      if _storage._retriedAt != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._retriedAt, fieldNumber: 20)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2821,6 +2934,7 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
         if _storage._payment != rhs_storage._payment {return false}
         if _storage._claim != rhs_storage._claim {return false}
         if _storage._transfer != rhs_storage._transfer {return false}
+        if _storage._retriedAt != rhs_storage._retriedAt {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -3013,4 +3127,143 @@ nonisolated extension InvoiceQuestion: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension InvoiceQuestion.Verdict: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0OPEN\0\u{1}AGREES\0\u{1}DIFFERS\0\u{1}UNKNOWN\0")
+}
+
+nonisolated extension InvoicePostedShare: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".PostedShare"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}unit\0\u{1}fen\0\u{1}passage\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.settlement) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.unit) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.fen) }()
+      case 4: try { try decoder.decodeSingularMessageField(value: &self._passage) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.settlement.isEmpty {
+      try visitor.visitSingularStringField(value: self.settlement, fieldNumber: 1)
+    }
+    if !self.unit.isEmpty {
+      try visitor.visitSingularStringField(value: self.unit, fieldNumber: 2)
+    }
+    if self.fen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.fen, fieldNumber: 3)
+    }
+    try { if let v = self._passage {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoicePostedShare, rhs: InvoicePostedShare) -> Bool {
+    if lhs.settlement != rhs.settlement {return false}
+    if lhs.unit != rhs.unit {return false}
+    if lhs.fen != rhs.fen {return false}
+    if lhs._passage != rhs._passage {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceKin: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Kin"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlements\0\u{1}invoices\0\u{1}shares\0\u{1}released\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedStringField(value: &self.settlements) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.invoices) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.shares) }()
+      case 4: try { try decoder.decodeRepeatedStringField(value: &self.released) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.settlements.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.settlements, fieldNumber: 1)
+    }
+    if !self.invoices.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.invoices, fieldNumber: 2)
+    }
+    if !self.shares.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.shares, fieldNumber: 3)
+    }
+    if !self.released.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.released, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceKin, rhs: InvoiceKin) -> Bool {
+    if lhs.settlements != rhs.settlements {return false}
+    if lhs.invoices != rhs.invoices {return false}
+    if lhs.shares != rhs.shares {return false}
+    if lhs.released != rhs.released {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceKin.Entry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = InvoiceKin.protoMessageName + ".Entry"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}date\0\u{1}count\0\u{1}fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.date) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.count) }()
+      case 4: try { try decoder.decodeSingularSInt64Field(value: &self.fen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if self.date != 0 {
+      try visitor.visitSingularUInt32Field(value: self.date, fieldNumber: 2)
+    }
+    if self.count != 0 {
+      try visitor.visitSingularUInt32Field(value: self.count, fieldNumber: 3)
+    }
+    if self.fen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.fen, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceKin.Entry, rhs: InvoiceKin.Entry) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.date != rhs.date {return false}
+    if lhs.count != rhs.count {return false}
+    if lhs.fen != rhs.fen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }

@@ -117,10 +117,19 @@ enum InvoiceStateField {
   static let lacksShare: Int = 22
   static let otherFundsFen: Int = 40
   static let originReserves: Int = 41
+  static let postedShare: Int = 42
+  static let releasedOver: Int = 43
 }
 
 enum InvoiceSharedNameField {
   static let spelling: Int = 1
   static let settlements: Int = 2
   static let upload: Int = 3
+}
+
+enum InvoiceKinField {
+  static let settlements: Int = 1
+  static let invoices: Int = 2
+  static let shares: Int = 3
+  static let released: Int = 4
 }

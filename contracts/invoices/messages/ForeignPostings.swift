@@ -5,14 +5,14 @@ package import LedgerModel
 
 extension InvoiceState {
   /// The amount that the postings of all units at the origin may reach together.
-  package var postingLimitFen: Int64 { max(0, facts.amountFen - fundFen) }
+  package var postingLimitFen: Int64 { max(0, facts.amountFen - fundFen) + postedShare.fen }
 
   /// Refuses a new posting for which other units' postings at the origin leave no room.
   package func checkRoomAtOrigin(for amount: Int64) throws(Refusal) {
     let acknowledged = postings.filter {
       $0.transfer == .none && (!$0.hasPassage || $0.passage.ending)
     }
-    let elsewhere = max(0, use.postedFen) - acknowledged.reduce(0) { $0 + $1.amountFen }
+    let elsewhere = max(0, postedAtOriginFen) - acknowledged.reduce(0) { $0 + $1.amountFen }
     guard elsewhere > 0, amount > remainingFen - elsewhere else { return }
     throw Refusal(
       InvoiceContract.exceedsRemaining, field: "amount_fen",

@@ -182,6 +182,7 @@ extension InvoiceState {
   func keeping(_ packet: RelayPacket) -> InvoiceState {
     var state = self
     if hasHold, packet.isNamed(by: hold.passage) { state.hold.clearPassage() }
+    if packet.isNamed(by: postedShare.passage) { state.postedShare.clearPassage() }
     for index in postings.indices where packet.isNamed(by: postings[index].passage) {
       state.postings[index].clearPassage()
     }
@@ -192,6 +193,7 @@ extension InvoiceState {
   func dropping(_ packet: RelayPacket) -> InvoiceState {
     var state = self
     if hasHold, packet.isNamed(by: hold.passage) { state.endHold(atMs: packet.sentMs) }
+    if packet.isNamed(by: postedShare.passage) { state.clearPostedShare() }
     for index in postings.indices.reversed() where packet.isNamed(by: postings[index].passage) {
       state.revokePosting(at: index)
     }

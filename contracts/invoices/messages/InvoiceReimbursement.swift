@@ -129,6 +129,7 @@ enum PostMessage: InvoiceAct {
   ) throws(Refusal) {
     guard post.version == 0 else { return try scope.report(post, of: &invoice, in: packet) }
     try packet.checkUnit(post.unit, scope)
+    if scope.has(.originReservations), try invoice.postShare(by: post, packet) { return }
     let unit = Party(id: post.unit)
     if invoice.posting(post.postingID, of: unit) != nil {
       let index = try invoice.ownPosting(post.postingID, of: unit)
@@ -197,6 +198,7 @@ enum UnpostMessage: InvoiceAct {
     } else {
       try packet.checkUnit(unpost.unit, scope)
     }
+    if scope.has(.originReservations), try invoice.unpostShare(by: unpost, packet) { return }
     // An end that is only told leaves no mark here. On a slow channel it could follow a posting to
     // the origin, and free there what a claim here was approved for.
     let mustCount = invoice.head.hasOrigin && unpost.postingID.namesClaim

@@ -60,8 +60,9 @@ extension Method {
             == true
         else { return checks }
         let invoice = state(ShareMessage.delivery(packet)).decoded(as: InvoiceState.self)
+        let blue = invoice.flatMap { $0.isRed ? $0.related : nil }
         return checks
-          + [packet.request, packet.share(before: share), invoice?.arrival].compactMap(\.self)
+          + [blue, packet.request, packet.share(before: share), invoice?.arrival].compactMap(\.self)
       },
       perform: { (call, scope, send) throws(Refusal) in
         try send(&scope)
@@ -75,6 +76,15 @@ extension Method {
 }
 
 extension InvoiceState {
+  fileprivate var related: AssetID {
+    InvoiceContract.asset(code: relatedCode, number: relatedNumber)
+  }
+
+  /// Whether an earlier share under its number may have been that of an annulled invoice.
+  package func isNew(to channel: String) -> Bool {
+    head.after > 0 && !releasedOver.contains(channel)
+  }
+
   /// The packet that brought a copy; `nil` for the chain's own invoice.
   package var arrival: AssetID? {
     head.hasOrigin ? RelayContract.received(head.origin.channel, head.origin.sequence) : nil
@@ -116,13 +126,17 @@ extension CallScope {
       return
     }
     let earlier = packet.share(before: share).flatMap { value(of: $0, as: RelaySentMessage.self) }
-    let invoice = try invoice(share.facts.code, share.facts.number).1
+    var (asset, invoice) = try invoice(share.facts.code, share.facts.number)
     let isThere = earlier?.recipient == packet.recipient && earlier?.status != .undelivered
-    if isThere, share.again > 0 || invoice.isRed { return }
-    if try takeRequest(of: packet, for: share.facts.name) || isOwnersWill(packet, invoice) {
-      return
+    let corrected = share.again > 0 ? invoice : InvoiceState(at: invoice.related, declared)
+    let isCorrection =
+      isThere && (share.again > 0 || invoice.isRed) && corrected?.isNew(to: packet.channel) == false
+    if !isCorrection, try !takeRequest(of: packet, for: asset.key), !isOwnersWill(packet, invoice) {
+      throw Refusal(OnApplication.noRequest, field: "invoice", value: asset.key)
     }
-    throw Refusal(OnApplication.noRequest, field: "invoice", value: share.facts.name)
+    guard invoice.isNew(to: packet.channel) else { return }
+    invoice.releasedOver.append(packet.channel)
+    try append(to: asset, "share", value: invoice, details: packet.step)
   }
 
   /// Whether the packet answers a request for this invoice that came over its channel.

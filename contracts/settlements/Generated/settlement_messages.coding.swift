@@ -57,6 +57,9 @@ extension SettlementReservation: WireMessage {
     if let value = reader.bool(9) { self.compared = value }
     if let value = reader.bool(10) { self.distinct = value }
     if let value = reader.bool(11) { self.ends = value }
+    if let value = reader.uint32(12) { self.date = value }
+    while let value = reader.string(13, evenEmpty: true) { self.released.append(value) }
+    if let value = reader.bool(14) { self.waived = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -71,6 +74,9 @@ extension SettlementReservation: WireMessage {
     writer.bool(9, self.compared)
     writer.bool(10, self.distinct)
     writer.bool(11, self.ends)
+    writer.uint32(12, self.date)
+    for value in self.released { writer.string(13, value, evenEmpty: true) }
+    writer.bool(14, self.waived)
   }
 }
 

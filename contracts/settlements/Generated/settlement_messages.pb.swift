@@ -151,7 +151,7 @@ public nonisolated struct SettlementReservation: Sendable {
 
   public var institution: String = String()
 
-  /// in its ten-digit spelling; empty to reserve only the number
+  /// in its ten-digit spelling; empty if none is known
   public var invoice: String = String()
 
   public var totalFen: Int64 = 0
@@ -168,6 +168,15 @@ public nonisolated struct SettlementReservation: Sendable {
 
   /// the share is free again
   public var ends: Bool = false
+
+  /// of a settlement without an invoice
+  public var date: UInt32 = 0
+
+  /// invoices that are not that one's
+  public var released: [String] = []
+
+  /// two people let that one count beside a posted invoice
+  public var waived: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -380,7 +389,7 @@ nonisolated extension SettlementUploadState.Status: SwiftProtobuf._ProtoNameProv
 
 nonisolated extension SettlementReservation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Reservation"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}round\0\u{1}origin\0\u{1}institution\0\u{1}invoice\0\u{3}total_fen\0\u{3}pooled_fen\0\u{3}other_funds_fen\0\u{1}compared\0\u{1}distinct\0\u{1}ends\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}round\0\u{1}origin\0\u{1}institution\0\u{1}invoice\0\u{3}total_fen\0\u{3}pooled_fen\0\u{3}other_funds_fen\0\u{1}compared\0\u{1}distinct\0\u{1}ends\0\u{1}date\0\u{1}released\0\u{1}waived\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -399,6 +408,9 @@ nonisolated extension SettlementReservation: SwiftProtobuf.Message, SwiftProtobu
       case 9: try { try decoder.decodeSingularBoolField(value: &self.compared) }()
       case 10: try { try decoder.decodeSingularBoolField(value: &self.distinct) }()
       case 11: try { try decoder.decodeSingularBoolField(value: &self.ends) }()
+      case 12: try { try decoder.decodeSingularUInt32Field(value: &self.date) }()
+      case 13: try { try decoder.decodeRepeatedStringField(value: &self.released) }()
+      case 14: try { try decoder.decodeSingularBoolField(value: &self.waived) }()
       default: break
       }
     }
@@ -438,6 +450,15 @@ nonisolated extension SettlementReservation: SwiftProtobuf.Message, SwiftProtobu
     if self.ends != false {
       try visitor.visitSingularBoolField(value: self.ends, fieldNumber: 11)
     }
+    if self.date != 0 {
+      try visitor.visitSingularUInt32Field(value: self.date, fieldNumber: 12)
+    }
+    if !self.released.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.released, fieldNumber: 13)
+    }
+    if self.waived != false {
+      try visitor.visitSingularBoolField(value: self.waived, fieldNumber: 14)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -453,6 +474,9 @@ nonisolated extension SettlementReservation: SwiftProtobuf.Message, SwiftProtobu
     if lhs.compared != rhs.compared {return false}
     if lhs.distinct != rhs.distinct {return false}
     if lhs.ends != rhs.ends {return false}
+    if lhs.date != rhs.date {return false}
+    if lhs.released != rhs.released {return false}
+    if lhs.waived != rhs.waived {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

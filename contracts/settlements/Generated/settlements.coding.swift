@@ -102,6 +102,7 @@ extension SettlementPair: WireMessage {
     if let value = reader.bool(25) { self.numberTaken = value }
     if let value = reader.bool(26) { self.olderOrigin = value }
     if let value = reader.bool(27) { self.waived = value }
+    if let value = reader.bool(28) { self.otherProvince = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -123,6 +124,7 @@ extension SettlementPair: WireMessage {
     writer.bool(25, self.numberTaken)
     writer.bool(26, self.olderOrigin)
     writer.bool(27, self.waived)
+    writer.bool(28, self.otherProvince)
   }
 }
 
@@ -132,6 +134,7 @@ extension SettlementNumber: WireMessage {
     if let value = reader.string(2) { self.invoice = value }
     if let value = reader.string(3) { self.copy = value }
     if let value = reader.data(4) { self.chain = value }
+    while let value = reader.message(5, SettlementNumber.Unpaired.self) { self.unpaired.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -139,6 +142,21 @@ extension SettlementNumber: WireMessage {
     writer.string(2, self.invoice)
     writer.string(3, self.copy)
     writer.data(4, self.chain)
+    for value in self.unpaired { writer.message(5, value) }
+  }
+}
+
+extension SettlementNumber.Unpaired: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    if let value = reader.uint32(2) { self.date = value }
+    if let value = reader.sint64(3) { self.totalFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    writer.uint32(2, self.date)
+    writer.sint64(3, self.totalFen)
   }
 }
 

@@ -315,6 +315,12 @@ public nonisolated struct SettlementPair: @unchecked Sendable {
     set {_uniqueStorage()._waived = newValue}
   }
 
+  /// its invoice came through a hub, and is of another province
+  public var otherProvince: Bool {
+    get {_storage._otherProvince}
+    set {_uniqueStorage()._otherProvince = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -340,7 +346,26 @@ public nonisolated struct SettlementNumber: Sendable {
   /// that has reserved the number here
   public var chain: Data = Data()
 
+  /// its reservations without an invoice
+  public var unpaired: [SettlementNumber.Unpaired] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated struct Unpaired: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    public var record: String = String()
+
+    public var date: UInt32 = 0
+
+    public var totalFen: Int64 = 0
+
+    public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    public init() {}
+  }
 
   public init() {}
 }
@@ -770,7 +795,7 @@ nonisolated extension SettlementDecide.Verdict: SwiftProtobuf._ProtoNameProvidin
 
 nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Pair"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0\u{3}refused_at_origin\0\u{3}reserved_at_origin\0\u{4}\u{a}needs_origin\0\u{3}awaits_origin\0\u{3}reserved_invoice\0\u{3}reserved_fen\0\u{3}number_reserved\0\u{3}number_taken\0\u{3}older_origin\0\u{1}waived\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}differing\0\u{1}named\0\u{1}released\0\u{1}distinct\0\u{1}proposal\0\u{1}proposer\0\u{1}linked\0\u{3}refused_at_origin\0\u{3}reserved_at_origin\0\u{4}\u{a}needs_origin\0\u{3}awaits_origin\0\u{3}reserved_invoice\0\u{3}reserved_fen\0\u{3}number_reserved\0\u{3}number_taken\0\u{3}older_origin\0\u{1}waived\0\u{3}other_province\0")
 
   fileprivate class _StorageClass {
     var _invoice: String = String()
@@ -791,6 +816,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
     var _numberTaken: Bool = false
     var _olderOrigin: Bool = false
     var _waived: Bool = false
+    var _otherProvince: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -819,6 +845,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
       _numberTaken = source._numberTaken
       _olderOrigin = source._olderOrigin
       _waived = source._waived
+      _otherProvince = source._otherProvince
     }
   }
 
@@ -855,6 +882,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
         case 25: try { try decoder.decodeSingularBoolField(value: &_storage._numberTaken) }()
         case 26: try { try decoder.decodeSingularBoolField(value: &_storage._olderOrigin) }()
         case 27: try { try decoder.decodeSingularBoolField(value: &_storage._waived) }()
+        case 28: try { try decoder.decodeSingularBoolField(value: &_storage._otherProvince) }()
         default: break
         }
       }
@@ -921,6 +949,9 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
       if _storage._waived != false {
         try visitor.visitSingularBoolField(value: _storage._waived, fieldNumber: 27)
       }
+      if _storage._otherProvince != false {
+        try visitor.visitSingularBoolField(value: _storage._otherProvince, fieldNumber: 28)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -948,6 +979,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
         if _storage._numberTaken != rhs_storage._numberTaken {return false}
         if _storage._olderOrigin != rhs_storage._olderOrigin {return false}
         if _storage._waived != rhs_storage._waived {return false}
+        if _storage._otherProvince != rhs_storage._otherProvince {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -959,7 +991,7 @@ nonisolated extension SettlementPair: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Number"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}invoice\0\u{1}copy\0\u{1}chain\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}invoice\0\u{1}copy\0\u{1}chain\0\u{1}unpaired\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -971,6 +1003,7 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 2: try { try decoder.decodeSingularStringField(value: &self.invoice) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.copy) }()
       case 4: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.unpaired) }()
       default: break
       }
     }
@@ -989,6 +1022,9 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.chain.isEmpty {
       try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 4)
     }
+    if !self.unpaired.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.unpaired, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -997,6 +1033,47 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.invoice != rhs.invoice {return false}
     if lhs.copy != rhs.copy {return false}
     if lhs.chain != rhs.chain {return false}
+    if lhs.unpaired != rhs.unpaired {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = SettlementNumber.protoMessageName + ".Unpaired"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}date\0\u{3}total_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.date) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.totalFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if self.date != 0 {
+      try visitor.visitSingularUInt32Field(value: self.date, fieldNumber: 2)
+    }
+    if self.totalFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.totalFen, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementNumber.Unpaired, rhs: SettlementNumber.Unpaired) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.date != rhs.date {return false}
+    if lhs.totalFen != rhs.totalFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -86,6 +86,7 @@ enum SettlementNumberField {
   static let invoice: Int = 2
   static let copy: Int = 3
   static let chain: Int = 4
+  static let unpaired: Int = 5
 }
 
 enum SettlementStateField {

@@ -69,6 +69,11 @@ extension Method {
     amended(
       in: ReserveMessage.since, RelaySend.self,
       touches: { call in call.packet.reservation.map { [$0.settlement] } ?? [] },
+      derives: { call, state in
+        guard let share = call.packet.reservation, share.ends else { return [] }
+        return SettlementState(stored: state(share.settlement)?.value)?.facts.month.owingAssets(
+          state) ?? []
+      },
       perform: { (_, scope, send) throws(Refusal) in try send(&scope) })
   }
 
@@ -81,7 +86,9 @@ extension Method {
           let share = packet.reservation
         else { return [] }
         guard share.origin != packet.destinationChain else {
-          return SettlementContract.assets(naming: share.invoice, state).distinct
+          return
+            (SettlementContract.assets(naming: share.invoice, state) + share.unpairedAssets(state))
+            .distinct
         }
         let asset = SettlementContract.route(to: share.origin.octets)
         let route = state(asset).decoded(as: SettlementRoute.self)
@@ -145,7 +152,7 @@ extension CallScope {
       state.pair.reservedInvoice = share.ends ? "" : share.invoice
       state.pair.reservedFen = share.ends ? 0 : share.pooledFen + share.otherFundsFen
       state.pair.reservedAtOrigin = false
-      state.pair.numberReserved = true
+      state.pair.numberReserved = !share.ends
       state.pair.refusedAtOrigin = false
       state.pair.olderOrigin = false
     } else if answer.metOlderChain {

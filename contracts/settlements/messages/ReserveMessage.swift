@@ -31,6 +31,10 @@ enum ReserveMessage: PassedMessage {
     guard share.invoice.isEmpty || InvoiceContract.isName(share.invoice) else {
       throw Refusal(Records.malformed, field: "invoice", value: share.invoice)
     }
+    if share.invoice.isEmpty { try share.date.checkDate("packet.body.date") }
+    guard share.released.count <= SettlementContract.releasedMax,
+      share.released.allSatisfy(InvoiceContract.isName)
+    else { throw Refusal(Records.malformed, field: "released", value: "\(share.released.count)") }
     for fen in [share.totalFen, share.pooledFen, share.otherFundsFen] where fen < 0 || !fen.isAmount
     {
       throw Refusal(Records.malformed, field: "packet.body", value: "\(fen)")
@@ -45,9 +49,11 @@ enum ReserveMessage: PassedMessage {
     try scope.check(InvoiceContract.reimburser)
     var state = before ?? SettlementReservationState()
     let registers = scope.standing.registers
-    let due = scope.value(of: share.settlement, as: SettlementState.self)?
-      .dueReservation(named: share.record, after: state, registers)
-    guard due?.encoded == share.encoded else {
+    let settlement = scope.value(of: share.settlement, as: SettlementState.self)
+    let due = settlement?.dueReservation(named: share.record, after: state, registers)
+    guard let settlement, due?.encoded == share.encoded,
+      settlement.isInForce || !scope.isOwed(settlement.facts.month)
+    else {
       throw Refusal(RelayContract.noDecision, field: "packet.body", value: share.record)
     }
     guard try scope.terms(packet.channel).carriesReservations,
@@ -85,6 +91,7 @@ enum ReserveMessage: PassedMessage {
       throw Refusal(SettlementContract.known, field: "packet.body.record", value: share.record)
     }
     if !share.invoice.isEmpty { try scope.keep(upload, for: share, packet) }
+    try scope.keepUnpaired(share, fen: upload.pooledFen + upload.otherFundsFen, in: &number)
     return number
   }
 

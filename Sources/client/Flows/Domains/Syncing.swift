@@ -6,8 +6,9 @@ internal import NetworkLayout
 internal import Workflows
 
 extension Rule {
-  /// The detail of a job that is about a settlement's upload; the others are about grants.
+  /// The details of jobs that are about a settlement's upload or posting; the others are about grants.
   fileprivate static let settlement: String = "settlement"
+  fileprivate static let posting: String = "posting"
 
   /// A packet that the finance chain needs, and refused (F05 to F07). Performing it sends it again.
   static let sync: Rule = Rule(
@@ -45,6 +46,9 @@ extension FlowContext {
       let shares = try await session.visible(changed.assets).values.compactMap(SettledShare.init)
       let steps = try await session.uploadSteps(for: shares, over: crossing)
       try await take(steps.map { (Job(uploading: $0), $1) }, over: channel)
+      let invoices = Set(shares.map(\.invoice)).subtracting([""]).sorted()
+      try await postShares(
+        of: invoices.map { AssetID(namespace: InvoiceContract.name, key: $0) }, over: crossing)
     }
     let grants = follower("sync-grants", of: [InvoiceContract.name]) { events in
       let changed = events.filter {
@@ -54,8 +58,18 @@ extension FlowContext {
         let job = Job(.sync, [invoice])
         try await take(steps(of: job).map { (job, $0) }, over: channel)
       }
+      let used = events.filter {
+        ["unsettle", "reverse", "acknowledge", "compensate"].contains($0.event.operation)
+      }
+      try await postShares(of: used.assets, over: crossing)
     }
     return [uploads, grants]
+  }
+
+  private func postShares(of invoices: [AssetID], over crossing: Crossing) async throws {
+    let steps = try await session.postingSteps(forSharesOf: invoices, over: crossing)
+    try await take(
+      steps.map { (Job(.sync, [$0], details: [Rule.posting: "true"]), $1) }, over: crossing.channel)
   }
 
   fileprivate func steps(of job: Job) async throws -> [SyncStep] {
@@ -67,6 +81,9 @@ extension FlowContext {
     guard let value = try await session.visible(job.assets).values.first,
       try ledger.invoiceState(value.value).head.origin.channel == rules[.finance]?.channel
     else { return [] }
+    if job.details[Rule.posting] != nil {
+      return try await session.postingSteps(forSharesOf: job.assets, over: crossing).map(\.step)
+    }
     guard let number = job.details[Rule.settlement] else {
       return try await session.grantSteps(for: value.asset, over: crossing)
     }

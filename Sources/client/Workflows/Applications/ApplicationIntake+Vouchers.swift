@@ -36,6 +36,9 @@ extension ApplicationIntake {
       }
     }
     if let stop { throw stop }
+    guard found.count <= invoices.count else {
+      throw RecordWait(ApplicationCause.otherSettlement, settlements: found)
+    }
     return found
   }
 
@@ -53,8 +56,10 @@ extension ApplicationIntake {
   ) async throws {
     let name = value.asset.key
     let settlement = BuiltinContracts.record(value.value, in: Settlements.name) as? SettlementState
+    let takesAlike = try await ledger.standing().settings.has(.allFunds)
     let isPaired = invoices.contains { invoice in
       invoice.isSettled(by: name) || settlement?.facts.invoice == invoice.asset.key
+        || takesAlike && settlement?.mayBeNamed(with: invoice, among: summary.invoices) == true
     }
     guard isPaired else {
       throw RecordWait(ApplicationCause.otherSettlement, settlements: [name])

@@ -54,11 +54,8 @@ package struct InvoiceRelease: Sendable {
         return try await checkPayer(of: invoice, is: summary)
       }
       for invoice in try await obtain([request.invoice], for: summary, arrival) {
-        if !invoice.head.hasOrigin,
-          let first = try await session.invoice(
-            replacedBy: request.invoice, paidOutside: summary.province)
-        {
-          throw RecordWait(ApplicationCause.paidElsewhere, invoice: first)
+        if !invoice.head.hasOrigin {
+          try await session.checkReplaced(by: request.invoice, for: summary)
         }
         try await share(invoice, with: arrival)
       }
@@ -188,11 +185,31 @@ package struct InvoiceRelease: Sendable {
   {
     var share = InvoiceShare()
     share.facts = invoice.facts
+    if try await hasReusedNumber(invoice, arrival) {
+      guard !invoice.isNew(to: arrival.packet.channel) else { return nil }
+      // The newest share counts, whether it was delivered or not.
+      share.again = try await ledger.shares(share, over: arrival.packet.channel)
+      if let failed = try await sent(share, to: arrival) { return failed }
+      share.again -= min(1, share.again)
+    }
+    return try await sent(share, to: arrival)
+  }
+
+  /// Whether the ledger tells its shares from those of an annulled invoice with its number.
+  private func hasReusedNumber(_ invoice: InvoiceState, _ arrival: Arrival) async throws -> Bool {
+    guard invoice.head.after > 0, try await ledger.standing().settings.has(.groundConditions) else {
+      return false
+    }
+    return try await ledger.existingTerms(arrival.packet.channel)
+      .needsApplication(for: arrival.wayBack.recipient, region: invoice.facts.region)
+  }
+
+  private func sent(_ share: InvoiceShare, to arrival: Arrival) async throws -> RelaySentMessage? {
     var packet = RemoteLedger.packet(share)
     packet.sourceChain = arrival.packet.destinationChain
     packet.destinationChain = arrival.packet.sourceChain
     guard let record = RelayContract.origin(named: packet) else {
-      throw RecordWait(ApplicationCause.malformed, invoice: invoice.asset.key)
+      throw RecordWait(ApplicationCause.malformed, invoice: share.facts.asset.key)
     }
     return try await ledger.message(RelaySentMessage.self, of: record).message
   }
@@ -203,8 +220,9 @@ package struct InvoiceRelease: Sendable {
     if sent?.status != .underWay {
       var way = arrival.wayBack
       way.policy = arrival.asset.key
+      let sharing: InvoiceSharing = try await hasReusedNumber(invoice, arrival) ? .fileAgain : .file
       do {
-        try await session.share([invoice.asset], .file, over: way, by: nil) {
+        try await session.share([invoice.asset], sharing, over: way, by: nil) {
           try await session.submit($1.get())
         }
       } catch let fault as LedgerClientFault where fault.refusalCode == "message.no_ground" {
@@ -249,8 +267,13 @@ extension InvoiceState {
   /// Whether the pooled fund paid a part by a settlement of which the province would not learn:
   /// neither the invoice nor the application names it, and a copy does not show the upload.
   fileprivate func hidesSettlement(from summary: ApplicationSummary) -> Bool {
-    upload.pooledFen > 0 && facts.settled.id != upload.id
-      && !summary.settlements.contains { $0.hasSuffix(":\(upload.id)") }
+    upload.pooledFen > 0 && facts.settled.id != upload.id && !summary.names(upload)
+  }
+}
+
+extension ApplicationSummary {
+  func names(_ upload: InvoiceUpload) -> Bool {
+    settlements.contains { $0.hasSuffix(":\(upload.id)") }
   }
 }
 

@@ -19,6 +19,7 @@ package struct PayeeEntry: Sendable {
   let account: String
   /// Counts only in a confirmation.
   package var relation: PayeeRelation?
+  fileprivate var isFromTable: Bool = false
 
   /// - Throws: If no bank's file can hold the name or the account.
   package init(claim: String, name: String, account: String) throws {
@@ -45,7 +46,9 @@ package struct PayeeEntry: Sendable {
         guard claim.contains(":") || region != nil else {
           throw Objection.usage("'\(claim)' lacks its region code: write it, or give --place")
         }
-        return PayeeEntry(claim.inPlace(of: region ?? ""), payee)
+        var entry = PayeeEntry(claim.inPlace(of: region ?? ""), payee)
+        entry.isFromTable = true
+        return entry
       }
     }
   }
@@ -187,6 +190,8 @@ private struct PayeeClerk: Sendable {
   private let indexes: [BlindIndex]
   private let decision: Decision
   private let replaces: Bool
+  /// The first member may have written a table, so none confirms a patient's account.
+  private let needsTyping: Bool
 
   init(_ session: Session, _ decision: Decision, replaces: Bool) async throws {
     let standing = try await session.standingOfSecondRules()
@@ -199,6 +204,7 @@ private struct PayeeClerk: Sendable {
     indexes = try await ledger.blindIndexes(for: identity)
     self.decision = decision
     self.replaces = replaces
+    needsTyping = standing.settings.safeguards.contains(.staff)
   }
 
   static func differs(_ entry: PayeeEntry, _ claim: ClaimState) -> Words {
@@ -216,6 +222,14 @@ private struct PayeeClerk: Sendable {
         call.reason = relation.statement + (call.reason.isEmpty ? "" : " " + call.reason)
       }
       let isAlone = claim.payee.confirmedBy.isEmpty && claim.payee.enteredBy == member.id
+      if needsTyping, entry.isFromTable, !isAlone, claim.payee.confirmedBy.isEmpty,
+        !claim.facts.invoices.isEmpty
+      {
+        let reason: Words =
+          "a table does not confirm the payee of \(entry.claim): type it from the patient's "
+          + "papers with 'claim payee', or review the claim in the workbench"
+        return (nil, .refused(reason))
+      }
       return (ClaimMethods.namePayee { $0 = call }, isAlone ? .entered : .confirmed)
     }
     guard !claim.hasPayee || replaces, let index = indexes.first else {

@@ -155,5 +155,5 @@ extension InvoiceState {
   var asset: AssetID { facts.asset }
 
   /// The amount that can still be posted, as far as this chain knows of postings elsewhere.
-  var postableFen: Int64 { max(0, remainingFen - max(0, use.postedFen - postedFen)) }
+  var postableFen: Int64 { max(0, remainingFen - max(0, postedAtOriginFen - postedFen)) }
 }

@@ -170,6 +170,12 @@ package struct DecidedClaim: Sendable {
 
   private func checkNotRefused(_ plan: Plan, _ invoice: InvoiceState, since: UInt64) async throws {
     guard let code = try await refusal(of: plan, since: since) else { return }
+    guard code != "invoice.same_treatment" else {
+      throw LedgerClientFault.refused(
+        code: code, field: "invoice", value: invoice.asset.key,
+        remedy: "a settlement without an invoice, or a reversed invoice, may have paid a part: ask "
+          + "the institution's province to link or release it, then retry this entry")
+    }
     guard code.hasPrefix("relay.") else { throw Self.stopped(code, invoice.asset.key) }
     throw LedgerClientFault.refused(
       code: code, field: "invoice", value: invoice.asset.key,

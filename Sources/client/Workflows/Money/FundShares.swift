@@ -29,7 +29,13 @@ extension Session {
       listed.filter { own.map(\.name).contains($0.asset.key) }.reduce(invoice) {
         let state = $1.state
         let fen = state.pair.needsOrigin ? state.fundsFen : $1.fund.upperBound
-        return $0.counting(fen, pooledFen: state.facts.pooledFen)
+        var counted = $0.counting(fen, pooledFen: state.facts.pooledFen)
+        // Z15. The settlement's own chain may have posted its share at the origin.
+        let unstated = fen - max(0, invoice.facts.settled.pooledFen)
+        if state.head.hasOrigin, invoice.postedAtOriginFen - invoice.postedFen == unstated {
+          counted.postedShare.fen += unstated
+        }
+        return counted
       }
     }
   }
@@ -44,6 +50,13 @@ extension Session {
         .map { (value.asset.key, $0) }
     }
     var paying = invoices.map { invoice in known.filter { invoice.isPaid(by: $1, named: $0) } }
+    for (name, copy) in known
+    where copy.isInForce && names.contains(name) && !paying.joined().map(\.name).contains(name) {
+      let place = invoices.indices.first {
+        paying[$0].isEmpty && copy.mayBeNamed(with: invoices[$0], among: invoices.map(\.asset.key))
+      }
+      if let place { paying[place] = [(name, copy)] }
+    }
     let open = invoices.indices.filter { paying[$0].isEmpty }
     let found = try await ledger.settlements(beside: open.map { invoices[$0] })
     for (place, settlements) in zip(open, found) {

@@ -63,7 +63,7 @@ extension Session {
     let (listed, isOpen) = (try await ledger.debtList(), batch.state.status == .approved)
     let indebted = try await ledger.read(
       ClaimState.self, listed.filter { isOpen && $0.namespace == Claims.name })
-    let owing = try await isOpen ? debts(of: indebted, listed.compactMap(Debtor.init), batch) : []
+    let owing = try await isOpen ? debts(of: indebted, batch) : []
     let (marked, payees) = (Set(listed), Set(owing.map(\.facts.institution)))
     let since = try await firstPositionOfStops()
     let names = batch.ordered.filter { value, payment in
@@ -99,19 +99,30 @@ extension Session {
     return try await ledger.value(of: ChainSettings.asset).fact?.leaf.position ?? .max
   }
 
+  /// Their sums are read anew: a settlement may be held back before any desk has noted its debt.
+  private func months(paidBy batch: WholeBatch) async throws -> [InstitutionMonth] {
+    guard try await ledger.standing().settings.has(.debts) else { return [] }
+    let names = batch.ordered.map(\.state.facts).filter {
+      !$0.institution.isEmpty && $0.amountFen > 0
+    }.flatMap(\.claims)
+    var months: [InstitutionMonth] = []
+    for part in names.chunks(of: WholeMonth.claimsAtOnce) {
+      let facts = try await ledger.read(ClaimState.self, part.map(Claims.asset)).map(\.value.facts)
+      months += try await ledger.months(
+        facts.filter { $0.business == .month }.map { ($0.institution, $0.insurance, $0.period) })
+    }
+    return months
+  }
+
   /// The debts that no invoice ties to a claim of the batch.
-  private func debts(of claims: Named<ClaimState>, _ debtors: [Debtor], _ batch: WholeBatch)
+  private func debts(of claims: Named<ClaimState>, _ batch: WholeBatch)
     async throws -> [Owing]
   {
     let claims = claims.filter { _, claim in
       claim.facts.invoices.isEmpty
         && (claim.isPaidWithoutGrant || claim.status == .approved && claim.owedFen > 0)
     }
-    let payees = Set(batch.ordered.map(\.state.facts.institution))
-    let debtors = debtors.filter { payees.contains($0.institution) }
-    let months = try await ledger.months(owedBy: debtors).map(\.month).filter {
-      $0.unclaimedFen < 0
-    }
+    let months = try await months(paidBy: batch).filter { $0.unclaimedFen < 0 }
     return claims.map { Owing(record: "claim/\($0)", facts: $1.facts) }
       + months.map { month in
         var facts = ClaimFacts()

@@ -40,7 +40,8 @@ extension Session {
     if let debtor = Debtor(asset) {
       let payer = standing.registers.register("agency", for: debtor.institution)?.organisation
       guard standing.registers.speaks(member.organisation, for: payer ?? "") else { return nil }
-      return try await checkDebts(of: [debtor])[debtor]?.months.fen.owedByMonths(of: debtor)
+      let months = try await checkDebts(of: [debtor])[debtor]?.months ?? []
+      return try await recall(in: months, of: debtor) ?? months.fen.owedByMonths(of: debtor)
     }
     guard let stored = ClaimState(own: try await ledger.bytes(of: [asset]).first ?? nil),
       standing.registers.speaks(member.organisation, for: stored.facts.agency),
@@ -59,17 +60,34 @@ extension Session {
     }
     return claim.openCorrection
   }
+
+  private func recall(in months: [ClaimSetOff], of debtor: Debtor) async throws
+    -> LedgerClientFault?
+  {
+    for period in months.map(\.period) {
+      let year = ClaimContract.year(
+        period / 100, of: debtor.institution, insurance: debtor.insurance)
+      let claims = try await ledger.message(ClaimYear.self, of: year).message?.claims(of: period)
+      let paying = try await ledger.read(ClaimState.self, claims ?? []).first {
+        $1.status == .paying
+      }
+      if let paying { return paying.value.recall(because: "\(debtor.asset)") }
+    }
+    return nil
+  }
 }
 
 extension ClaimState {
+  fileprivate func recall(because cause: String) -> LedgerClientFault {
+    .refused(
+      code: "claim.recalled", field: "payment/\(payment)", value: cause,
+      remedy: "the named record forbids this payment: ask the bank at once not to make it. "
+        + "Before the order, the treasurer uses 'fund stop'")
+  }
+
   fileprivate var openCorrection: LedgerClientFault? {
     let (cause, yuan) = (stopCause ?? "", "\(Fen(rawValue: owedFen))")
-    if status == .paying, !cause.isEmpty {
-      return .refused(
-        code: "claim.recalled", field: "payment/\(payment)", value: cause,
-        remedy: "the named record forbids this payment: ask the bank at once not to make it. "
-          + "Before the order, the treasurer uses 'fund stop'")
-    }
+    if status == .paying, !cause.isEmpty { return recall(because: cause) }
     if status == .approved, !cause.isEmpty {
       return .refused(
         code: "claim.stopped", field: "record", value: cause,
@@ -94,9 +112,9 @@ extension ClaimState {
     guard !cause.isEmpty else { return nil }
     return .refused(
       code: "claim.owed", field: cause, value: yuan,
-      remedy: "the named amount is still owed, because this record ended after the payment: a "
-        + "claim on the reissued invoice sets it off. Else submit a RECOVERY, or have two people "
-        + "write it off")
+      remedy: "the named amount is still owed, because this record has ended, or other funds paid "
+        + "a part of it: a claim on a reissued invoice sets it off. Else submit a RECOVERY, or "
+        + "have two people write it off")
   }
 }
 

@@ -149,7 +149,7 @@ extension Session {
     }
     func isUsedOtherwise(_ own: InvoiceState, _ other: InvoiceState) -> Bool {
       let known = records.claims.reduce(0) { $0 + other.postedFen(for: $1.name) }
-      let isPosted = max(other.postedFen, other.use.postedFen) > known
+      let isPosted = max(other.postedFen, other.postedAtOriginFen) > known
       return own.mayReplace(other) && (isPosted || facts.invoices.contains(other.asset.key))
     }
     var (debts, seen) = ([String: Int64](), Set<AssetID>())
@@ -191,16 +191,23 @@ extension Session {
     }
   }
 
-  /// The invoice of the same visit on which another province's claim is posted, as only the
-  /// invoices' origin knows.
-  func invoice(replacedBy name: String, paidOutside province: String) async throws -> String? {
+  /// Refuses to release an invoice if another of its visit has money of which only their origin
+  /// knows: another province's claim, or a share that the application does not name.
+  func checkReplaced(by name: String, for summary: ApplicationSummary) async throws {
+    func isPaidElsewhere(_ other: InvoiceState) -> Bool {
+      other.postings.contains {
+        $0.postingID.contains(":") && !$0.postingID.hasPrefix(summary.province.prefix(2))
+      }
+    }
     let records = try await PersonRecords(around: [name], for: "重复报销核查", by: nil, in: self)
-    return try await records.twins { own, other in
-      own.mayReplace(other)
-        && other.postings.contains {
-          $0.postingID.contains(":") && !$0.postingID.hasPrefix(province.prefix(2))
-        }
-    }.first?.other.asset.key
+    let twins = try await records.twins { own, other in
+      let isHidden = own.lacksSettlement && other.hasUpload && !summary.names(other.upload)
+      return own.mayReplace(other) && (isHidden || isPaidElsewhere(other))
+    }
+    guard let first = twins.first?.other else { return }
+    throw RecordWait(
+      isPaidElsewhere(first) ? ApplicationCause.paidElsewhere : ApplicationCause.settledInvoice,
+      invoice: first.asset.key)
   }
 
   private static func sameVisit(_ invoice: InvoiceState, as other: AssetID) -> LedgerClientFault {

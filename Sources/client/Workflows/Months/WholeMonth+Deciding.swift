@@ -31,11 +31,12 @@ extension WholeMonth {
         "\(waiting.count) claims for \(Fen(rawValue: fen)) yuan wait for this step, not for "
           + "\(Fen(rawValue: totalFen)): look at the month again")
     }
+    let isChecked = try await session.checksShares(before: step.rawValue)
     var decided: [MonthRow] = []
     for var batch in rows.chunks(of: Self.claimsAtOnce) {
       try await submit(&batch) { row in
         guard waits(row, for: step), let (name, claim) = row.open else { return nil }
-        try row.check(step, despiteDifferences: despiteDifferences)
+        try row.check(step, withShares: isChecked, despiteDifferences: despiteDifferences)
         return (name, session.step(step.rawValue, with: Claims.asset(name), claim.head, decision))
       }
       // An approved claim changes the month's sums.
@@ -60,10 +61,12 @@ extension WholeMonth {
 }
 
 extension MonthRow {
-  fileprivate func check(_ step: WholeMonth.Step, despiteDifferences: Bool) throws {
+  fileprivate func check(_ step: WholeMonth.Step, withShares: Bool, despiteDifferences: Bool) throws
+  {
     if isStale, step == .review || step == .approve { throw staleness }
+    if withShares, let reason = unknownShares { throw Objection(reason) }
     guard step == .approve else { return }
-    if let reason = unknownShares ?? unclaimedDebt { throw Objection(reason) }
+    if let reason = unclaimedDebt { throw Objection(reason) }
     guard pairs.differ == 0 || despiteDifferences else {
       throw Objection(
         "\(pairs.differ) settlements differ from their invoices: settle that, or approve despite "
@@ -100,16 +103,23 @@ extension Session {
       let parties = Set(months.map { [$0.institution, $0.insurance] }).map {
         WholeMonth.Party(institution: $0[0], insurance: $0[1])
       }
-      for row in try await rows(of: parties, first, isNeeded: status == .reviewed) {
+      let isChecked = try await checksShares(before: step)
+      for row in try await rows(of: parties, first, isNeeded: isChecked) {
         for finding in row.findings where finding.verdict != .notCompared {
           notify("warning: settlement \(finding.settlement): \(finding.reason)")
         }
-        guard status == .reviewed else { continue }
+        guard isChecked else { continue }
         reasons[[row.institution, row.insurance, "\(period)"]] =
           row.unknownShares ?? row.unclaimedDebt
       }
     }
     return due.map { $0.flatMap { reasons[[$0.institution, $0.insurance, "\($0.period)"]] } }
+  }
+
+  /// No contract makes this check. So under the safeguard `staff` both reviewers do.
+  fileprivate func checksShares(before step: String) async throws -> Bool {
+    guard step == "review" else { return ClaimState.Status(before: step) != nil }
+    return try await ledger.standing().settings.safeguards.contains(.staff)
   }
 
   /// - Parameter isNeeded: A reviewer who may not read the lists is refused, if the chain's rules

@@ -7,13 +7,10 @@ internal import Wire
 package import Wording
 
 // Z16. A settlement and an invoice of which neither names the other are found by their person, day
-// and total. Only holders of the index key can do that, so no contract does.
+// and total. A contract only limits postings by them (I36); clients deduct, link and ask.
 
 /// A settlement without an invoice in force, and the invoices that may be its own.
 package struct LikelyPair: Sendable {
-  /// The most days between a settlement and the issue of its invoice.
-  fileprivate static let daysMax: Int = 7
-
   package let name: String
   let settlement: SettlementState
   let invoices: [InvoiceState]
@@ -41,12 +38,6 @@ package struct LikelyPair: Sendable {
 }
 
 extension InvoiceState {
-  /// Whether it is in force, and neither states nor has a settlement.
-  var lacksSettlement: Bool {
-    status == .recorded && !isRed && !hasLink && !hasUpload && facts.settled.id.isEmpty
-      && facts.settled.pooledFen == 0
-  }
-
   /// Whether a settlement of the same person may have paid a part of it. Finance and insurance may
   /// know an institution by different codes, so those are not compared.
   func isLike(_ settlement: SettlementState) -> Bool {
@@ -54,7 +45,13 @@ extension InvoiceState {
       let issued = CalendarDate(number: facts.issueDate),
       let settled = CalendarDate(number: settlement.facts.date)
     else { return false }
-    return abs(issued.daysSince1970 - settled.daysSince1970) <= LikelyPair.daysMax
+    return abs(issued.daysSince1970 - settled.daysSince1970) <= TreatmentDays.toIssue
+  }
+
+  /// The same with a settlement that came much later. Only a person decides on that.
+  fileprivate func mayBelong(to settlement: SettlementState) -> Bool {
+    facts.amountFen == settlement.facts.totalFen && !settlement.isReleased(from: asset.key)
+      && TreatmentDays.ofSettlement(issuedOn: facts.issueDate) ~= settlement.facts.date
   }
 
   /// The same for a settlement whose own invoice is reversed, which may be replaced much later.
@@ -80,7 +77,7 @@ extension RemoteLedger {
       guard let tag = value?.subjects?.subjects.first(where: { $0.part == .person })?.tag.octets
       else { return [AssetID]() }
       let (year, month) = (record.day / 10_000, record.day / 100 % 100)
-      let years = [year] + (month == 1 ? [year &- 1] : month == 12 ? [year + 1] : [])
+      let years = [year] + (month <= 3 ? [year &- 1] : month >= 10 ? [year + 1] : [])
       return years.map { Records.list(of: kind, tag: tag, year: $0) }
     }
     var found: [AssetID: Named<Value>] = [:]
@@ -115,7 +112,7 @@ extension RemoteLedger {
     return zip(open, invoices).map { settlement, invoices in
       let (name, state) = settlement
       let alike = invoices.map(\.value).filter(\.lacksSettlement).filter {
-        state.partner.isEmpty ? $0.isLike(state) : $0.mayReplaceInvoice(of: state)
+        state.partner.isEmpty ? $0.mayBelong(to: state) : $0.mayReplaceInvoice(of: state)
       }
       return LikelyPair(name: name, settlement: state, invoices: alike)
     }.filter { !$0.invoices.isEmpty }

@@ -61,13 +61,9 @@ extension Session {
     over channel: String
   ) async throws -> DueReservation {
     if share.ends, try await isOwed(share.record) {
-      let owed = LedgerClientFault.refused(
-        code: "sync.share_owed", field: "settlement", value: share.record,
-        remedy: "its share stays reserved while the institution owes it: see 'yilian claim debts'")
       return DueReservation(
         settlement: share.record, invoice: share.invoice, channel: channel, plan: nil,
-        failure: owed,
-        isRefused: false, isStuck: true, isTooSoon: true)
+        failure: .owed(share.record), isRefused: false, isStuck: true, isTooSoon: true)
     }
     var asked = sent.asked
     asked.round = share.round
@@ -86,7 +82,7 @@ extension Session {
   }
 
   /// Whether a settlement has ended, and the institution has yet to return money of its month.
-  private func isOwed(_ name: String) async throws -> Bool {
+  func isOwed(_ name: String) async throws -> Bool {
     let state = try await ledger.existing(SettlementState.self, Settlements.asset(name))
     guard !state.isInForce else { return false }
     let facts = state.facts
@@ -96,12 +92,9 @@ extension Session {
       let claims = try await ledger.read(
         ClaimState.self, ledger.listed(in: [list]).map(Claims.asset)
       ).map(\.value)
-      // A year's clearing ends all that its months left open.
-      if claims.contains(where: { $0.facts.business == .clearing && $0.status == .paid }) {
-        return false
-      }
       let isUncollected = claims.contains {
-        $0.facts.period == period && $0.grantedFen < 0 && [.approved, .paying].contains($0.status)
+        ($0.facts.period == period || $0.facts.business == .clearing) && $0.grantedFen < 0
+          && [.approved, .paying].contains($0.status)
       }
       let month = try await InstitutionMonth(
         institution, insurance: facts.insurance, period: period, in: ledger)
@@ -147,6 +140,14 @@ extension Session {
       try await submit(
         SettlementMethods.route { ($0.channel, $0.recipient) = (way.channel, way.recipient) })
     }
+  }
+}
+
+extension LedgerClientFault {
+  static func owed(_ settlement: String) -> LedgerClientFault {
+    .refused(
+      code: "sync.share_owed", field: "settlement", value: settlement,
+      remedy: "its share stays reserved while the institution owes it: see 'yilian claim debts'")
   }
 }
 

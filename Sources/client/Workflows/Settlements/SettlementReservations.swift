@@ -115,6 +115,11 @@ extension Session {
     if revokes, let upload = try await uploaded(settlement: name, over: crossing) {
       return try await packet("settlement.revoke", upload, over: crossing)
     }
+    let copies = settlement.partner.isEmpty ? [] : [InvoiceRelease.asset(settlement.partner)]
+    if let step = try await postingSteps(forSharesOf: copies, over: crossing).first?.step {
+      guard let plan = step.plan else { throw LedgerClientFault.owed(name) }
+      return plan
+    }
     if let plan = try await reservation(of: settlement, named: name, over: crossing) { return plan }
     let invoice = settlement.paidInvoice.split(separator: ":").map(String.init)
     guard invoice.count == 2 else {

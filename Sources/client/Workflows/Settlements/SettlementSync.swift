@@ -118,6 +118,7 @@ extension Session {
     let settlements = try await ledger.messages(
       SettlementState.self, of: invoices.map { Settlements.asset($0.link.settlement) })
     let reserves = try await ledger.reserves(over: channel)
+    let terms = try await ledger.existingTerms(channel)
     var shares: [String: PaidShare] = [:]
     for case (let invoice, let settlement?) in zip(invoices, settlements) {
       var upload = SettlementUpload()
@@ -130,7 +131,8 @@ extension Session {
       else { continue }
       shares[upload.invoice] = PaidShare(
         upload: upload, isUsable: invoice.status == .recorded,
-        needsUpload: (!reserves || settlement.pair.olderOrigin) && !settlement.pair.waived,
+        needsUpload: (!reserves || settlement.pair.olderOrigin) && !settlement.pair.waived
+          && (!settlement.pair.needsOrigin || terms.carriesUploads(for: invoice)),
         exceedsStated: upload.amountFen > invoice.facts.settled.pooledFen)
     }
     return shares

@@ -73,6 +73,7 @@ function comparison({ code, value = '' }) {
 // The desk's remedies for these are meant for programs and administrators.
 function forClerks({ code, value, remedy }) {
   const compared = comparison({ code, value });
+  if (compared && code === 'invoice.same_treatment') return [compared, remedy];
   if (compared) return [compared, t('请核对金额后再办。', 'Check the amounts, then try again.')];
   switch (code) {
     case 'record.same_member':
@@ -117,6 +118,18 @@ function forClerks({ code, value, remedy }) {
         remedy];
     case 'sync.share_owed':
       return [t(`结算 ${value} 的基金支付尚未退回。`, `The share of settlement ${value} is still owed.`), remedy];
+    case 'compare.differs':
+      return [t(`${value} 票实不符，暂不支付。`, `${value} is held: invoice and settlement differ.`), remedy];
+    case 'compare.unnamed':
+      return [t(`结算 ${value} 等待确认票据。`, `Settlement ${value} waits for its invoice to be named.`),
+        remedy];
+    case 'compare.not_reserved':
+      return [t(`结算 ${value} 等待来源链预留。`, `Settlement ${value} waits for its invoice's origin.`),
+        remedy];
+    case 'settlement.exceeds_invoice':
+      return [t('票据余额不足以支付基金份额。', "The invoice has too little left for the funds' share."), remedy];
+    case 'invoice.same_treatment':
+      return [t('同一次就诊可能已由其他记录支付。', 'Another record may have paid for this treatment.'), remedy];
     case 'fund.not_compared':
       return [t('链可能丢失了记录，核对之前暂停支付。', 'The chain may have lost records, so money is held.'),
         remedy];

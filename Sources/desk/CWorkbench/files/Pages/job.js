@@ -16,7 +16,10 @@ const recordsOf = ({ records }) =>
   records.map(({ kind, key }) => ({ kind: kindNamed(kind), key })).filter(({ kind }) => kind);
 
 /** Problems that hold money, and are no failure of the desk. */
-const HOLDS = ['fund.not_compared', 'sync.share_owed'];
+const HOLDS = [
+  'fund.not_compared', 'sync.share_owed', 'compare.differs', 'compare.unnamed',
+  'compare.not_reserved', 'settlement.exceeds_invoice', 'invoice.same_treatment',
+];
 
 /** The question of a job, and the words of its two buttons. */
 function wordsOf({ rule, details, problem }) {

@@ -1,0 +1,113 @@
+import BuiltinContracts
+import LedgerClient
+import LedgerModel
+import NetworkLayout
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// A treatment stays within its bill although its records do not name each other.
+@Suite struct TreatmentTests {
+  private let visit = Visit(1)
+  private let rest = Visit.totalFen - Visit.shareFen
+  private let refused = "invoice.same_treatment"
+
+  /// Hainan gets no copy, so only finance can tie its settlement to the invoice.
+  private func nationWithoutCollecting() async throws -> Nation {
+    let nation = try await Nation(rules: Nation.everywhere(3)) {
+      $0.routers[2].shares?.removeFirst()
+    }
+    try await nation.publish(in: ["beijing"], percent: 100)
+    try await nation.record(invoice: visit.invoiceFile())
+    return nation
+  }
+
+  private func decideClaim(in nation: Nation) async throws -> String {
+    let claim = try await nation.apply(visit)
+    try await Bureau(nation["beijing"]).review(claim)
+    try await Bureau(nation["beijing"]).decide(claim)
+    try await nation.settle()
+    return claim
+  }
+
+  @Test(
+    "The origin keeps a share without an invoice from another province", arguments: [true, false])
+  func shareFirst(isReleased: Bool) async throws {
+    let nation = try await nationWithoutCollecting()
+    try await nation.settle(visit, namesInvoice: false)
+    let claim = try await decideClaim(in: nation)
+    #expect(try nation.posted(visit).isEmpty && nation.causes(of: claim) == [refused])
+
+    if isReleased {
+      #expect(await nation.decide(.release, visit, invoice: visit.invoice.key) == nil)
+    } else {
+      try await Bureau(nation["hainan"]).step("void", visit.settlement, as: "insurance")
+      try await nation.settle()
+    }
+    try await DecidedClaim(claim, in: nation["beijing"]["insurance"]).advance(insists: true)
+    try await nation.settle()
+    #expect(try nation.claim(claim).status == .approved)
+  }
+
+  @Test("Such a share is held back if it comes after the posting, until two people decide")
+  func postingFirst() async throws {
+    let nation = try await nationWithoutCollecting()
+    _ = try await decideClaim(in: nation)
+    try await nation.settle(visit, namesInvoice: false)
+    #expect(try await nation.dueFen() == 0)
+    #expect(await nation.decide(.waive, visit) == nil)
+    #expect(try await nation.dueFen() == Visit.shareFen && nation.pair(visit).numberReserved)
+  }
+
+  @Test("A settlement that comes weeks later limits its own person's postings, and awaits a link")
+  func settledLater() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3))
+    var other = Visit(2)
+    other.hospital = "H46010000099"
+    for visit in [visit, other] { try await nation.record(invoice: visit.invoiceFile()) }
+    try await nation.record(
+      settlement: visit.settlementFile(insuredIn: "hainan", namesInvoice: false, day: "2025-08-01"))
+    try await nation.settle()
+    #expect(await nation.act(.post(fen: rest + 1, posting: "V1"), on: visit) == refused)
+    await nation.act(.post(fen: rest, posting: "V2"), on: visit)
+    await nation.act(.post(fen: Visit.totalFen, posting: "V3"), on: other)
+    #expect(try [visit, other].map(nation.posted) == [["V2": rest], ["V3": Visit.totalFen]])
+    #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["compare.unnamed"])
+  }
+
+  @Test(
+    "A reissued invoice inherits what was paid of the first",
+    arguments: ["share", "posting", "claim"])
+  func reissued(after payment: String) async throws {
+    let office = try await Office(approving: payment == "claim" ? visit : nil)
+    let nation = office.nation
+    if payment != "claim" { try await office.issue(visit.invoiceFile()) }
+    if payment == "share" { try await nation.settle(visit) }
+    if payment == "posting" {
+      await nation.act(.post(fen: Visit.shareFen, posting: "V0"), on: visit)
+    }
+    try await office.issue(visit.redFile())
+    try await office.issue(visit.reissued.invoiceFile())
+    let left = payment == "claim" ? Visit.totalFen - Visit.benefitFen : rest
+    #expect(await nation.act(.post(fen: left + 1, posting: "V1"), on: visit.reissued) == refused)
+    await nation.act(.post(fen: left, posting: "V2"), on: visit.reissued)
+    #expect(try nation.posted(visit.reissued) == ["V2": left])
+    guard payment == "posting" else { return }
+    await nation.act(.unpost(posting: "V0"), on: visit)
+    await nation.act(.post(fen: Visit.shareFen, posting: "V3"), on: visit.reissued)
+    #expect(try nation.posted(visit.reissued).count == 2)
+  }
+
+  @Test("A province that lacks the settlement gets no reissued invoice that hides it")
+  func reissuedElsewhere() async throws {
+    let office = try await Office()
+    try await office.issue(visit.invoiceFile())
+    try await office.nation.settle(visit)
+    try await office.issue(visit.redFile())
+    try await office.issue(visit.reissued.invoiceFile())
+    try await office.nation.apply(visit.reissued)
+    let number = visit.reissued.applicationNumber(in: "beijing")
+    #expect(office.nation.causes(of: number) == ["application.settled_invoice"])
+  }
+}

@@ -1,0 +1,89 @@
+package import LedgerModel
+internal import Wire
+
+// CL19. Nothing is paid for a month that its approved claims exceed.
+
+extension Method {
+  /// `fund.add`, which takes no claim of such a month.
+  var addingUnowed: Method {
+    amended(
+      in: RuleChange.debts.since, FundAdd.self,
+      derives: { call, state in
+        call.payments.prefix(FundContract.Limit.perCall).flatMap { entry in
+          entry.claims.prefix(FundContract.Limit.claims).flatMap { name in
+            ClaimState(stored: state(ClaimContract.asset(name))?.value)?.facts.owingAssets(state)
+              ?? []
+          }
+        }
+      },
+      perform: { (call, scope, add) throws(Refusal) in
+        try add(&scope)
+        for event in scope.pending where event.asset.namespace == ClaimContract.name {
+          guard let claim = ClaimState(stored: event.value), claim.status == .paying,
+            claim.grantedFen > 0, scope.isOwed(claim.facts)
+          else { continue }
+          throw Refusal(
+            FundContract.notApproved, field: "\(event.asset)",
+            value: "a settlement of \(claim.facts.period) ended: claim the month again")
+        }
+      })
+  }
+}
+
+extension SettlementFacts {
+  /// The month whose claim pays it.
+  var month: ClaimFacts { ClaimFacts(month: date / 100, of: institution, insurance) }
+}
+
+extension ClaimYear {
+  /// The approved claims that a year keeps of each month.
+  fileprivate static let approvedMax: Int = 8
+
+  /// The newest claims that were granted money for a month.
+  package func claims(of period: UInt32) -> [AssetID] {
+    approved.filter { $0.period == period }.map { ClaimContract.asset($0.claim) }
+  }
+}
+
+extension ClaimFacts {
+  /// The assets that `isOwed` reads.
+  func owingAssets(_ state: AssetLookup) -> [AssetID] {
+    guard business == .month else { return [] }
+    let fen = ClaimDebtor(stored: state(debtor)?.value)?[period] ?? 0
+    return fen > 0 ? debtAssets : [debtor]
+  }
+
+  /// The assets that `recallPayments` reads and changes.
+  func paymentAssets(_ state: AssetLookup) -> [AssetID] {
+    (ClaimYear(stored: state(year)?.value)?.claims(of: period) ?? [])
+      + waitingPayments(state).flatMap { FundContract.assets(recalling: $0, state) }
+  }
+
+  fileprivate func waitingPayments(_ state: AssetLookup) -> [String] {
+    (ClaimYear(stored: state(year)?.value)?.claims(of: period) ?? [])
+      .compactMap { ClaimState(stored: state($0)?.value) }
+      .filter { $0.status == .paying && $0.facts.year == year }.map(\.payment)
+  }
+}
+
+extension CallScope {
+  /// Whether a month has a debt that no later settlement has made up for.
+  func isOwed(_ month: ClaimFacts) -> Bool {
+    guard month.owingAssets(declared).contains(month.year) else { return false }
+    return unclaimed(month, in: value(of: month.year, as: ClaimYear.self) ?? ClaimYear()) < 0
+  }
+
+  mutating func noteApproval(of held: Holding) throws(Refusal) {
+    var entry = ClaimSetOff()
+    (entry.claim, entry.period) = (held.name, held.facts.period)
+    try revise(held.facts.year) { (year: inout ClaimYear) in
+      let own = year.approved.filter { $0.period == entry.period } + [entry]
+      year.approved.removeAll { $0.period == entry.period }
+      year.approved += own.suffix(ClaimYear.approvedMax)
+    }
+  }
+
+  mutating func recallPayments(of month: ClaimFacts) {
+    for payment in month.waitingPayments(declared) { recall(payment, because: "\(month.debtor)") }
+  }
+}

@@ -1,0 +1,234 @@
+internal import LedgerModel
+internal import Wire
+
+// I36. A posting leaves room for the money that other records of its treatment have taken.
+
+/// The days within which two records may be of one treatment.
+package enum TreatmentDays {
+  /// An invoice follows its settlement, or the red invoice before it, within so many days.
+  package static let toIssue: Int = 7
+  /// A treatment is settled late (补结算), or its invoice corrected, within so many days.
+  static let toCorrect: Int = 62
+
+  package static func ofSettlement(issuedOn day: UInt32) -> ClosedRange<UInt32> {
+    around(day, before: toIssue, after: toCorrect)
+  }
+
+  static func ofInvoice(settledOn day: UInt32) -> ClosedRange<UInt32> {
+    around(day, before: toCorrect, after: toIssue)
+  }
+
+  static func around(_ day: UInt32, before: Int = 0, after: Int) -> ClosedRange<UInt32> {
+    guard day.isCalendarDate else { return day...day }
+    var (first, last) = (day, day)
+    for _ in 0..<before { first = first.dayBefore }
+    for _ in 0..<after {
+      last = (last + 1).isCalendarDate ? last + 1 : month(after: last / 100) * 100 + 1
+    }
+    return first...last
+  }
+
+  /// As yyyymm.
+  static func months(of days: ClosedRange<UInt32>) -> [UInt32] {
+    Array(
+      sequence(first: days.lowerBound / 100) { $0 < days.upperBound / 100 ? month(after: $0) : nil }
+    )
+  }
+
+  private static func month(after month: UInt32) -> UInt32 {
+    month % 100 == 12 ? (month / 100 + 1) * 100 + 1 : month + 1
+  }
+}
+
+extension InvoiceContract {
+  static let sameTreatment: Refusal.Code = Refusal.Code(
+    "invoice.same_treatment",
+    "the named record may have paid a part of this treatment: post at most the rest. Else have "
+      + "that settlement linked, released or revoked, or that invoice's posting revoked")
+
+  /// The assets that a posting on an invoice reads.
+  fileprivate static func kin(of asset: AssetID, _ state: AssetLookup) -> [AssetID] {
+    guard let invoice = InvoiceState(at: asset, state), let tag = state(asset).subjects.personTag
+    else { return [] }
+    let (reversed, unpaired) = (InvoiceKin.reversed(of: tag), invoice.unpairedLists(of: tag))
+    let earlier = InvoiceKin(reversed, state).invoices.map { invoices.asset($0.record) }
+    let settlements =
+      unpaired.flatMap { InvoiceKin($0, state).settlements }
+      + earlier.compactMap { InvoiceState(at: $0, state)?.link.settlement }.filter { !$0.isEmpty }
+    return [reversed] + unpaired + invoice.alikeLists + earlier
+      + settlements.map(SettlementContract.settlements.asset)
+  }
+}
+
+extension Method {
+  /// A method by which units post on invoices.
+  func postingWithKin<Call: WireMessage & Sendable>(
+    _ type: Call.Type, on invoices: @escaping @Sendable (Call) -> [AssetID]
+  ) -> Method {
+    amended(
+      in: RuleChange.allFunds.since, type,
+      derives: { call, state in invoices(call).flatMap { InvoiceContract.kin(of: $0, state) } },
+      perform: { (call, scope, post) throws(Refusal) in
+        try post(&scope)
+        guard scope.pending.contains(where: { $0.asset.namespace == InvoiceContract.name }) else {
+          return
+        }
+        for asset in invoices(call) { scope.listPosted(asset) }
+      })
+  }
+}
+
+extension RelayPacket {
+  /// The invoice on which it posts, if it does.
+  var postedInvoices: [AssetID] {
+    if messageType == PostMessage.name { return [PostMessage.delivery(self)] }
+    guard messageType == MemberCallMessage.name, let call = MemberCallMessage.body(of: self),
+      call.contract == InvoiceContract.name, call.method == "post",
+      let post = InvoicePost(stored: call.arguments.octets)
+    else { return [] }
+    return [InvoiceContract.asset(code: post.code, number: post.number)]
+  }
+}
+
+extension InvoiceState {
+  /// Whether it is in force, and neither states nor has a settlement.
+  package var lacksSettlement: Bool {
+    status == .recorded && !isRed && !hasLink && !hasUpload && facts.settled.id.isEmpty
+      && facts.settled.pooledFen == 0
+  }
+
+  fileprivate var settlementDays: ClosedRange<UInt32> {
+    TreatmentDays.ofSettlement(issuedOn: facts.issueDate)
+  }
+
+  fileprivate func unpairedLists(of tag: String) -> [AssetID] {
+    guard lacksSettlement, case let days = settlementDays else { return [] }
+    return (days.lowerBound / 10_000...days.upperBound / 10_000).map {
+      InvoiceKin.unpaired(of: tag, totalFen: facts.amountFen, year: $0)
+    }
+  }
+
+  fileprivate var alikeLists: [AssetID] {
+    guard lacksSettlement, !head.hasOrigin,
+      (try? facts.institution.checkElement("institution")) != nil
+    else { return [] }
+    return TreatmentDays.months(of: settlementDays).map(alikeList)
+  }
+
+  fileprivate func alikeList(of month: UInt32) -> AssetID {
+    InvoiceKin.alike(at: facts.institution, totalFen: facts.amountFen, month: month)
+  }
+
+  fileprivate var claimedFen: Int64 {
+    postings.filter(\.postingID.namesClaim).reduce(0) { $0 + $1.amountFen }
+  }
+}
+
+extension SettlementState {
+  /// Whether a claim may name this copy for an invoice: a copy does not show a later link.
+  package func mayBeNamed(with invoice: InvoiceState, among invoices: [String]) -> Bool {
+    head.hasOrigin && invoice.lacksSettlement && invoice.facts.amountFen == facts.totalFen
+      && !invoices.contains(facts.invoice)
+  }
+}
+
+/// Money that another record of a treatment has taken.
+private struct Taken {
+  let record: AssetID
+  /// Of several shares only the largest counts, and so it is with claims, which set each other off.
+  var shareFen: Int64 = 0
+  var claimedFen: Int64 = 0
+  var postedFen: Int64 = 0
+}
+
+extension CallScope {
+  /// Refuses a new posting for which the treatment's other records leave no room.
+  func checkTreatment(of invoice: InvoiceState, posting id: String, _ amount: Int64) throws(Refusal)
+  {
+    guard has(.allFunds),
+      let tag = declared(InvoiceContract.invoices.asset(invoice.facts.name)).subjects.personTag
+    else { return }
+    let taken =
+      unpairedShares(of: invoice, tag)
+      + InvoiceKin(InvoiceKin.reversed(of: tag), declared).invoices.compactMap {
+        self.taken(by: $0, from: invoice, isClaim: id.namesClaim)
+      }
+    guard let cause = taken.first(where: { $0.shareFen + $0.claimedFen + $0.postedFen > 0 }) else {
+      return
+    }
+    let share = taken.map(\.shareFen).reduce(invoice.fundFen, max)
+    let claimed = taken.map(\.claimedFen).reduce(invoice.claimedFen, max)
+    let posted = taken.map(\.postedFen).reduce(invoice.postedFen - invoice.claimedFen, +)
+    let left = max(0, invoice.facts.amountFen - share - claimed - posted)
+    guard amount > left else { return }
+    throw Refusal(
+      InvoiceContract.sameTreatment, field: "\(cause.record)",
+      value: "\(amount), \(left) remain of \(invoice.facts.amountFen)")
+  }
+
+  private func unpairedShares(of invoice: InvoiceState, _ tag: String) -> [Taken] {
+    guard invoice.lacksSettlement else { return [] }
+    let (days, kind) = (invoice.settlementDays, SettlementContract.settlements)
+    let own = invoice.unpairedLists(of: tag).flatMap { InvoiceKin($0, declared).settlements }
+      .compactMap { name -> Taken? in
+        guard let state = settlement(name, paying: "", or: invoice), days ~= state.facts.date,
+          state.facts.totalFen == invoice.facts.amountFen,
+          subjects(of: kind.asset(name)).personTag == tag
+        else { return nil }
+        return Taken(record: kind.asset(name), shareFen: state.fundsFen)
+      }
+    let spelling = InvoiceContract.tenDigitSpelling(of: invoice.facts.name)
+    let reserved = invoice.alikeLists.map { InvoiceKin($0, declared) }
+      .filter { !$0.released.contains(spelling) }.flatMap(\.shares).filter { days ~= $0.date }
+    return own + reserved.map { Taken(record: kind.asset($0.record), shareFen: $0.fen) }
+  }
+
+  /// - Parameter isClaim: Its reviewers compare the files' visits, and it sets earlier claims off.
+  private func taken(by entry: InvoiceKin.Entry, from invoice: InvoiceState, isClaim: Bool)
+    -> Taken?
+  {
+    var taken = Taken(record: InvoiceContract.invoices.asset(entry.record))
+    guard let first = InvoiceState(at: taken.record, declared), first.status == .reversed,
+      first.facts.institution.utf8.elementsEqual(invoice.facts.institution.utf8)
+    else { return nil }
+    let (old, new) = (first.facts, invoice.facts)
+    let follows = TreatmentDays.around(entry.date, after: TreatmentDays.toIssue) ~= new.issueDate
+    let isSoon =
+      TreatmentDays.around(old.issueDate, after: TreatmentDays.toCorrect) ~= new.issueDate
+    let isSame =
+      old.amountFen == new.amountFen && (follows || isSoon)
+      || !old.settled.id.isEmpty && old.settled.id == new.settled.id
+    guard isSame || follows && !isClaim else { return nil }
+    if invoice.lacksSettlement {
+      let linked = settlement(first.link.settlement, paying: entry.record, or: invoice)
+      taken.shareFen = max(
+        linked?.fundsFen ?? 0, first.upload.pooledFen + first.upload.otherFundsFen)
+    }
+    taken.postedFen = first.postedFen - first.claimedFen
+    if isSame, !isClaim { taken.claimedFen = first.claimedFen }
+    return taken
+  }
+
+  /// A settlement in force that has the named invoice, and is not released from another.
+  private func settlement(_ name: String, paying paid: String, or other: InvoiceState)
+    -> SettlementState?
+  {
+    guard declares(SettlementContract.settlements.asset(name)), let state = settlementInForce(name),
+      state.paidInvoice == paid, !state.isReleased(from: other.facts.name)
+    else { return nil }
+    return state
+  }
+
+  /// Lets a later share of another chain find a posted invoice. This chain's own settlements are
+  /// compared by their person before their month is approved.
+  fileprivate mutating func listPosted(_ asset: AssetID) {
+    guard let invoice = InvoiceState(at: asset, declared), let newest = invoice.postings.last,
+      invoice.lacksSettlement
+    else { return }
+    let settler = standing.registers.register(
+      SettlementContract.name, for: "\(invoice.facts.region):")
+    guard settler?.chain.isEmpty != true || !newest.chain.isEmpty else { return }
+    let day = invoice.facts.issueDate
+    add(invoice: asset.key, of: day, to: invoice.alikeList(of: day / 100))
+  }
+}
