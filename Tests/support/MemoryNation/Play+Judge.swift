@@ -120,7 +120,8 @@ extension Play {
     let hasEnded = [.paid, .refused, .withdrawn, .recovered].contains(claim?.status)
     if !hasEnded, causes.isEmpty { note(.lost, words) }
     // A debt is a to-do of a claim that has ended.
-    if hasEnded && !causes.isEmpty && !matter.isCorrected
+    let isOwed = try lateFundsFen(of: matter) > 0 && Set(causes) == ["claim.owed"]
+    if hasEnded && !causes.isEmpty && !matter.isCorrected && !isOwed
       || causes.contains(ApplicationCause.waiting.name)
     {
       note(.unfinished, words)

@@ -35,6 +35,9 @@ extension Play {
     let words = "visit \(matter.visit.number) has \(paid)"
     let (excess, owed) = (matter.excessFen(of: paid), try await debtFen(of: matter))
     if excess > owed { note(.noDebt, "\(words): \(excess) too much, and a debt of \(owed)") }
+    if case let fen = try lateFundsFen(of: matter), fen > owed {
+      note(.noDebt, "\(words): other funds paid \(fen) of it, and the debt is \(owed)")
+    }
     if matter.isOwed, paid.patient < matter.dueFen {
       note(.unfinished, "\(words): the patient waits")
     }
@@ -51,6 +54,14 @@ extension Play {
     if paid.hospital < whole.hospital, matter.excessFen(of: whole) == 0 {
       note(.unfinished, "\(words): the hospital waits")
     }
+  }
+
+  /// The part of the patient's money that other funds paid too, by a settlement of that province.
+  func lateFundsFen(of matter: Matter) throws -> Int64 {
+    guard try settlements(of: matter).contains(where: { $0.0.chain.name == matter.home }) else {
+      return 0
+    }
+    return max(0, receipts(of: matter).patient + matter.visit.otherFundsFen - Visit.totalFen)
   }
 
   func receipts(of matter: Matter) -> Receipts {
