@@ -146,6 +146,21 @@ import Testing
     #expect(office.todos == ["claim.stopped"] && office.bureau.lines.isEmpty)
   }
 
+  @Test("A red invoice that older rules refuse is a to-do until it is recorded")
+  func refusedRed() async throws {
+    let office = try await Office(approving: visit, rules: 2)
+    let (desk, red) = (office.nation.desk("finance/finance"), visit.redInvoice.key)
+    let refusal = await code { try await office.issue(visit.redFile()) }
+    try await desk.context.noteRefusal(ofInvoice: red, code: refusal ?? "")
+    try await office.bureau.withdraw(office.claim)
+    try await office.nation.settle()
+    #expect(office.nation.causes(of: red, at: desk.name) == ["invoice.red_waits"])
+    try await office.issue(visit.redFile())
+    office.nation.pass(seconds: 600)
+    try await office.nation.settle()
+    #expect(desk.todos.isEmpty)
+  }
+
   @Test("A debt is repaid in part, and two people write off the rest")
   func repaid() async throws {
     let office = try await Office(approving: visit)

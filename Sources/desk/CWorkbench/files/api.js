@@ -118,6 +118,8 @@ function forClerks({ code, value, remedy }) {
         remedy];
     case 'sync.share_owed':
       return [t(`结算 ${value} 的基金支付尚未退回。`, `The share of settlement ${value} is still owed.`), remedy];
+    case 'invoice.red_waits':
+      return [t(`红票 ${value} 尚未登记。`, `Red invoice ${value} is not recorded yet.`), remedy];
     case 'compare.differs':
       return [t(`${value} 票实不符，暂不支付。`, `${value} is held: invoice and settlement differ.`), remedy];
     case 'compare.unnamed':

@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
+internal import Flows
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
@@ -17,6 +18,10 @@ extension Importer {
       parser: desk.invoices, signers: ledger.invoiceSigners(), nowMs: desk.nowMs)
     var rows: [ImportRow] = []
     try await recorder.record(list.files) { rows += $0 }
+    for row in rows {
+      guard let code = row.fault?.code, let name = row.invoice else { continue }
+      try await desk.flows.noteRefusal(ofInvoice: name.replacing(" ", with: ":"), code: code)
+    }
     return rows.map { row in
       Row(
         file: row.file, key: row.invoice?.replacing(" ", with: ":"), outcome: row.outcome.rawValue,

@@ -200,6 +200,7 @@ export const invoice = {
     supply: ['已补统筹基金支付金额', "Fund's share supplied"],
     pass: ['转交开票链', 'Passed on to the origin'],
     replace: ['由来源链的票据取代', "Replaced by its origin's"],
+    recordRed: ['登记红票', 'Record a red invoice'],
     transferPostings: ['向来源链移交入账', 'Send postings to the origin'],
     ask: ['查验'], reply: ['答复'], unsettle: ['结算已撤销', 'Settlement ended'],
     amountFen: ['金额'], postingId: ['凭证号', 'Voucher'], region: ['区划'], prints: ['打印次数'],
