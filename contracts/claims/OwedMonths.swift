@@ -83,7 +83,13 @@ extension CallScope {
     }
   }
 
+  /// A batch that is not approved yet keeps the payment: its reviewers see a mark, and the
+  /// treasurer's client refuses the order.
   mutating func recallPayments(of month: ClaimFacts) {
-    for payment in month.waitingPayments(declared) { recall(payment, because: "\(month.debtor)") }
+    for name in month.waitingPayments(declared) {
+      let payment = FundPaymentState(stored: declared(FundContract.payment(name))?.value)
+      let batch = FundState(stored: declared(FundContract.batch(payment?.facts.batch ?? ""))?.value)
+      if [.approved, .ordered].contains(batch?.status) { recall(name, because: "\(month.debtor)") }
+    }
   }
 }

@@ -49,10 +49,7 @@ public enum InvoiceContract {
     methods: [
       reservingPutBlue, namingPutRed.listingReversed.reachingClaims, putDetail, print,
       exchangePaper, lock, unlock,
-      post.postingCompared.postingWithKin(InvoicePost.self) {
-        [asset(code: $0.code, number: $0.number)]
-      },
-      unpost, annul.reachingClaims,
+      post.postingCompared.postingWithKin(InvoicePost.self) { [$0] }, unpost, annul.reachingClaims,
       ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply, stateFunds,
     ] + invoices.common,
     codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown, sameTreatment],

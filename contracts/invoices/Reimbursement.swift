@@ -139,7 +139,7 @@ extension CallScope {
       throw Refusal(ClaimContract.inClaim, field: "postings", value: other.postingID)
     }
     try invoice.checkRemaining(amount)
-    try checkTreatment(of: invoice, posting: id, amount)
+    try checkTreatment(of: invoice, posting: id, amount, for: unit)
     try checkRoom(forPostingOf: unit, in: invoice)
     _ = try invoice.takeTurn(of: unit)
     var posting = InvoicePosting()

@@ -3,43 +3,6 @@ internal import Wire
 
 // I36. A posting leaves room for the money that other records of its treatment have taken.
 
-/// The days within which two records may be of one treatment.
-package enum TreatmentDays {
-  /// An invoice follows its settlement, or the red invoice before it, within so many days.
-  package static let toIssue: Int = 7
-  /// A treatment is settled late (补结算), or its invoice corrected, within so many days.
-  static let toCorrect: Int = 62
-
-  package static func ofSettlement(issuedOn day: UInt32) -> ClosedRange<UInt32> {
-    around(day, before: toIssue, after: toCorrect)
-  }
-
-  static func ofInvoice(settledOn day: UInt32) -> ClosedRange<UInt32> {
-    around(day, before: toCorrect, after: toIssue)
-  }
-
-  static func around(_ day: UInt32, before: Int = 0, after: Int) -> ClosedRange<UInt32> {
-    guard day.isCalendarDate else { return day...day }
-    var (first, last) = (day, day)
-    for _ in 0..<before { first = first.dayBefore }
-    for _ in 0..<after {
-      last = (last + 1).isCalendarDate ? last + 1 : month(after: last / 100) * 100 + 1
-    }
-    return first...last
-  }
-
-  /// As yyyymm.
-  static func months(of days: ClosedRange<UInt32>) -> [UInt32] {
-    Array(
-      sequence(first: days.lowerBound / 100) { $0 < days.upperBound / 100 ? month(after: $0) : nil }
-    )
-  }
-
-  private static func month(after month: UInt32) -> UInt32 {
-    month % 100 == 12 ? (month / 100 + 1) * 100 + 1 : month + 1
-  }
-}
-
 extension InvoiceContract {
   static let sameTreatment: Refusal.Code = Refusal.Code(
     "invoice.same_treatment",
@@ -47,7 +10,8 @@ extension InvoiceContract {
       + "that settlement linked, released or revoked, or that invoice's posting revoked")
 
   /// The assets that a posting on an invoice reads.
-  fileprivate static func kin(of asset: AssetID, _ state: AssetLookup) -> [AssetID] {
+  fileprivate static func kin(of post: InvoicePost, _ state: AssetLookup) -> [AssetID] {
+    let asset = post.asset
     guard let invoice = InvoiceState(at: asset, state), let tag = state(asset).subjects.personTag
     else { return [] }
     let (reversed, unpaired) = (InvoiceKin.reversed(of: tag), invoice.unpairedLists(of: tag))
@@ -55,7 +19,8 @@ extension InvoiceContract {
     let settlements =
       unpaired.flatMap { InvoiceKin($0, state).settlements }
       + earlier.compactMap { InvoiceState(at: $0, state)?.link.settlement }.filter { !$0.isEmpty }
-    return [reversed] + unpaired + invoice.alikeLists + earlier
+    let claim = earlier.isEmpty || !post.postingID.namesClaim ? [] : [post.postingID.claimAsset]
+    return [reversed] + claim + unpaired + invoice.alikeLists + earlier
       + settlements.map(SettlementContract.settlements.asset)
   }
 }
@@ -63,30 +28,42 @@ extension InvoiceContract {
 extension Method {
   /// A method by which units post on invoices.
   func postingWithKin<Call: WireMessage & Sendable>(
-    _ type: Call.Type, on invoices: @escaping @Sendable (Call) -> [AssetID]
+    _ type: Call.Type, posts: @escaping @Sendable (Call) -> [InvoicePost]
   ) -> Method {
     amended(
       in: RuleChange.allFunds.since, type,
-      derives: { call, state in invoices(call).flatMap { InvoiceContract.kin(of: $0, state) } },
+      derives: { call, state in posts(call).flatMap { InvoiceContract.kin(of: $0, state) } },
       perform: { (call, scope, post) throws(Refusal) in
         try post(&scope)
         guard scope.pending.contains(where: { $0.asset.namespace == InvoiceContract.name }) else {
           return
         }
-        for asset in invoices(call) { scope.listPosted(asset) }
+        for asset in posts(call).map(\.asset) {
+          scope.listPosted(asset)
+          scope.noteClaim(on: asset)
+        }
       })
   }
 }
 
+extension InvoicePost: NamesInvoice {}
+
+extension String {
+  fileprivate var claimAsset: AssetID { ClaimContract.asset(ClaimContract.claim(ofPosting: self)) }
+}
+
 extension RelayPacket {
-  /// The invoice on which it posts, if it does.
-  var postedInvoices: [AssetID] {
-    if messageType == PostMessage.name { return [PostMessage.delivery(self)] }
+  /// The invoice and id of its posting, if it makes one.
+  var posts: [InvoicePost] {
+    if messageType == PostMessage.name, let body = PostMessage.body(of: self) {
+      var post = InvoicePost()
+      (post.code, post.number, post.postingID) = (body.code, body.number, body.postingID)
+      return [post]
+    }
     guard messageType == MemberCallMessage.name, let call = MemberCallMessage.body(of: self),
-      call.contract == InvoiceContract.name, call.method == "post",
-      let post = InvoicePost(stored: call.arguments.octets)
+      call.contract == InvoiceContract.name, call.method == "post"
     else { return [] }
-    return [InvoiceContract.asset(code: post.code, number: post.number)]
+    return InvoicePost(stored: call.arguments.octets).map { [$0] } ?? []
   }
 }
 
@@ -97,9 +74,7 @@ extension InvoiceState {
       && facts.settled.pooledFen == 0
   }
 
-  fileprivate var settlementDays: ClosedRange<UInt32> {
-    TreatmentDays.ofSettlement(issuedOn: facts.issueDate)
-  }
+  fileprivate var settlementDays: ClosedRange<UInt32> { TreatmentDays.near(facts.issueDate) }
 
   fileprivate func unpairedLists(of tag: String) -> [AssetID] {
     guard lacksSettlement, case let days = settlementDays else { return [] }
@@ -143,15 +118,16 @@ private struct Taken {
 
 extension CallScope {
   /// Refuses a new posting for which the treatment's other records leave no room.
-  func checkTreatment(of invoice: InvoiceState, posting id: String, _ amount: Int64) throws(Refusal)
-  {
+  func checkTreatment(
+    of invoice: InvoiceState, posting id: String, _ amount: Int64, for unit: Party
+  ) throws(Refusal) {
     guard has(.allFunds),
       let tag = declared(InvoiceContract.invoices.asset(invoice.facts.name)).subjects.personTag
     else { return }
     let taken =
       unpairedShares(of: invoice, tag)
       + InvoiceKin(InvoiceKin.reversed(of: tag), declared).invoices.compactMap {
-        self.taken(by: $0, from: invoice, isClaim: id.namesClaim)
+        self.taken(by: $0, from: invoice, isClaim: isOfClaim(id, of: unit, on: invoice))
       }
     guard let cause = taken.first(where: { $0.shareFen + $0.claimedFen + $0.postedFen > 0 }) else {
       return
@@ -164,6 +140,29 @@ extension CallScope {
     throw Refusal(
       InvoiceContract.sameTreatment, field: "\(cause.record)",
       value: "\(amount), \(left) remain of \(invoice.facts.amountFen)")
+  }
+
+  /// Another chain vouches for its own claims.
+  private func isOfClaim(_ id: String, of unit: Party, on invoice: InvoiceState) -> Bool {
+    guard id.namesClaim, unit.chain.isEmpty else { return id.namesClaim }
+    guard let facts = ClaimState(own: declared(id.claimAsset)?.value)?.facts else { return false }
+    return facts.invoices.contains(invoice.facts.name)
+      && standing.registers.speaks(unit.id, for: facts.agency)
+  }
+
+  /// The claims on a reversed invoice stay posted after their set-off. Once its replacement has a
+  /// claim, they hold up no further visit of the same price.
+  fileprivate mutating func noteClaim(on asset: AssetID) {
+    guard let invoice = InvoiceState(at: asset, declared), let newest = invoice.postings.last,
+      isOfClaim(newest.postingID, of: newest.party, on: invoice),
+      let list = declared(asset).subjects.personTag.map(InvoiceKin.reversed),
+      case var kin = InvoiceKin(list, declared),
+      let place = kin.invoices.firstIndex(where: {
+        taken(by: $0, from: invoice, isClaim: false)?.claimedFen ?? 0 > 0
+      })
+    else { return }
+    kin.invoices[place].claimedAgain = true
+    try? append(to: list, "claim", value: kin, details: RecordListed(asset.key))
   }
 
   private func unpairedShares(of invoice: InvoiceState, _ tag: String) -> [Taken] {
@@ -179,7 +178,9 @@ extension CallScope {
       }
     let spelling = InvoiceContract.tenDigitSpelling(of: invoice.facts.name)
     let reserved = invoice.alikeLists.map { InvoiceKin($0, declared) }
-      .filter { !$0.released.contains(spelling) }.flatMap(\.shares).filter { days ~= $0.date }
+      .flatMap(\.shares).filter { day in
+        days ~= day.date && day.count > day.released.count { $0 == spelling }
+      }
     return own + reserved.map { Taken(record: kind.asset($0.record), shareFen: $0.fen) }
   }
 
@@ -205,7 +206,7 @@ extension CallScope {
         linked?.fundsFen ?? 0, first.upload.pooledFen + first.upload.otherFundsFen)
     }
     taken.postedFen = first.postedFen - first.claimedFen
-    if isSame, !isClaim { taken.claimedFen = first.claimedFen }
+    if isSame, !isClaim, !entry.claimedAgain { taken.claimedFen = first.claimedFen }
     return taken
   }
 

@@ -63,16 +63,16 @@ public enum RelayContract {
       update,
       send.withGrounds.askingDeciders.passingDocuments.uploadingShares.sendingReservations
         .keepingConditions.sendingCompared
-        .postingWithKin(RelaySend.self) { $0.packet.postedInvoices },
+        .postingWithKin(RelaySend.self) { $0.packet.posts },
       receive.reservingArrivals.passingOn.receivingReservations
         .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) }
-        .postingWithKin(RelayReceive.self) { arriving($0.proof.octets).flatMap(\.postedInvoices) }
+        .postingWithKin(RelayReceive.self) { arriving($0.proof.octets).flatMap(\.posts) }
         .listingReversed.reachingClaims,
       skip,
       acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.countingPostedShares
         .reachingClaims,
       timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
-      deposit.reservingDeposits.postingWithKin(RelayDeposit.self) { $0.packet.postedInvoices }
+      deposit.reservingDeposits.postingWithKin(RelayDeposit.self) { $0.packet.posts }
         .listingReversed.reachingClaims
         .arrivingCompared { (call: RelayDeposit) in [call.packet] },
       settle.answeringUploads.countingPostedShares.reachingClaims, giveUp, open, dispute,

@@ -14,8 +14,13 @@ enum Chinese {
 
   static let translations = foreign + help + remedies + errors + messages
 
+  /// The causes of held settlements, which to-dos store in English.
+  private static let stored = messages.filter { entry in
+    ["SettlementState.", "InvoiceLink.", "LikelyPair."].contains(where: entry.key.hasPrefix)
+  }
+
   /// Texts that arrive as finished strings: from the command-line parser, libraries and nodes.
-  private static let finished = (foreign + help + remedies + errors).flatMap(\.pairs)
+  private static let finished = (foreign + help + remedies + errors + stored).flatMap(\.pairs)
 
   /// Chinese texts by English ones.
   static let texts = Dictionary(

@@ -283,11 +283,14 @@ import Testing
     let month = try await office.bureau.approveMonth(of: visit)
     let batch = try await isOrdered ? office.order([month]) : office.bureau.pick([month])
     try await office.bureau.step("refund", visit.settlement, as: "insurance")
-    #expect(await code { try await office.finishBatches() } == (isOrdered ? "fund.recalled" : nil))
+    #expect(
+      await code { try await office.finishBatches() }
+        == (isOrdered ? "fund.recalled" : "fund.not_approved"))
     if isOrdered {
       #expect(office.nation.causes(of: ":310", at: "hainan/insurance") == ["claim.recalled"])
-      try await office.chain["bank"].stop(["\(batch)-1"], of: batch, .of("bank"))
     }
+    let member = isOrdered ? "bank" : "treasurer"
+    try await office.chain[member].stop(["\(batch)-1"], of: batch, .of(member))
     #expect(try office.bureau.claim(month)?.status == .approved && office.bureau.lines.isEmpty)
     #expect(await code { try await office.bureau.pick([month]) } == "fund.not_approved")
 
@@ -295,6 +298,18 @@ import Testing
     try await office.record(Visit(2, isSettled: true))
     try await office.pay(month)
     #expect(office.paid(to: visit.hospitalAccount) == Visit.shareFen)
+  }
+
+  @Test("A month and its negative claim leave the bank as their balance")
+  func netted() async throws {
+    let office = try await Office()
+    for number in 1...2 { try await office.record(Visit(number, isSettled: true)) }
+    let first = try await office.bureau.approveMonth(of: visit)
+    try await office.bureau.step("refund", visit.settlement, as: "insurance")
+    try await office.bureau.pick([first, office.bureau.approveMonth(of: visit)])
+    try await office.finishBatches()
+    #expect(office.bureau.lines.map(\.fen) == [Visit.shareFen])
+    #expect(try await office.debts().isEmpty)
   }
 
   @Test("Other funds that become known after the payment make the excess a debt")

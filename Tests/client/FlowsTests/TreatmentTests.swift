@@ -1,8 +1,10 @@
 import BuiltinContracts
+import Flows
 import LedgerClient
 import LedgerModel
 import NetworkLayout
 import Testing
+import Wording
 
 @testable import MemoryNation
 @testable import Workflows
@@ -60,20 +62,27 @@ import Testing
     #expect(try await nation.dueFen() == Visit.shareFen && nation.pair(visit).numberReserved)
   }
 
-  @Test("A settlement that comes weeks later limits its own person's postings, and awaits a link")
-  func settledLater() async throws {
+  @Test(
+    "A settlement that is weeks apart limits postings, and awaits a link",
+    arguments: ["2025-06-20", "2025-08-01"])
+  func weeksApart(day: String) async throws {
     let nation = try await Nation(rules: Nation.everywhere(3))
     var other = Visit(2)
     other.hospital = "H46010000099"
     for visit in [visit, other] { try await nation.record(invoice: visit.invoiceFile()) }
     try await nation.record(
-      settlement: visit.settlementFile(insuredIn: "hainan", namesInvoice: false, day: "2025-08-01"))
+      settlement: visit.settlementFile(insuredIn: "hainan", namesInvoice: false, day: day))
     try await nation.settle()
     #expect(await nation.act(.post(fen: rest + 1, posting: "V1"), on: visit) == refused)
     await nation.act(.post(fen: rest, posting: "V2"), on: visit)
     await nation.act(.post(fen: Visit.totalFen, posting: "V3"), on: other)
     #expect(try [visit, other].map(nation.posted) == [["V2": rest], ["V3": Visit.totalFen]])
     #expect(nation.causes(of: "460000:S1", at: "hainan/insurance") == ["compare.unnamed"])
+    let stored = try #require(nation.desk("hainan/insurance").todos.first?.failure)
+    let shown = Language.$current.withValue(.chinese) {
+      "\(Words(remedy: stored.remedy, of: stored.code))"
+    }
+    #expect(shown.hasPrefix("结算 460000:S1"))
   }
 
   @Test(
@@ -90,13 +99,49 @@ import Testing
     try await office.issue(visit.redFile())
     try await office.issue(visit.reissued.invoiceFile())
     let left = payment == "claim" ? Visit.totalFen - Visit.benefitFen : rest
-    #expect(await nation.act(.post(fen: left + 1, posting: "V1"), on: visit.reissued) == refused)
+    for id in ["V1", "460000:V1"] {
+      #expect(await nation.act(.post(fen: left + 1, posting: id), on: visit.reissued) == refused)
+    }
     await nation.act(.post(fen: left, posting: "V2"), on: visit.reissued)
     #expect(try nation.posted(visit.reissued) == ["V2": left])
     guard payment == "posting" else { return }
+    #expect(nation.causes(of: "V0", at: "hainan/insurance") == ["invoice.posting_lapsed"])
     await nation.act(.unpost(posting: "V0"), on: visit)
+    #expect(nation.causes(of: "V0", at: "hainan/insurance").isEmpty)
     await nation.act(.post(fen: Visit.shareFen, posting: "V3"), on: visit.reissued)
     #expect(try nation.posted(visit.reissued).count == 2)
+  }
+
+  @Test("Releasing another patient's settlement leaves an invoice its own share")
+  func twoPatients() async throws {
+    let nation = try await nationWithoutCollecting()
+    for visit in [visit, Visit(2)] { try await nation.settle(visit, namesInvoice: false) }
+    #expect(await nation.decide(.release, Visit(2), invoice: visit.invoice.key) == nil)
+    #expect(try await nation.causes(of: decideClaim(in: nation)) == [refused])
+  }
+
+  @Test("A month waits while a settlement's invoice number may be mistyped")
+  func mistyped() async throws {
+    let office = try await Office()
+    try await office.issue(visit.invoiceFile())
+    try await office.nation.settle(visit.reissued)
+    await #expect(throws: Objection.self) { try await office.bureau.approveMonth(of: visit) }
+    #expect(await office.nation.decide(.accept, visit, invoice: visit.invoice.key) == nil)
+    #expect(try office.nation.reservedFen(visit) == Visit.shareFen)
+    try await office.bureau.approve("460000:M1")
+  }
+
+  @Test("After a set-off, the patient's next visit of the same price is free")
+  func nextVisit() async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    _ = try await office.approve(visit.reissued)
+    var next = Visit(2)
+    next.person = visit.person
+    try await office.issue(next.invoiceFile())
+    await office.nation.act(.post(fen: Visit.totalFen, posting: "V1"), on: next)
+    #expect(try office.nation.posted(next) == ["V1": Visit.totalFen])
   }
 
   @Test("A province that lacks the settlement gets no reissued invoice that hides it")

@@ -152,6 +152,21 @@ class Collecting(Stories):
         self.assertEqual(("S20" in listed, "S21" in listed), (True, False))
         eventually(lambda: self.numbers(who) == [20])
 
+    def test_a_refund_after_its_months_approval_is_a_todo(self):
+        facts = {"carePlace": "460100", "enrolmentPlace": "460100", "date": 20240105}
+        facts |= {"institution": "H46010000777", "institutionName": "示例医院", "insurance": "310"}
+        facts |= {"totalFen": 777, "pooledFen": 777}
+        line = {"name": "460100:S77", "person": person(77), "facts": facts}
+        self.hainan("settlement", "import", self.file(json.dumps(line).encode(), "jsonl"))
+        record = (self.insurance, "settlement", "460100:S77")
+        eventually(lambda: self.value(*record).get("pair", {}).get("numberReserved"))
+        self.hainan("month", "claim", 202401, "--place", 460000)
+        for step, member in [("review", "review-1"), ("approve", "review-2")]:
+            self.hainan("month", step, 202401, "--operator", f"staff:{member}", by=member)
+        self.hainan("settlement", "refund", "460100:S77")
+        problem = eventually(lambda: self.todo("corrections", "H46010000777:310"))["problem"]
+        self.assertEqual((problem["code"], problem["value"]), ("claim.month_owed", "7.77"))
+
     def test_a_number_of_zeros_names_nobody(self):
         self.collected(25, payer="0" * 18, name="甲")
         todo = eventually(lambda: self.todo("attribute", key(25)))

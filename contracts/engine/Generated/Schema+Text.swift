@@ -940,12 +940,13 @@ extension Schema {
       1 settlements *string of this chain
       2 invoices *yilian.invoices.v1.Kin.Entry
       3 shares *yilian.invoices.v1.Kin.Entry that other chains have reserved, one entry for each day
-      4 released *string invoices against which those shares do not count
     message yilian.invoices.v1.Kin.Entry
       1 record string of several, the newest
       2 date uint32
       3 count uint32
       4 fen sint64 of several, the largest
+      5 released *string invoices, once for each of the shares that is not theirs
+      6 claimedAgain bool of a reversed invoice: a claim is posted on its replacement
     message yilian.invoices.v1.PhoneMatch
       1 payer yilian.records.v1.Subjects whose account has the phone number; `by` matched it
       2 former yilian.records.v1.Subjects the invoice's subjects at that time
@@ -1532,6 +1533,7 @@ extension Schema {
       1 record string
       2 date uint32
       3 totalFen sint64
+      4 released *string
     message yilian.settlements.v1.StateFunds
       1 record string
       2 otherFen sint64 其他支付: as its facts have it

@@ -565,14 +565,12 @@ extension InvoiceKin: WireMessage {
     while let value = reader.string(1, evenEmpty: true) { self.settlements.append(value) }
     while let value = reader.message(2, InvoiceKin.Entry.self) { self.invoices.append(value) }
     while let value = reader.message(3, InvoiceKin.Entry.self) { self.shares.append(value) }
-    while let value = reader.string(4, evenEmpty: true) { self.released.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
     for value in self.settlements { writer.string(1, value, evenEmpty: true) }
     for value in self.invoices { writer.message(2, value) }
     for value in self.shares { writer.message(3, value) }
-    for value in self.released { writer.string(4, value, evenEmpty: true) }
   }
 }
 
@@ -582,6 +580,8 @@ extension InvoiceKin.Entry: WireMessage {
     if let value = reader.uint32(2) { self.date = value }
     if let value = reader.uint32(3) { self.count = value }
     if let value = reader.sint64(4) { self.fen = value }
+    while let value = reader.string(5, evenEmpty: true) { self.released.append(value) }
+    if let value = reader.bool(6) { self.claimedAgain = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -589,5 +589,7 @@ extension InvoiceKin.Entry: WireMessage {
     writer.uint32(2, self.date)
     writer.uint32(3, self.count)
     writer.sint64(4, self.fen)
+    for value in self.released { writer.string(5, value, evenEmpty: true) }
+    writer.bool(6, self.claimedAgain)
   }
 }

@@ -1296,9 +1296,6 @@ public nonisolated struct InvoiceKin: Sendable {
   /// that other chains have reserved, one entry for each day
   public var shares: [InvoiceKin.Entry] = []
 
-  /// invoices against which those shares do not count
-  public var released: [String] = []
-
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated struct Entry: Sendable {
@@ -1315,6 +1312,12 @@ public nonisolated struct InvoiceKin: Sendable {
 
     /// of several, the largest
     public var fen: Int64 = 0
+
+    /// invoices, once for each of the shares that is not theirs
+    public var released: [String] = []
+
+    /// of a reversed invoice: a claim is posted on its replacement
+    public var claimedAgain: Bool = false
 
     public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3180,7 +3183,7 @@ nonisolated extension InvoicePostedShare: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension InvoiceKin: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Kin"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlements\0\u{1}invoices\0\u{1}shares\0\u{1}released\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlements\0\u{1}invoices\0\u{1}shares\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3191,7 +3194,6 @@ nonisolated extension InvoiceKin: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       case 1: try { try decoder.decodeRepeatedStringField(value: &self.settlements) }()
       case 2: try { try decoder.decodeRepeatedMessageField(value: &self.invoices) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.shares) }()
-      case 4: try { try decoder.decodeRepeatedStringField(value: &self.released) }()
       default: break
       }
     }
@@ -3207,9 +3209,6 @@ nonisolated extension InvoiceKin: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if !self.shares.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.shares, fieldNumber: 3)
     }
-    if !self.released.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.released, fieldNumber: 4)
-    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3217,7 +3216,6 @@ nonisolated extension InvoiceKin: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if lhs.settlements != rhs.settlements {return false}
     if lhs.invoices != rhs.invoices {return false}
     if lhs.shares != rhs.shares {return false}
-    if lhs.released != rhs.released {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -3225,7 +3223,7 @@ nonisolated extension InvoiceKin: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension InvoiceKin.Entry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = InvoiceKin.protoMessageName + ".Entry"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}date\0\u{1}count\0\u{1}fen\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}date\0\u{1}count\0\u{1}fen\0\u{1}released\0\u{3}claimed_again\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3237,6 +3235,8 @@ nonisolated extension InvoiceKin.Entry: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 2: try { try decoder.decodeSingularUInt32Field(value: &self.date) }()
       case 3: try { try decoder.decodeSingularUInt32Field(value: &self.count) }()
       case 4: try { try decoder.decodeSingularSInt64Field(value: &self.fen) }()
+      case 5: try { try decoder.decodeRepeatedStringField(value: &self.released) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.claimedAgain) }()
       default: break
       }
     }
@@ -3255,6 +3255,12 @@ nonisolated extension InvoiceKin.Entry: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.fen != 0 {
       try visitor.visitSingularSInt64Field(value: self.fen, fieldNumber: 4)
     }
+    if !self.released.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.released, fieldNumber: 5)
+    }
+    if self.claimedAgain != false {
+      try visitor.visitSingularBoolField(value: self.claimedAgain, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3263,6 +3269,8 @@ nonisolated extension InvoiceKin.Entry: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.date != rhs.date {return false}
     if lhs.count != rhs.count {return false}
     if lhs.fen != rhs.fen {return false}
+    if lhs.released != rhs.released {return false}
+    if lhs.claimedAgain != rhs.claimedAgain {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

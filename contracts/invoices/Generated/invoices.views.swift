@@ -131,5 +131,4 @@ enum InvoiceKinField {
   static let settlements: Int = 1
   static let invoices: Int = 2
   static let shares: Int = 3
-  static let released: Int = 4
 }

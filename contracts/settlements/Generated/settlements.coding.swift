@@ -151,12 +151,14 @@ extension SettlementNumber.Unpaired: WireMessage {
     if let value = reader.string(1) { self.record = value }
     if let value = reader.uint32(2) { self.date = value }
     if let value = reader.sint64(3) { self.totalFen = value }
+    while let value = reader.string(4, evenEmpty: true) { self.released.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.record)
     writer.uint32(2, self.date)
     writer.sint64(3, self.totalFen)
+    for value in self.released { writer.string(4, value, evenEmpty: true) }
   }
 }
 

@@ -362,6 +362,8 @@ public nonisolated struct SettlementNumber: Sendable {
 
     public var totalFen: Int64 = 0
 
+    public var released: [String] = []
+
     public var unknownFields = SwiftProtobuf.UnknownStorage()
 
     public init() {}
@@ -1041,7 +1043,7 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = SettlementNumber.protoMessageName + ".Unpaired"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}date\0\u{3}total_fen\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}date\0\u{3}total_fen\0\u{1}released\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1052,6 +1054,7 @@ nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftPro
       case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
       case 2: try { try decoder.decodeSingularUInt32Field(value: &self.date) }()
       case 3: try { try decoder.decodeSingularSInt64Field(value: &self.totalFen) }()
+      case 4: try { try decoder.decodeRepeatedStringField(value: &self.released) }()
       default: break
       }
     }
@@ -1067,6 +1070,9 @@ nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftPro
     if self.totalFen != 0 {
       try visitor.visitSingularSInt64Field(value: self.totalFen, fieldNumber: 3)
     }
+    if !self.released.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.released, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1074,6 +1080,7 @@ nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftPro
     if lhs.record != rhs.record {return false}
     if lhs.date != rhs.date {return false}
     if lhs.totalFen != rhs.totalFen {return false}
+    if lhs.released != rhs.released {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

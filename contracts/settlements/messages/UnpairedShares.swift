@@ -14,13 +14,13 @@ extension SettlementReservation {
 
   private var alikeLists: [AssetID] {
     guard invoice.isEmpty, !ends else { return [] }
-    return TreatmentDays.months(of: TreatmentDays.ofInvoice(settledOn: date)).map {
+    return TreatmentDays.months(of: TreatmentDays.near(date)).map {
       InvoiceKin.alike(at: institution, totalFen: totalFen, month: $0)
     }
   }
 
   fileprivate func postedInvoices(_ state: AssetLookup) -> [AssetID] {
-    let days = TreatmentDays.ofInvoice(settledOn: date)
+    let days = TreatmentDays.near(date)
     return alikeLists.flatMap { InvoiceKin($0, state).invoices }
       .filter {
         days ~= $0.date && !released.contains(InvoiceContract.tenDigitSpelling(of: $0.record))
@@ -55,11 +55,11 @@ extension CallScope {
     }
     var unpaired = SettlementNumber.Unpaired()
     (unpaired.record, unpaired.date, unpaired.totalFen) = (share.record, share.date, share.totalFen)
+    unpaired.released = share.released
     number.unpaired.append(unpaired)
-    try changeDay(of: unpaired, at: share.institution) { day, released in
+    try changeDay(of: unpaired, at: share.institution) { day in
       (day.record, day.count, day.fen) = (share.record, day.count + 1, max(day.fen, fen))
-      released = (released.filter { !share.released.contains($0) } + share.released)
-        .suffix(InvoiceKin.invoicesMax)
+      day.released += share.released
     }
   }
 
@@ -67,22 +67,26 @@ extension CallScope {
     of number: inout SettlementNumber, at institution: String, where ends: (String) -> Bool
   ) throws(Refusal) {
     for share in number.unpaired where ends(share.record) {
-      try changeDay(of: share, at: institution) { day, _ in day.count -= min(1, day.count) }
+      try changeDay(of: share, at: institution) { day in
+        day.count -= min(1, day.count)
+        for invoice in share.released {
+          if let place = day.released.firstIndex(of: invoice) { day.released.remove(at: place) }
+        }
+      }
     }
     number.unpaired.removeAll { ends($0.record) }
   }
 
   private mutating func changeDay(
     of share: SettlementNumber.Unpaired, at institution: String,
-    _ change: (inout InvoiceKin.Entry, _ released: inout [String]) -> Void
+    _ change: (inout InvoiceKin.Entry) -> Void
   ) throws(Refusal) {
     let asset = share.list(at: institution)
     var kin = InvoiceKin(asset, declared)
     var day = kin.shares.first { $0.date == share.date } ?? InvoiceKin.Entry()
     day.date = share.date
-    change(&day, &kin.released)
+    change(&day)
     kin.shares = kin.shares.filter { $0.date != day.date } + (day.count > 0 ? [day] : [])
-    if kin.shares.isEmpty { kin.released = [] }
     try append(to: asset, "reserve", value: kin, details: RecordListed(share.record))
   }
 }

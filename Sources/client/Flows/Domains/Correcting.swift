@@ -26,6 +26,8 @@ extension FlowContext {
           return steps.contains(event.operation)
             || todos[Job(.corrections, [event.asset]).id] != nil
         }
+        if ["reverse", "unsettle"].contains(event.operation) { return true }
+        if todos[Job(.corrections, [event.asset]).id] != nil { return true }
         return !isTold && event.sequence > 0 && ["receive", "deposit"].contains(event.operation)
       }.assets
       let waiting = changed.filter { todos[Job(.corrections, [$0]).id] != nil }

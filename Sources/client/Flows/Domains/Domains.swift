@@ -8,7 +8,7 @@ extension FlowContext {
   /// The namespaces that rules follow beside records and packets.
   package static let domainNamespaces: [String] = [
     AuthorisationContract.asset(ofUse: "").namespace, Arrival.documents, Arrival.notices,
-    SettledShare.uploads, reservationStates,
+    SettledShare.uploads, reservationStates, ClaimContract.debtors,
   ]
 
   func domainFollowers(_ rules: Rules) -> [Follower] {

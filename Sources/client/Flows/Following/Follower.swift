@@ -34,7 +34,7 @@ package struct Follower: Sendable {
   private static let restMs: UInt64 = 100
 
   package let name: String
-  let namespaces: Set<String>
+  package let namespaces: Set<String>
   /// Where it ended last time.
   let resume: @Sendable () async throws -> LogPlace
   /// Drops what it has from records that the chain has lost, and says where to resume.

@@ -176,6 +176,13 @@ package struct DecidedClaim: Sendable {
         remedy: "a settlement without an invoice, or a reversed invoice, may have paid a part: ask "
           + "the institution's province to link or release it, then retry this entry")
     }
+    guard code != "invoice.exceeds_remaining" || !invoice.lacksSettlement else {
+      throw LedgerClientFault.refused(
+        code: code, field: "invoice", value: invoice.asset.key,
+        remedy: "its origin has a posting or a fund's share that this chain does not show: ask "
+          + "the institution for its settlement. A reviewer returns the claim, and a handler adds "
+          + "that settlement or grants less")
+    }
     guard code.hasPrefix("relay.") else { throw Self.stopped(code, invoice.asset.key) }
     throw LedgerClientFault.refused(
       code: code, field: "invoice", value: invoice.asset.key,

@@ -9,7 +9,7 @@ internal import Wording
 // The work that a correction leaves: a stopped payment, a recalled one, or a debt.
 
 extension Session {
-  /// The claims and debtors that changed records may leave work for.
+  /// The claims, debtors and invoices that changed records may leave work for.
   package func corrected(by values: [ProvenValue]) async throws -> [AssetID] {
     var found: [AssetID] = []
     var ended: [AssetID] = []
@@ -24,7 +24,9 @@ extension Session {
         let payment = basis.key.replacing(/\.\d+$/, with: "")
         found += try await visible([Payments.asset(payment)]).values
           .flatMap { FundPaymentState(stored: $0.value)?.facts.claims ?? [] }.map(Claims.asset)
-      case let invoice as InvoiceState: if !invoice.counts { ended.append(value.asset) }
+      case let invoice as InvoiceState:
+        if !invoice.counts { ended.append(value.asset) }
+        if !invoice.lapsedPostings.isEmpty { found.append(value.asset) }
       case let settlement as SettlementState: if !settlement.isInForce { ended.append(value.asset) }
       default: found.append(value.asset)
       }
@@ -42,6 +44,12 @@ extension Session {
       guard standing.registers.speaks(member.organisation, for: payer ?? "") else { return nil }
       let months = try await checkDebts(of: [debtor])[debtor]?.months ?? []
       return try await recall(in: months, of: debtor) ?? months.fen.owedByMonths(of: debtor)
+    }
+    if asset.namespace == InvoiceContract.name {
+      let invoice = try await ledger.message(InvoiceState.self, of: asset).message
+      return invoice?.lapsedPostings.first {
+        standing.registers.speaks(member.organisation, for: $0.unit)
+      }?.lapse
     }
     guard let stored = ClaimState(own: try await ledger.bytes(of: [asset]).first ?? nil),
       standing.registers.speaks(member.organisation, for: stored.facts.agency),
@@ -115,6 +123,22 @@ extension ClaimState {
       remedy: "the named amount is still owed, because this record has ended, or other funds paid "
         + "a part of it: a claim on a reissued invoice sets it off. Else submit a RECOVERY, or "
         + "have two people write it off")
+  }
+}
+
+extension InvoiceState {
+  /// This chain's postings without a claim, once the invoice has ended. Their money left elsewhere.
+  fileprivate var lapsedPostings: [InvoicePosting] {
+    counts ? [] : postings.filter { $0.chain.isEmpty && !$0.postingID.contains(":") }
+  }
+}
+
+extension InvoicePosting {
+  fileprivate var lapse: LedgerClientFault {
+    .refused(
+      code: "invoice.posting_lapsed", field: "posting", value: postingID,
+      remedy: "the invoice was reversed, or its settlement has ended: stop or recover the named "
+        + "posting's payment, then revoke it with 'invoice unpost'")
   }
 }
 

@@ -53,16 +53,33 @@ extension Session {
     let earlier = Set(claims.values.map(\.payment)).subtracting([""]).sorted()
     let payments = try await Dictionary(
       uniqueKeysWithValues: ledger.read(FundPaymentState.self, earlier.map(Payments.asset)))
-    let rows = try zip(names, 1...).map { claim, line in
+    let rows = try zip(Self.netted(names, claims), 1...).map { group, line in
+      let (claim, fen) = (group[0], group.reduce(0) { $0 + (claims[$1]?.grantedFen ?? 0) })
       guard let state = claims[claim] else {
         throw LedgerClientFault.foreseen("record.not_found", Claims.name, claim)
       }
       let own = "\(name)-\(line)"
       let replaces = payments[state.payment]?.replaced(by: own, named: state.payment)
       // Without the region code, so that it fits into the reference that banks repeat.
-      return (own.withoutRegion, claim, Fen(rawValue: state.grantedFen), replaces)
+      return (own.withoutRegion, group, Fen(rawValue: fen), replaces)
     }
     try await generate(batch: name, of: PayeeTable(paying: rows), file: [], terms, standing)
+  }
+
+  /// The claims of each payment. A month's claims share one if one of them takes money back, so
+  /// that the bank gets only the balance.
+  private static func netted(_ names: [String], _ claims: [String: ClaimState]) -> [[String]] {
+    func month(_ name: String) -> [String]? {
+      guard let facts = claims[name]?.facts, facts.business == .month else { return nil }
+      return [facts.institution, facts.insurance, "\(facts.period)"]
+    }
+    let months = Dictionary(grouping: names, by: month).filter { month, own in
+      month != nil && own.contains { claims[$0]?.grantedFen ?? 0 < 0 }
+    }
+    return names.flatMap { name -> [[String]] in
+      guard let own = months[month(name)] else { return [[name]] }
+      return own.first == name ? Array(own.chunks(of: FundContract.Limit.claims)) : []
+    }
   }
 }
 

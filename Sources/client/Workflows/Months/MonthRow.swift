@@ -43,6 +43,8 @@ package struct MonthRow: Sendable {
   private var unreserved: (count: Int, first: String)?
   /// Why a share in the claim might be paid twice.
   var doubt: Words?
+  /// The balance of the claims that the command has put into a batch.
+  var batchedFen: Int64?
 
   init(_ month: InstitutionMonth) { self.month = month }
 
@@ -53,9 +55,13 @@ package struct MonthRow: Sendable {
   package var status: String? { claim?.value.statusName }
   /// The claim's granted amount, or its requested one before it is assessed.
   package var fen: Int64 {
+    if let batchedFen { return batchedFen }
     guard let claim = claim?.value else { return 0 }
     return claim.facts.hasAssessment ? claim.grantedFen : claim.facts.askedFen
   }
+  /// The debts of other months that its claim sets off.
+  package var setOffFen: Int64 { claim?.value.setOffs.fen ?? 0 }
+
   package var unclaimedFen: Int64 { month.unclaimedFen }
   /// Whether settlements or debts changed after the open claim was made, which bars its approval.
   package var isStale: Bool {
@@ -105,7 +111,10 @@ package struct MonthRow: Sendable {
       note(.differs, pair, number: pairs.differ, words: reason)
     } else if pair.invoice == nil {
       pairs.notCompared += 1
-      note(.notCompared, pair, number: pairs.notCompared, words: "its invoice is not on this chain")
+      note(
+        .notCompared, pair, number: pairs.notCompared,
+        words: pair.invoiceName.isEmpty
+          ? "no invoice is known for it" : "its invoice is not on this chain")
     } else {
       pairs.agree += 1
     }

@@ -64,6 +64,10 @@ extension WholeMonth {
     }
     try await session.generate(batch: name, paying: picked, terms)
     try await read(claims: picked, into: &rows)
+    for place in rows.indices where rows[place].isChanged {
+      let own = rows[place].claims.filter { $1.payment.hasPrefix("\(name)-") && $1.isGranted }
+      rows[place].batchedFen = own.reduce(0) { $0 + $1.value.grantedFen }
+    }
     return MonthReport(period, rows)
   }
 

@@ -167,6 +167,7 @@ package struct WholeMonth: Sendable {
     seen: ([SettlementPairing], [Int], [LikelyPair]) async throws -> Void
   ) async throws {
     let places = Self.places(of: rows)
+    let releasesAny = try await ledger.standing().settings.has(.originReservations)
     var known: Set<String> = []
     func read(_ names: [String]) async throws {
       for names in names.filter({ known.insert($0).inserted }).chunks(of: Self.settlementsAtOnce) {
@@ -176,7 +177,8 @@ package struct WholeMonth: Sendable {
         let pairs = try await ledger.pairs(of: settlements)
         let own = settlements.compactMap { places[[$1.facts.institution, $1.facts.insurance]] }
         let alone = pairs.filter { reserves && $0.invoice == nil }
-        let likely = try await ledger.likelyPairs(of: alone.map { ($0.name, $0.settlement) })
+        let likely = try await ledger.likelyPairs(
+          of: alone.map { ($0.name, $0.settlement) }, doubtsNames: releasesAny)
         var doubts = try await ledger.recordedTwice(among: reserves ? pairs : [])
         try await doubts.merge(session.reimbursedBefore(among: pairs)) { $1 }
         for pair in likely { doubts[pair.name] = pair.words }

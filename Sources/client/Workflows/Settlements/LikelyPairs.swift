@@ -22,6 +22,10 @@ package struct LikelyPair: Sendable {
       return "invoice \(names) may replace the reversed one of settlement \(name): accept or "
         + "release it with 'settlement decide --invoice'"
     }
+    guard settlement.paidInvoice.isEmpty else {
+      return "settlement \(name) names an invoice that is not here, and fits \(names): accept or "
+        + "release that one with 'settlement decide --invoice'"
+    }
     return "settlement \(name) has the person and total of invoice \(names): name its invoice with "
       + "'settlement link', or release a wrong one with 'settlement decide'"
   }
@@ -29,7 +33,7 @@ package struct LikelyPair: Sendable {
   /// The only invoice of the same day and institution, if it says nothing of who paid.
   fileprivate var certain: InvoiceState? {
     let same = invoices.filter { $0.facts.issueDate == settlement.facts.date }
-    guard settlement.partner.isEmpty, same.count == 1, let facts = same.first?.facts,
+    guard settlement.paidInvoice.isEmpty, same.count == 1, let facts = same.first?.facts,
       !facts.hasSettled,
       facts.institution == settlement.facts.institution
     else { return nil }
@@ -48,10 +52,10 @@ extension InvoiceState {
     return abs(issued.daysSince1970 - settled.daysSince1970) <= TreatmentDays.toIssue
   }
 
-  /// The same with a settlement that came much later. Only a person decides on that.
+  /// The same with a settlement that is weeks apart. Only a person decides on that.
   fileprivate func mayBelong(to settlement: SettlementState) -> Bool {
     facts.amountFen == settlement.facts.totalFen && !settlement.isReleased(from: asset.key)
-      && TreatmentDays.ofSettlement(issuedOn: facts.issueDate) ~= settlement.facts.date
+      && TreatmentDays.near(facts.issueDate) ~= settlement.facts.date
   }
 
   /// The same for a settlement whose own invoice is reversed, which may be replaced much later.
@@ -99,13 +103,18 @@ extension RemoteLedger {
     ).map { $0.filter(\.value.isInForce) }
   }
 
-  func likelyPairs(of settlements: Named<SettlementState>) async throws -> [LikelyPair] {
+  /// - Parameter doubtsNames: Includes those whose named invoice is not here: it may be mistyped.
+  func likelyPairs(of settlements: Named<SettlementState>, doubtsNames: Bool = false) async throws
+    -> [LikelyPair]
+  {
     let own = settlements.filter(\.value.isPaidHere)
     let partners = own.map(\.value.partner).filter { !$0.isEmpty }
     let reversed = try await read(
       InvoiceState.self, partners.map { AssetID(namespace: InvoiceContract.name, key: $0) }
     ).filter { $1.status == .reversed }.map(\.name)
-    let open = own.filter { $1.paidInvoice.isEmpty || reversed.contains($1.partner) }
+    let open = own.filter {
+      (doubtsNames ? $1.partner : $1.paidInvoice).isEmpty || reversed.contains($1.partner)
+    }
     let invoices = try await records(
       InvoiceState.self, of: InvoiceContract.name,
       beside: open.map { (Settlements.asset($0.name), $0.value.facts.date) })

@@ -111,6 +111,10 @@ function forClerks({ code, value, remedy }) {
         t('请未经手此单的审核岗撤销审核，再按有效的票据重新申报。',
           'A reviewer who has not worked on it annuls the review. Claim the invoices that count.')];
     case 'claim.recalled':
+      if (value.startsWith('claim.debtor/')) {
+        return [t('不应支付：该月有结算已失效。', 'It must not be paid: a settlement of its month has ended.'),
+          remedy];
+      }
       return [t(`不应支付：${value} 已失效、有争议或已支付。`,
         `It must not be paid: ${value} has ended, is disputed or was paid.`), remedy];
     case 'claim.write_off_waits':
@@ -118,6 +122,8 @@ function forClerks({ code, value, remedy }) {
         remedy];
     case 'sync.share_owed':
       return [t(`结算 ${value} 的基金支付尚未退回。`, `The share of settlement ${value} is still owed.`), remedy];
+    case 'invoice.posting_lapsed':
+      return [t(`入账 ${value} 的票据已失效。`, `The invoice of posting ${value} has ended.`), remedy];
     case 'invoice.red_waits':
       return [t(`红票 ${value} 尚未登记。`, `Red invoice ${value} is not recorded yet.`), remedy];
     case 'compare.differs':
@@ -135,7 +141,9 @@ function forClerks({ code, value, remedy }) {
     case 'fund.not_compared':
       return [t('链可能丢失了记录，核对之前暂停支付。', 'The chain may have lost records, so money is held.'),
         remedy];
-    case 'claim.owed': case 'claim.paid_twice': case 'claim.month_owed':
+    case 'claim.month_owed':
+      return [t(`月结多核定了 ${value} 元。`, `Approved months are ${value} yuan too high.`), remedy];
+    case 'claim.owed': case 'claim.paid_twice':
       return [t(`多付了 ${value} 元。`, `${value} yuan were paid too much.`), remedy];
     case 'claim.listed':
       return [t('此人或此机构在黑名单上，不能办理。', 'The person or institution is on the blacklist.'),

@@ -8,6 +8,9 @@ extension Desk {
   /// The namespaces that the projection has rows of.
   static let projected: [String] = Kind.all.map(\.assets.namespace) + Packets.both.map(\.namespace)
 
+  /// The namespaces whose events reach the followers.
+  static let followed: Set<String> = Set(projected + FlowContext.domainNamespaces)
+
   /// The desk as its rules and followers know it.
   var flows: FlowContext {
     var context = FlowContext(
@@ -19,10 +22,9 @@ extension Desk {
 
   /// Runs all followers until the task is cancelled, and again from their places after each run.
   func follow() async {
-    let namespaces = Set(Self.projected + FlowContext.domainNamespaces)
     while !Task.isCancelled {
       let log = SharedLog(watch) { [ledger] position in
-        try await ledger.events(from: position, in: namespaces, most: Feed.pageEvents)
+        try await ledger.events(from: position, in: Self.followed, most: Feed.pageEvents)
       }
       await withTaskGroup { tasks in
         tasks.addTask { await self.followRules(on: log) }

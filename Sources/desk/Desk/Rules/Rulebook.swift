@@ -144,6 +144,7 @@ extension Desk {
       await withTaskGroup { tasks in
         tasks.addTask { await self.deleteTexts(except: current.index) }
         for follower in flows.followers + indexing(current) {
+          assert(Self.followed.isSuperset(of: follower.namespaces))
           tasks.addTask { await self.run(follower, on: log) }
         }
         await wait { rules.revision != revision }

@@ -100,16 +100,16 @@ public struct PayeeTable: Sendable {
     notes = table.notes + found.notes + rows.notes
   }
 
-  /// A draft with one claim in each payment, and without names and accounts.
+  /// A draft without names and accounts.
   package init(
-    paying rows: [(payment: String, claim: String, amount: Fen, replaces: String?)]
+    paying rows: [(payment: String, claims: [String], amount: Fen, replaces: String?)]
   ) throws(DocumentFault) {
     use = .draft
     isWorkbook = false
     var lines: [String: Int] = [:]
     for (row, line) in zip(rows, 1...) {
       let payee = Payee(
-        payment: row.payment, claims: [row.claim], name: "", account: "", amount: row.amount,
+        payment: row.payment, claims: row.claims, name: "", account: "", amount: row.amount,
         replaces: row.replaces)
       try add(payee, line: line, &lines)
     }

@@ -53,7 +53,8 @@ struct GenerateBatch: AsyncParsableCommand {
 
 struct StopPayments: RecordCommand {
   static let configuration = CommandConfiguration(
-    commandName: "stop", abstract: "Takes payments out of a batch that is not ordered (抽单止付).")
+    commandName: "stop", abstract: "Takes payments out of a batch that is not ordered (抽单止付).",
+    discussion: "After the order, only the bank does that, with the payments that are recalled.")
 
   @OptionGroup var name: RecordName<Funds>
   @Argument(help: "The payments. Their claims can be paid in another batch.")

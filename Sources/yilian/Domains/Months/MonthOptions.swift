@@ -59,6 +59,9 @@ struct MonthOptions: ParsableArguments {
         Terminal.print(
           finding.verdict.words, "\(records.joined(separator: " ")): \(finding.reason)")
       }
+      if row.setOffFen > 0 {
+        Terminal.print("\(party): \(Fen(rawValue: row.setOffFen)) yuan are set off against debts")
+      }
       if row.unlisted > 0 {
         Terminal.print("more", "\(party): 'statement check --records' names \(row.unlisted) more")
       }

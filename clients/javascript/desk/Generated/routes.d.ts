@@ -1312,7 +1312,7 @@ export class Routes {
   /**
    * GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven.
    */
-  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'attribute' | 'compare' | 'reserveShare' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
+  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'recordRed' | 'attribute' | 'compare' | 'reserveShare' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
   /**
    * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
    * records, proven.
@@ -1401,7 +1401,7 @@ export type ClaimsStateStatus = 'SUBMITTED' | 'ACCEPTED' | 'ASSESSED' | 'REVIEWE
 export type ClaimsSubmit = { 'draft'?: RecordsDraft; 'facts'?: ClaimsFacts };
 export type ClaimsWorker = { 'member'?: string; 'reviews'?: boolean; 'staff'?: string };
 export type ClaimsWriteOff = { 'amountFen'?: number; 'operator'?: string; 'reason'?: string; 'record'?: string };
-export type ClaimsYear = { 'claimedFen'?: Array<number>; 'cleared'?: Array<ClaimsSetOff>; 'clearings'?: Array<string>; 'setOffFen'?: number };
+export type ClaimsYear = { 'approved'?: Array<ClaimsSetOff>; 'claimedFen'?: Array<number>; 'cleared'?: Array<ClaimsSetOff>; 'clearings'?: Array<string>; 'setOffFen'?: number };
 export type FundsAdd = { 'payments'?: Array<FundsAddEntry>; 'record'?: string };
 export type FundsAddEntry = { 'amountFen'?: number; 'claims'?: Array<string>; 'name'?: string; 'replaces'?: string };
 export type FundsBudget = { 'leastFen'?: number; 'mostFen'?: number; 'quarterFen'?: Array<number>; 'totalFen'?: number };
@@ -1441,6 +1441,8 @@ export type InvoicesExchangePaper = { 'code'?: string; 'number'?: string; 'paper
 export type InvoicesFacts = { 'amountFen'?: number; 'code'?: string; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'number'?: string; 'region'?: string; 'settled'?: InvoicesSettled; 'signed'?: InvoicesFactsSigned };
 export type InvoicesFactsSigned = 'NOT_CHECKED' | 'NOT_SIGNED' | 'NOT_CHECKABLE' | 'VERIFIED';
 export type InvoicesHold = { 'chain'?: string; 'expiresMs'?: number; 'holder'?: string; 'passage'?: InvoicesPassage; 'purpose'?: string; 'sinceMs'?: number; 'unit'?: string };
+export type InvoicesKin = { 'invoices'?: Array<InvoicesKinEntry>; 'settlements'?: Array<string>; 'shares'?: Array<InvoicesKinEntry> };
+export type InvoicesKinEntry = { 'claimedAgain'?: boolean; 'count'?: number; 'date'?: number; 'fen'?: number; 'record'?: string; 'released'?: Array<string> };
 export type InvoicesLink = { 'accepted'?: Array<string>; 'differing'?: Array<string>; 'ended'?: boolean; 'otherFundsFen'?: number; 'pooledFen'?: number; 'reserved'?: boolean; 'settlement'?: string };
 export type InvoicesLock = { 'code'?: string; 'expiresMs'?: number; 'number'?: string; 'purpose'?: string };
 export type InvoicesPaper = { 'code'?: string; 'number'?: string; 'timeMs'?: number };
@@ -1450,7 +1452,8 @@ export type InvoicesPhoneMatch = { 'after'?: number; 'confirmer'?: string; 'form
 export type InvoicesPlace = { 'name'?: string; 'passage'?: InvoicesPassage; 'paymentSent'?: boolean; 'status'?: InvoicesPlaceStatus };
 export type InvoicesPlaceStatus = 'WAITING' | 'ACKNOWLEDGED' | 'REFUSED' | 'DISPUTED';
 export type InvoicesPost = { 'amountFen'?: number; 'code'?: string; 'number'?: string; 'postingId'?: string };
-export type InvoicesPosting = { 'amountFen'?: number; 'chain'?: string; 'claim'?: string; 'member'?: string; 'passage'?: InvoicesPassage; 'payment'?: InvoicesPayment; 'place'?: InvoicesPlace; 'postingId'?: string; 'timeMs'?: number; 'transfer'?: InvoicesPostingTransfer; 'unit'?: string };
+export type InvoicesPostedShare = { 'fen'?: number; 'passage'?: InvoicesPassage; 'settlement'?: string; 'unit'?: string };
+export type InvoicesPosting = { 'amountFen'?: number; 'chain'?: string; 'claim'?: string; 'member'?: string; 'passage'?: InvoicesPassage; 'payment'?: InvoicesPayment; 'place'?: InvoicesPlace; 'postingId'?: string; 'retriedAt'?: number; 'timeMs'?: number; 'transfer'?: InvoicesPostingTransfer; 'unit'?: string };
 export type InvoicesPostingTransfer = 'NONE' | 'DUE' | 'OVERPAID';
 export type InvoicesPrint = { 'code'?: string; 'number'?: string };
 export type InvoicesPutBlue = { 'content'?: RecordsContent; 'facts'?: InvoicesFacts; 'owner'?: string; 'subjects'?: RecordsSubjects };
@@ -1462,7 +1465,7 @@ export type InvoicesReply = { 'name'?: string; 'verdict'?: InvoicesQuestionVerdi
 export type InvoicesReportPayment = { 'code'?: string; 'number'?: string; 'payment'?: InvoicesPayment; 'postingId'?: string };
 export type InvoicesSettled = { 'date'?: number; 'id'?: string; 'pooledFen'?: number; 'selfPaidFen'?: number };
 export type InvoicesSharedName = { 'settlements'?: Array<string>; 'spelling'?: string; 'upload'?: InvoicesUpload };
-export type InvoicesState = { 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'originReserves'?: boolean; 'otherFundsFen'?: number; 'paper'?: InvoicesPaper; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
+export type InvoicesState = { 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'originReserves'?: boolean; 'otherFundsFen'?: number; 'paper'?: InvoicesPaper; 'postedShare'?: InvoicesPostedShare; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'releasedOver'?: Array<string>; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
 export type InvoicesStateFunds = { 'facts'?: InvoicesFacts; 'otherFundsFen'?: number };
 export type InvoicesStateStatus = 'RECORDED' | 'REVERSED' | 'ANNULLED';
 export type InvoicesSupply = { 'facts'?: InvoicesFacts; 'subjects'?: RecordsSubjects };
@@ -1523,10 +1526,11 @@ export type SettlementsDecide = { 'invoice'?: string; 'operator'?: string; 'reas
 export type SettlementsDecideVerdict = 'NONE' | 'ACCEPT' | 'RELEASE' | 'WAIVE';
 export type SettlementsFacts = { 'accountFen'?: number; 'carePlace'?: string; 'cashFen'?: number; 'date'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number; 'voucher'?: string };
 export type SettlementsLink = { 'invoice'?: string; 'record'?: string };
-export type SettlementsNumber = { 'chain'?: string; 'copy'?: string; 'invoice'?: string; 'settlement'?: string };
-export type SettlementsPair = { 'awaitsOrigin'?: boolean; 'differing'?: Array<string>; 'distinct'?: boolean; 'invoice'?: string; 'linked'?: boolean; 'named'?: string; 'needsOrigin'?: boolean; 'numberReserved'?: boolean; 'numberTaken'?: boolean; 'olderOrigin'?: boolean; 'proposal'?: SettlementsDecide; 'proposer'?: string; 'refusedAtOrigin'?: boolean; 'released'?: Array<string>; 'reservedAtOrigin'?: boolean; 'reservedFen'?: number; 'reservedInvoice'?: string; 'waived'?: boolean };
+export type SettlementsNumber = { 'chain'?: string; 'copy'?: string; 'invoice'?: string; 'settlement'?: string; 'unpaired'?: Array<SettlementsNumberUnpaired> };
+export type SettlementsNumberUnpaired = { 'date'?: number; 'record'?: string; 'released'?: Array<string>; 'totalFen'?: number };
+export type SettlementsPair = { 'awaitsOrigin'?: boolean; 'differing'?: Array<string>; 'distinct'?: boolean; 'invoice'?: string; 'linked'?: boolean; 'named'?: string; 'needsOrigin'?: boolean; 'numberReserved'?: boolean; 'numberTaken'?: boolean; 'olderOrigin'?: boolean; 'otherProvince'?: boolean; 'proposal'?: SettlementsDecide; 'proposer'?: string; 'refusedAtOrigin'?: boolean; 'released'?: Array<string>; 'reservedAtOrigin'?: boolean; 'reservedFen'?: number; 'reservedInvoice'?: string; 'waived'?: boolean };
 export type SettlementsPut = { 'draft'?: RecordsDraft; 'facts'?: SettlementsFacts };
-export type SettlementsReservation = { 'compared'?: boolean; 'distinct'?: boolean; 'ends'?: boolean; 'institution'?: string; 'invoice'?: string; 'origin'?: string; 'otherFundsFen'?: number; 'pooledFen'?: number; 'record'?: string; 'round'?: number; 'totalFen'?: number };
+export type SettlementsReservation = { 'compared'?: boolean; 'date'?: number; 'distinct'?: boolean; 'ends'?: boolean; 'institution'?: string; 'invoice'?: string; 'origin'?: string; 'otherFundsFen'?: number; 'pooledFen'?: number; 'record'?: string; 'released'?: Array<string>; 'round'?: number; 'totalFen'?: number; 'waived'?: boolean };
 export type SettlementsReservationState = { 'asked'?: SettlementsReservation; 'channel'?: string; 'failure'?: RelayFailure; 'granted'?: SettlementsReservation; 'result'?: string; 'sentMs'?: number; 'sequence'?: number; 'underWay'?: boolean };
 export type SettlementsRoute = { 'channel'?: string; 'recipient'?: string };
 export type SettlementsState = { 'claims'?: Array<string>; 'facts'?: SettlementsFacts; 'head'?: RecordsHead; 'invoice'?: string; 'pair'?: SettlementsPair; 'status'?: SettlementsStateStatus; 'unfundedFen'?: number };

@@ -27,7 +27,9 @@ function claimTask(record) {
     return claims.dueStep(record) && { stage: 'trouble', act: word('annulReview'), fen };
   }
   if (status === 'APPROVED' && payment && !payee?.late && head.owner === desk.member) {
-    return { stage: 'trouble', act: t('核对收款账户', 'Check the payee'), fen };
+    const act = facts.business === 'MONTH'
+      ? t('未付：核对当月结算和收款账户', 'Not paid: check its month and payee') : t('核对收款账户', 'Check the payee');
+    return { stage: 'trouble', act, fen };
   }
   const step = claims.dueStep(record);
   const stage = step === 'grant' && status === 'SUBMITTED' ? 'accept' : STAGES[step] ?? 'review';
@@ -78,6 +80,7 @@ export const claim = {
     annulReview: ['撤销审核'], unclaim: ['解除申报'], paying: ['列入进账单'], paid: ['已支付'],
     unpaid: ['支付未生效'], recovery: ['追回'], overpaid: ['重复支付'],
     debts: ['欠款'], debt: ['止付或欠款', 'Stop or debt'], checkDebt: ['核对欠款'], setOff: ['抵扣'],
+    postings: ['入账'], batches: ['拨付批次'], results: ['支付结果'],
     writeOff: ['核销'], corrections: ['止付与欠款', 'Stopped payments and debts'],
     namePayee: ['收款账户', 'Enter payee', 'Payee entered'],
     confirmBasis: ['确认依据', 'Confirm basis', 'Basis confirmed'],

@@ -106,6 +106,7 @@ export const settlement = {
     numberTwice: ['结算编号重复', 'Another settlement has its number'],
     WAIVE: ['免于预留', 'Waive the reservation'],
     reserveShare: ['在来源链预留基金支付金额', 'Reserve shares at the origin'],
+    compare: ['票实核对', 'Compare'], sync: ['与财政同步', 'Sync with finance'],
     linkLate: ['关联后到的结算', 'Link late settlements'],
     pooledFen: ['统筹基金支付', 'Pooled fund'], selfPaidFen: ['个人自付', 'Self-paid'],
     ...INSURANCES,
@@ -131,6 +132,7 @@ export const settlement = {
     confirmDecision: { invoice: pair?.proposal?.invoice, verdict: pair?.proposal?.verdict },
   })[step] ?? {},
   decisions: {
+    compare: ['票实核对', 'Compare'], sync: ['与财政同步', 'Sync with finance'],
     linkLate: () => [
       t('外地的结算指向本单位的票据。要关联吗？关联后，对方撤销结算会使票据不能再用。',
         'Another place settled our invoice. Link them? If it then revokes, the invoice ends.'),

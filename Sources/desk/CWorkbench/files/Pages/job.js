@@ -62,6 +62,7 @@ export async function jobPage({ key }) {
       await go('/');
     }));
   const { details } = job;
+  const debtor = job.records.find(({ kind }) => kind === 'claim.debtor');
   return h('div.prose',
     heading({
       above: word(job.rule), title: question,
@@ -72,6 +73,7 @@ export async function jobPage({ key }) {
     job.problem && failure(new Problem(job.problem)),
     section(t('情况', 'What it is about'), badge('reported'), pairs([
       ...recordsOf(job).map((record) => [word(record.kind.name), linkTo(record)]),
+      debtor && [word('institution'), recorded(debtor.key)],
       details.member && (details.member.includes('@')
         ? [t('他链的申请方', 'Asked from another chain by'), h('code', details.member)]
         : [t('谁要看', 'Who'), member(details.member)]),
