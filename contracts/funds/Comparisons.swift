@@ -16,18 +16,22 @@ extension FundContract {
   package static let holdsPerCall: Int = 256
 
   /// FU17. A governor of an organisation that pays or records invoices adds to the comparison.
-  /// A treasurer adds only banks.
+  /// A treasurer adds only banks, and a bank only itself.
   static let hold: Method = Method(
-    "hold", roles: [Governance.governor, treasurer], arguments: FundHold.self,
+    "hold", roles: [Governance.governor, treasurer, bank], arguments: FundHold.self,
     touches: { _ in [comparison] },
     derives: { call, _ in
       call.channels.prefix(holdsPerCall).flatMap { [Channel.asset($0), RelayContract.channel($0)] }
     },
     perform: { (call, scope) throws(Refusal) in
-      guard scope.standing.registers.letHold(scope.caller.organisation) else {
+      let (caller, isOfBanks) = (scope.caller, (call.channels + call.invoices).isEmpty)
+      let holdsItself =
+        caller.roles.contains(Self.bank) && isOfBanks && call.banks == [caller.organisation]
+      let isPayer = [Governance.governor, treasurer].contains(where: caller.roles.contains)
+      guard holdsItself || isPayer && scope.standing.registers.letHold(caller.organisation) else {
         throw Refusal(.otherRegister, field: "organisation", value: scope.caller.organisation)
       }
-      if !(call.channels + call.invoices).isEmpty { try scope.check(Governance.governor) }
+      if !isOfBanks { try scope.check(Governance.governor) }
       try call.banks.checkNames("banks", in: 0...holdsPerCall)
       try call.channels.checkNames("channels", in: 0...holdsPerCall)
       try call.invoices.checkNames("invoices", in: 0...holdsPerCall)

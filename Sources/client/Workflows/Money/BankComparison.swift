@@ -17,10 +17,14 @@ extension Session {
       ?? FundComparison()
   }
 
-  /// Holds all orders if the member is a treasurer, who has seen that the chain lost records.
+  /// Holds all orders if the member is a treasurer or a bank, and has seen the chain lose records.
   package func holdOrdersAfterLoss() async throws {
     let (standing, member) = (try await ledger.standing(), try await member())
-    guard standing.settings.has(.successorChecks), member.roles.contains(FundContract.treasurer),
+    guard standing.settings.has(.successorChecks) else { return }
+    if member.roles.contains(FundContract.bank) {
+      try await hold([member.organisation], as: \.banks)
+    }
+    guard member.roles.contains(FundContract.treasurer),
       standing.registers.letHold(member.organisation)
     else { return }
     try await holdBanks()

@@ -58,6 +58,19 @@ extension MemoryChain {
     #expect(try await refusal { try await chain.order("B2") } == code)
   }
 
+  @Test("A bank that has seen the loss holds orders, and nothing else")
+  func seenByBank() async throws {
+    let chain = try MemoryChain(rules: rules)
+    try await chain.approveAllowances(1)
+    try await chain.approve("B1", paying: MemoryChain.row(1))
+    try await chain["bank"].holdOrdersAfterLoss()
+    #expect(try await refusal { try await chain.order("B1") } == "fund.not_compared")
+    let other = try await refusal { try await chain["bank"].hold(["46:1"], as: \.invoices) }
+    #expect(other == "contract.other_register")
+    try await chain["bank"].compare(orders: [])
+    #expect(try await refusal { try await chain.order("B1") } == nil)
+  }
+
   @Test("Money moves once a batch has the accounts and amounts of the bank's order")
   func remade() async throws {
     let (chain, file) = try await afterLoss()
