@@ -103,6 +103,7 @@ extension CallScope {
   {
     guard !held.facts.invoices.isEmpty else { return [] }
     var (shared, posted, paired) = ([String](), Int64(0), [String]())
+    let alike = has(.allFunds) ? held.facts.alikeSettlements(bytes) : [:]
     for name in held.facts.invoices {
       var (asset, invoice) = try record(name, of: InvoiceContract.invoices)
       try invoice.checkUsable()
@@ -112,7 +113,7 @@ extension CallScope {
       {
         throw Refusal(ClaimContract.inClaim, field: "\(asset)", value: other.claim)
       }
-      paired += try settlement(of: invoice, held, beside: paired).map { [$0] } ?? []
+      paired += try settlement(of: invoice, held, alike: alike[name]).map { [$0] } ?? []
       guard needsPostings else { continue }
       let own = invoice.postings.indices.filter { isOwn(invoice.postings[$0], held) }
       guard !own.isEmpty, own.allSatisfy({ invoice.isSettled(invoice.postings[$0]) }) else {
@@ -166,7 +167,7 @@ extension CallScope {
   /// The claim's settlement that paid a part of an invoice; `nil` if the invoice has none.
   /// Records of other chains are never linked here, so they are compared now.
   private func settlement(
-    of invoice: InvoiceState, _ held: Holding, beside paired: [String]
+    of invoice: InvoiceState, _ held: Holding, alike: String?
   ) throws(Refusal) -> String? {
     func differs(_ value: String) -> Refusal {
       Refusal(ClaimContract.invoiceDiffers, field: "invoice/\(invoice.facts.name)", value: value)
@@ -175,11 +176,7 @@ extension CallScope {
       let settlement = try record(name, of: SettlementContract.settlements).1
       let isLinked = invoice.link.settlement == name
       let isNamed = invoice.names(name) || settlement.names(invoice.facts.name)
-      let isAlike =
-        has(.allFunds) && !paired.contains(name)
-        && settlement.mayBeNamed(with: invoice, among: held.facts.invoices)
-        && !isNamedByAny(name, or: invoice, in: held.facts)
-      guard invoice.hasLink ? isLinked : isNamed || isAlike else { continue }
+      guard invoice.hasLink ? isLinked : isNamed || name == alike else { continue }
       guard settlement.isInForce else { throw differs("\(name) is \(settlement.status)") }
       // Z8. Only version 2 of the rules gives a settlement a pair.
       guard !settlement.isHeld else {
@@ -198,15 +195,6 @@ extension CallScope {
     let stated = invoice.hasLink ? invoice.link.settlement : invoice.facts.settled.id
     guard stated.isEmpty else { throw differs("settlement \(stated) is not named") }
     return nil
-  }
-
-  /// Whether one of the two has a partner by name among a claim's records.
-  private func isNamedByAny(_ name: String, or invoice: InvoiceState, in facts: ClaimFacts) -> Bool
-  {
-    facts.invoices.contains { recordedInvoice($0)?.names(name) == true }
-      || facts.settlements.map(SettlementContract.settlements.asset).contains {
-        value(of: $0, as: SettlementState.self)?.names(invoice.facts.name) == true
-      }
   }
 
   private func checkPerson(of record: AssetID, _ held: Holding) throws(Refusal) {

@@ -68,6 +68,7 @@ extension ClaimState {
     let ended = facts.settlements.map(SettlementContract.settlements.asset)
       .map { (asset: $0, state: SettlementState(stored: bytes($0)) ?? SettlementState()) }
       .filter { !$0.state.isInForce || !$0.state.claims.contains(holder) }
+    let alike = ended.isEmpty ? [:] : facts.alikeSettlements(bytes)
     var causes = ended.map(\.asset)
     for asset in facts.invoices.map(InvoiceContract.invoices.asset) {
       let invoice = InvoiceState(stored: bytes(asset)) ?? InvoiceState()
@@ -75,7 +76,7 @@ extension ClaimState {
       let own = held.filter { $0.belongs(to: name) }
       let isRefunded = ended.contains {
         invoice.link.settlement == $0.asset.key || invoice.names($0.asset.key)
-          || $0.state.names(asset.key) || $0.state.mayBeNamed(with: invoice, among: facts.invoices)
+          || $0.state.names(asset.key) || alike[asset.key] == $0.asset.key
       }
       let isVoid = !invoice.counts || own.contains { $0.transfer == .overpaid }
       if isRefunded || isVoid {

@@ -13,13 +13,13 @@ package enum RuleChange: CaseIterable, Sendable {
   case bankCorrections
   /// Invoices and settlements reserve each other when they are recorded or linked.
   case reservations
-  /// What any fund paid at the hospital counts against the invoice, not only the pooled share.
+  /// Every fund's payment at the hospital counts against the invoice, not only the pooled share.
   case allFunds
   /// A settlement is held until the origin of its invoice has reserved its share.
   case originReservations
   /// A red invoice, a refund or an origin's status is always recorded, and stops unpaid claims.
   case lateFacts
-  /// What was paid too much is a debt until it is repaid, set off or written off.
+  /// An overpayment is a debt until it is repaid, set off or written off.
   case debts
   /// A claim has at most one order that a bank may act on.
   case liveOrders

@@ -24,7 +24,7 @@ extension InvoiceState: Recorded {
   /// It cannot overflow: `post` keeps it within the amount, which is bounded.
   public var postedFen: Int64 { postings.reduce(0) { $0 + $1.amountFen } }
 
-  /// What all funds paid when the treatment was settled: nobody reimburses that again. It is the
+  /// The amount that all funds paid at the settlement: nobody reimburses that again. It is the
   /// largest of the sums that the invoice, its settlement and an upload give. Other funds than the
   /// pooled one are recorded from version 3 of the rules on.
   public var fundFen: Int64 {
@@ -42,7 +42,7 @@ extension InvoiceState: Recorded {
     return min(max(0, fen, reserved), max(0, facts.amountFen))
   }
 
-  /// What the invoice itself says that funds paid.
+  /// The funds' payment as the invoice itself states it.
   package var statedFundsFen: Int64 { max(0, facts.settled.pooledFen) + otherFundsFen }
 
   /// What can still be posted, by all units together.

@@ -99,18 +99,10 @@ extension InvoiceState {
   }
 }
 
-extension SettlementState {
-  /// Whether a claim may name this copy for an invoice: a copy does not show a later link.
-  package func mayBeNamed(with invoice: InvoiceState, among invoices: [String]) -> Bool {
-    head.hasOrigin && invoice.lacksSettlement && invoice.facts.amountFen == facts.totalFen
-      && !invoices.contains(facts.invoice)
-  }
-}
-
 /// Money that another record of a treatment has taken.
 private struct Taken {
   let record: AssetID
-  /// Of several shares only the largest counts, and so it is with claims, which set each other off.
+  /// Only the largest share counts, and the largest claim: claims set each other off.
   var shareFen: Int64 = 0
   var claimedFen: Int64 = 0
   var postedFen: Int64 = 0

@@ -69,7 +69,7 @@ struct BulkSettlementPut: Sendable {
     var named = call.named
     let (settlement, owner) = (named.removeFirst(), named.removeFirst())
     let lists = named.prefix(1 + draft.subjects.subjectsCount)
-    // The settlement's number, and the invoice's shared name and record or the list of unpaired ones.
+    // The number; then the invoice's shared name and record, or the person's unpaired settlements.
     var reserved = named.dropFirst(lists.count)
     guard table[settlement] == nil, reserved.allSatisfy({ table[$0] == nil }),
       !isReserving || draft.subjects.bytes.isEmpty || call.caller.member.isKeeper,

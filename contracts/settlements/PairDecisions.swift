@@ -161,7 +161,7 @@ extension CallScope {
     let invoice = invoice(spelt: name)
     let isLinked = invoice?.link.settlement == settlement.name
     let isPartner = InvoiceContract.tenDigitSpelling(of: state.partner) == spelling
-    // Z16, I36. A share without an invoice in force counts against others, unless they are released.
+    // Z16, I36. A share without an invoice in force counts against others until their release.
     let isAlike =
       has(.originReservations)
       && (state.paidInvoice.isEmpty || recordedInvoice(state.partner)?.status == .reversed

@@ -33,12 +33,12 @@ extension SettlementContract {
 }
 
 extension SettlementState {
-  /// What funds paid beside the pooled one. Together they pay at most the total.
+  /// The amount that funds paid beside the pooled one. Together they pay at most the total.
   package var otherFundsFen: Int64 {
     max(0, min(facts.otherFen - unfundedFen, facts.totalFen - facts.pooledFen))
   }
 
-  /// What all funds paid. Accounts are the patient's own money, and no part of it.
+  /// All funds' payment. Accounts are the patient's own money, and no part of it.
   package var fundsFen: Int64 { facts.pooledFen + otherFundsFen }
 }
 

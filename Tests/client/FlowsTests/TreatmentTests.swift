@@ -120,6 +120,20 @@ import Wording
     #expect(try await nation.causes(of: decideClaim(in: nation)) == [refused])
   }
 
+  @Test("A claim names a settlement that another province linked later, and lapses with it")
+  func linkedLater() async throws {
+    let office = try await Office(in: "beijing")
+    let nation = office.nation
+    try await nation.publish(in: ["beijing"])
+    try await office.issue(visit.invoiceFile())
+    try await nation.record(
+      settlement: visit.settlementFile(insuredIn: "beijing", namesInvoice: false))
+    try await nation.settle()
+    try await office.pay(office.approve(nation.apply(visit, with: ["settlements": ["460000:S1"]])))
+    try await Bureau(nation["hainan"]).step("refund", visit.settlement, as: "insurance")
+    #expect(try await office.debts() == [Visit.benefitFen - Visit.shareFen])
+  }
+
   @Test("A month waits while a settlement's invoice number may be mistyped")
   func mistyped() async throws {
     let office = try await Office()

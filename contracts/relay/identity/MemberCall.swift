@@ -138,7 +138,7 @@ extension RelayMemberCall {
   /// Whether the method can be called from another chain.
   fileprivate var isCallable: Bool { RelayContract.callable.contains(name) }
 
-  /// What the method may touch under the versions up to one: which holds is known when the call's
+  /// The method's assets under the versions up to one: which holds is known when the call's
   /// turn comes.
   fileprivate func touches(upTo version: UInt64) -> [AssetID] {
     guard isCallable else { return [] }

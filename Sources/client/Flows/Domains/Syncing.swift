@@ -6,7 +6,7 @@ internal import NetworkLayout
 internal import Workflows
 
 extension Rule {
-  /// The details of jobs that are about a settlement's upload or posting; the others are about grants.
+  /// The details of jobs about a settlement's upload or posting; the others are about grants.
   fileprivate static let settlement: String = "settlement"
   fileprivate static let posting: String = "posting"
 
