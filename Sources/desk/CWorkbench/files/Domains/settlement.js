@@ -132,7 +132,6 @@ export const settlement = {
     confirmDecision: { invoice: pair?.proposal?.invoice, verdict: pair?.proposal?.verdict },
   })[step] ?? {},
   decisions: {
-    compare: ['票实核对', 'Compare'], sync: ['与财政同步', 'Sync with finance'],
     linkLate: () => [
       t('外地的结算指向本单位的票据。要关联吗？关联后，对方撤销结算会使票据不能再用。',
         'Another place settled our invoice. Link them? If it then revokes, the invoice ends.'),
