@@ -10,24 +10,31 @@ extension SettlementState {
   }
 }
 
-extension ClaimFacts {
-  /// Pairs the records that have no partner by name, in their order.
+extension [InvoiceState] {
+  /// Pairs a claim's invoices and copies that have no partner by name, in their order.
   /// - Returns: The settlements, by the names of their invoices.
-  func alikeSettlements(_ bytes: (AssetID) -> [UInt8]?) -> [String: String] {
-    let copies = settlements.compactMap { name in
-      SettlementState(stored: bytes(SettlementContract.settlements.asset(name))).map { (name, $0) }
-    }.filter { $1.head.hasOrigin }
-    guard !copies.isEmpty else { return [:] }
-    let papers = invoices.compactMap {
-      InvoiceState(stored: bytes(InvoiceContract.invoices.asset($0)))
-    }
-    var open = papers.filter { paper in !copies.contains { $1.names(paper.facts.name) } }
+  package func alikeSettlements(among settlements: [(name: String, value: SettlementState)])
+    -> [String: String]
+  {
+    let (copies, names) = (settlements.filter(\.value.head.hasOrigin), map(\.facts.name))
+    var open = filter { paper in !copies.contains { $1.names(paper.facts.name) } }
     var pairs: [String: String] = [:]
-    for (name, copy) in copies where !papers.contains(where: { $0.names(name) }) {
-      guard let place = open.firstIndex(where: { copy.mayBeNamed(with: $0, among: invoices) })
+    for (name, copy) in copies where !contains(where: { $0.names(name) }) {
+      guard let place = open.firstIndex(where: { copy.mayBeNamed(with: $0, among: names) })
       else { continue }
       pairs[open.remove(at: place).facts.name] = name
     }
     return pairs
+  }
+}
+
+extension ClaimFacts {
+  func alikeSettlements(_ bytes: (AssetID) -> [UInt8]?) -> [String: String] {
+    let named = settlements.compactMap { name in
+      SettlementState(stored: bytes(SettlementContract.settlements.asset(name))).map { (name, $0) }
+    }
+    guard named.contains(where: \.1.head.hasOrigin) else { return [:] }
+    return invoices.compactMap { InvoiceState(stored: bytes(InvoiceContract.invoices.asset($0))) }
+      .alikeSettlements(among: named)
   }
 }

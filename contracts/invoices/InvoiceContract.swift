@@ -47,8 +47,8 @@ public enum InvoiceContract {
   public static let contract = Contract(
     name,
     methods: [
-      reservingPutBlue, namingPutRed.listingReversed.reachingClaims, putDetail, print,
-      exchangePaper, lock, unlock,
+      reservingPutBlue, namingPutRed.listingUnderNewKey.listingReversed.reachingClaims, putDetail,
+      print, exchangePaper, lock, unlock,
       post.postingCompared.postingWithKin(InvoicePost.self) { [$0] }, unpost, annul.reachingClaims,
       ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply, stateFunds,
     ] + invoices.common,

@@ -1,5 +1,5 @@
 internal import Cryptography
-internal import LedgerModel
+package import LedgerModel
 internal import Wire
 
 // I36. Records of one treatment need not name each other. Three kinds of lists let a posting find
@@ -24,7 +24,9 @@ extension InvoiceKin {
   }
 
   /// A person's reversed invoices on which something was paid, with the days of their reversal.
-  static func reversed(of tag: String) -> AssetID { AssetID(namespace: reversedLists, key: tag) }
+  package static func reversed(of tag: String) -> AssetID {
+    AssetID(namespace: reversedLists, key: tag)
+  }
 
   /// A person's settlements that had no invoice.
   static func unpaired(of tag: String, totalFen: Int64, year: UInt32) -> AssetID {
@@ -66,6 +68,24 @@ extension Method {
           let day = InvoiceState(at: red, scope.declared)?.facts.issueDate
           scope.add(invoice: asset.key, of: day ?? UInt32(dayAtMs: scope.timeMs), to: list)
         }
+      })
+  }
+
+  /// `putRed`, which also lists the blue invoice under the tag that the call brings. After a new
+  /// index key, that is the tag of its replacement.
+  var listingUnderNewKey: Method {
+    @Sendable func list(_ call: InvoicePutRed) -> AssetID? {
+      call.subjects.personTag.map(InvoiceKin.reversed)
+    }
+    return amended(
+      in: RuleChange.allFunds.since, InvoicePutRed.self, touches: { list($0).map { [$0] } ?? [] },
+      perform: { (call, scope, putRed) throws(Refusal) in
+        try putRed(&scope)
+        let blue = InvoiceContract.asset(code: call.blueCode, number: call.blueNumber)
+        guard scope.has(.allFunds), let list = list(call),
+          InvoiceState(at: blue, scope.declared)?.isUsed == true
+        else { return }
+        scope.add(invoice: blue.key, of: call.facts.issueDate, to: list)
       })
   }
 

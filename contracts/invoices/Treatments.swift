@@ -1,4 +1,4 @@
-internal import LedgerModel
+package import LedgerModel
 internal import Wire
 
 // I36. A posting leaves room for the money that other records of its treatment have taken.
@@ -16,11 +16,13 @@ extension InvoiceContract {
     else { return [] }
     let (reversed, unpaired) = (InvoiceKin.reversed(of: tag), invoice.unpairedLists(of: tag))
     let earlier = InvoiceKin(reversed, state).invoices.map { invoices.asset($0.record) }
+    let papers = earlier.compactMap { InvoiceState(at: $0, state) }
     let settlements =
       unpaired.flatMap { InvoiceKin($0, state).settlements }
-      + earlier.compactMap { InvoiceState(at: $0, state)?.link.settlement }.filter { !$0.isEmpty }
-    let claim = earlier.isEmpty || !post.postingID.namesClaim ? [] : [post.postingID.claimAsset]
-    return [reversed] + claim + unpaired + invoice.alikeLists + earlier
+      + papers.map(\.link.settlement).filter { !$0.isEmpty }
+    let ids = earlier.isEmpty ? [] : [post.postingID] + (papers + [invoice]).flatMap(\.unheldIDs)
+    let claims = ids.filter(\.namesClaim).map(\.claimAsset)
+    return [reversed] + claims + unpaired + invoice.alikeLists + earlier
       + settlements.map(SettlementContract.settlements.asset)
   }
 }
@@ -76,7 +78,7 @@ extension InvoiceState {
 
   fileprivate var settlementDays: ClosedRange<UInt32> { TreatmentDays.near(facts.issueDate) }
 
-  fileprivate func unpairedLists(of tag: String) -> [AssetID] {
+  package func unpairedLists(of tag: String) -> [AssetID] {
     guard lacksSettlement, case let days = settlementDays else { return [] }
     return (days.lowerBound / 10_000...days.upperBound / 10_000).map {
       InvoiceKin.unpaired(of: tag, totalFen: facts.amountFen, year: $0)
@@ -94,9 +96,15 @@ extension InvoiceState {
     InvoiceKin.alike(at: facts.institution, totalFen: facts.amountFen, month: month)
   }
 
-  fileprivate var claimedFen: Int64 {
-    postings.filter(\.postingID.namesClaim).reduce(0) { $0 + $1.amountFen }
+  /// The ids of this chain's postings that no approved claim holds. Further ones count as plain.
+  fileprivate var unheldIDs: [String] {
+    postings.filter { $0.chain.isEmpty && $0.claim.isEmpty && $0.postingID.namesClaim }
+      .prefix(InvoiceKin.invoicesMax).map(\.postingID)
   }
+}
+
+extension [InvoicePosting] {
+  fileprivate var fen: Int64 { reduce(0) { $0 + $1.amountFen } }
 }
 
 /// Money that another record of a treatment has taken.
@@ -116,17 +124,19 @@ extension CallScope {
     guard has(.allFunds),
       let tag = declared(InvoiceContract.invoices.asset(invoice.facts.name)).subjects.personTag
     else { return }
+    let agency = isOfClaim(id, of: unit, on: invoice) ? unit : nil
     let taken =
       unpairedShares(of: invoice, tag)
       + InvoiceKin(InvoiceKin.reversed(of: tag), declared).invoices.compactMap {
-        self.taken(by: $0, from: invoice, isClaim: isOfClaim(id, of: unit, on: invoice))
+        self.taken(by: $0, from: invoice, claimedBy: agency)
       }
     guard let cause = taken.first(where: { $0.shareFen + $0.claimedFen + $0.postedFen > 0 }) else {
       return
     }
     let share = taken.map(\.shareFen).reduce(invoice.fundFen, max)
-    let claimed = taken.map(\.claimedFen).reduce(invoice.claimedFen, max)
-    let posted = taken.map(\.postedFen).reduce(invoice.postedFen - invoice.claimedFen, +)
+    let own = claimPostings(on: invoice).fen
+    let claimed = taken.map(\.claimedFen).reduce(own, max)
+    let posted = taken.map(\.postedFen).reduce(invoice.postedFen - own, +)
     let left = max(0, invoice.facts.amountFen - share - claimed - posted)
     guard amount > left else { return }
     throw Refusal(
@@ -142,6 +152,12 @@ extension CallScope {
       && standing.registers.speaks(unit.id, for: facts.agency)
   }
 
+  private func claimPostings(on invoice: InvoiceState) -> [InvoicePosting] {
+    invoice.postings.filter {
+      !$0.claim.isEmpty || isOfClaim($0.postingID, of: $0.party, on: invoice)
+    }
+  }
+
   /// The claims on a reversed invoice stay posted after their set-off. Once its replacement has a
   /// claim, they hold up no further visit of the same price.
   fileprivate mutating func noteClaim(on asset: AssetID) {
@@ -150,7 +166,7 @@ extension CallScope {
       let list = declared(asset).subjects.personTag.map(InvoiceKin.reversed),
       case var kin = InvoiceKin(list, declared),
       let place = kin.invoices.firstIndex(where: {
-        taken(by: $0, from: invoice, isClaim: false)?.claimedFen ?? 0 > 0
+        taken(by: $0, from: invoice, claimedBy: nil)?.claimedFen ?? 0 > 0
       })
     else { return }
     kin.invoices[place].claimedAgain = true
@@ -176,10 +192,11 @@ extension CallScope {
     return own + reserved.map { Taken(record: kind.asset($0.record), shareFen: $0.fen) }
   }
 
-  /// - Parameter isClaim: Its reviewers compare the files' visits, and it sets earlier claims off.
-  private func taken(by entry: InvoiceKin.Entry, from invoice: InvoiceState, isClaim: Bool)
-    -> Taken?
-  {
+  /// - Parameter agency: The unit whose claim is posted; `nil` for a plain posting. A claim's
+  ///   reviewers compare the files' visits, and it sets its own chain's earlier claims off.
+  private func taken(
+    by entry: InvoiceKin.Entry, from invoice: InvoiceState, claimedBy agency: Party?
+  ) -> Taken? {
     var taken = Taken(record: InvoiceContract.invoices.asset(entry.record))
     guard let first = InvoiceState(at: taken.record, declared), first.status == .reversed,
       first.facts.institution.utf8.elementsEqual(invoice.facts.institution.utf8)
@@ -191,14 +208,21 @@ extension CallScope {
     let isSame =
       old.amountFen == new.amountFen && (follows || isSoon)
       || !old.settled.id.isEmpty && old.settled.id == new.settled.id
-    guard isSame || follows && !isClaim else { return nil }
+    guard isSame || follows && agency == nil else { return nil }
     if invoice.lacksSettlement {
       let linked = settlement(first.link.settlement, paying: entry.record, or: invoice)
       taken.shareFen = max(
         linked?.fundsFen ?? 0, first.upload.pooledFen + first.upload.otherFundsFen)
     }
-    taken.postedFen = first.postedFen - first.claimedFen
-    if isSame, !isClaim, !entry.claimedAgain { taken.claimedFen = first.claimedFen }
+    let claims = claimPostings(on: first)
+    taken.postedFen = first.postedFen - claims.fen
+    guard isSame, !entry.claimedAgain else { return taken }
+    if agency == nil {
+      taken.claimedFen = claims.fen
+    } else if claims.contains(where: { $0.party.chain != agency?.chain }) {
+      // I11. Claims of two chains are two reimbursements, also if both fit into the amount.
+      taken.claimedFen = new.amountFen
+    }
     return taken
   }
 

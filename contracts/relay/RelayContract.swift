@@ -62,7 +62,7 @@ public enum RelayContract {
     methods: [
       update,
       send.withGrounds.askingDeciders.passingDocuments.uploadingShares.sendingReservations
-        .keepingConditions.sendingCompared
+        .keepingOwedShares.keepingConditions.sendingCompared
         .postingWithKin(RelaySend.self) { $0.packet.posts },
       receive.reservingArrivals.passingOn.receivingReservations
         .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) }

@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Flows
 import LedgerClient
 import LedgerModel
 import NetworkLayout
@@ -272,6 +273,28 @@ import Testing
     try await bureau.step("refund", visit.settlement, as: "insurance")
     try await nation.settle()
     #expect(try nation.posted(visit) == [claim: Play.benefitFen - Visit.shareFen])
+  }
+
+  @Test("A posted share stays while the hospital owes it, whatever a client sends")
+  func owedPostedShare() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3).merging(["finance": 2]) { $1 }) {
+      $0.channels[0].messageTypes.removeAll { $0.hasPrefix("settlement.") }
+    }
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle(visit)
+    let bureau = Bureau(nation["hainan"])
+    let month = try await bureau.approveMonth(of: visit)
+    try await bureau.step("revoke", visit.settlement, as: "insurance")
+    try await nation.settle()
+    #expect(await nation.act(.unpost(posting: "settlement.S1"), on: visit) == "record.in_use")
+    #expect(try nation.posted(visit) == ["settlement.S1": Visit.shareFen])
+
+    try await bureau.withdraw(month)
+    let desk = nation.desk("hainan/insurance")
+    let todo = try #require(desk.todos.first { $0.failure?.code == "sync.share_owed" })
+    _ = try await desk.context.decide(.perform, on: todo.job)
+    try await nation.settle()
+    #expect(try nation.posted(visit).isEmpty)
   }
 
   @Test("Behind an older hub, a stated share counts only in its invoice's province")

@@ -112,6 +112,37 @@ import Wording
     #expect(try nation.posted(visit.reissued).count == 2)
   }
 
+  @Test("Postings whose ids only look like claims add up, and lapse as plain ones")
+  func claimLikeIDs() async throws {
+    let office = try await Office(approving: visit)
+    let (nation, left) = (office.nation, Visit.totalFen - Visit.benefitFen)
+    try await office.issue(visit.redFile())
+    try await office.issue(visit.reissued.invoiceFile())
+    await nation.act(.post(fen: left, posting: "460000:V1"), on: visit.reissued)
+    #expect(await nation.act(.post(fen: 1, posting: "460000:V2"), on: visit.reissued) == refused)
+
+    try await office.issue(visit.reissued.redFile())
+    #expect(nation.causes(of: "460000:V1", at: "hainan/insurance") == ["invoice.posting_lapsed"])
+    let third = visit.reissued.reissued
+    try await office.issue(third.invoiceFile())
+    #expect(await nation.act(.post(fen: 1, posting: "V3"), on: third) == refused)
+  }
+
+  @Test("No province posts on a replacement while the first invoice is paid in another")
+  func claimedElsewhere() async throws {
+    let office = try await Office()
+    let (nation, beijing) = (office.nation, Bureau(office.nation["beijing"]))
+    try await nation.publish(percent: 100)
+    try await office.issue(visit.reissued.invoiceFile())
+    let second = try await nation.apply(visit.reissued)
+    try await office.pay(office.approve(visit))
+    try await office.issue(visit.redFile())
+    try await beijing.review(second)
+    try await beijing.decide(second)
+    try await nation.settle()
+    #expect(try nation.posted(visit.reissued).isEmpty && nation.causes(of: second) == [refused])
+  }
+
   @Test("Releasing another patient's settlement leaves an invoice its own share")
   func twoPatients() async throws {
     let nation = try await nationWithoutCollecting()

@@ -96,6 +96,11 @@ struct ForeignStatusTests {
     #expect(try origin.tell(.red) { $0.redNumber = "2" }.status == .annulled)
   }
 
+  @Test("A negative sum in a status counts as none", arguments: [-1, Int64.min])
+  func negative(fen: Int64) throws {
+    #expect(try Origin(rules: 3).tell(.posted) { $0.postedFen = fen }.postedAtOriginFen == 0)
+  }
+
   @Test("Other units' postings count beside the fund's share", arguments: [UInt64(2), 3])
   func postings(rules: UInt64) throws {
     let origin = try Origin(rules: rules)

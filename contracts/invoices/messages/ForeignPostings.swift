@@ -12,7 +12,7 @@ extension InvoiceState {
     let acknowledged = postings.filter {
       $0.transfer == .none && (!$0.hasPassage || $0.passage.ending)
     }
-    let elsewhere = max(0, postedAtOriginFen) - acknowledged.reduce(0) { $0 + $1.amountFen }
+    let elsewhere = postedAtOriginFen - acknowledged.reduce(0) { $0 + $1.amountFen }
     guard elsewhere > 0, amount > remainingFen - elsewhere else { return }
     throw Refusal(
       InvoiceContract.exceedsRemaining, field: "amount_fen",

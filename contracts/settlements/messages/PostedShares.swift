@@ -9,10 +9,8 @@ extension InvoicePostedShare {
 }
 
 extension InvoiceState {
-  /// The postings of all units, as the origin of a copy told last.
-  package var postedAtOriginFen: Int64 {
-    hasPostedShare ? max(use.postedFen, postedShare.fen) - postedShare.fen : use.postedFen
-  }
+  /// The postings of all units, as the origin of a copy told last. It may tell any number.
+  package var postedAtOriginFen: Int64 { max(use.postedFen, postedShare.fen) - postedShare.fen }
 
   /// The posting that its linked settlement needs; `nil` if the invoice states the whole share.
   package var unstatedShare: InvoicePostedShare? {
@@ -65,6 +63,32 @@ extension InvoiceState {
 }
 
 extension Method {
+  /// `relay.send`, which revokes no posted share that the institution still owes.
+  var keepingOwedShares: Method {
+    @Sendable func settlement(_ packet: RelayPacket, _ state: AssetLookup) -> AssetID? {
+      guard packet.messageType == UnpostMessage.name, let unpost = UnpostMessage.body(of: packet),
+        let copy = InvoiceState(at: unpost.asset, state), copy.hasPostedShare,
+        copy.postedShare.postingID == unpost.postingID
+      else { return nil }
+      return SettlementContract.settlements.asset(copy.postedShare.settlement)
+    }
+    return amended(
+      in: RuleChange.originReservations.since, RelaySend.self,
+      derives: { call, state in
+        guard let asset = settlement(call.packet, state) else { return [] }
+        let month = SettlementState(stored: state(asset)?.value)?.facts.month
+        return [asset] + (month?.owingAssets(state) ?? [])
+      },
+      perform: { (call, scope, send) throws(Refusal) in
+        try send(&scope)
+        guard let asset = settlement(call.packet, scope.declared),
+          let state = scope.value(of: asset, as: SettlementState.self), !state.isInForce,
+          scope.isOwed(state.facts.month)
+        else { return }
+        throw Refusal(Records.inUse, field: "debtor", value: state.facts.month.debtor.key)
+      })
+  }
+
   /// `relay.acknowledge` or `relay.settle`, after which a settlement whose share is posted counts.
   var countingPostedShares: Method {
     @Sendable func settlements(_ assets: [AssetID], _ state: AssetLookup) -> [String] {

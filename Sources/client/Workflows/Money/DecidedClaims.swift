@@ -183,6 +183,12 @@ package struct DecidedClaim: Sendable {
           + "the institution for its settlement. A reviewer returns the claim, and a handler adds "
           + "that settlement or grants less")
     }
+    guard code != "packet.business_key" else {
+      throw LedgerClientFault.refused(
+        code: code, field: "invoice", value: invoice.asset.key,
+        remedy: "its origin has this claim's posting, which this chain has lost: refuse the claim. "
+          + "If the bank has not paid it, claim the posted amount as SPECIAL with a basis")
+    }
     guard code.hasPrefix("relay.") else { throw Self.stopped(code, invoice.asset.key) }
     throw LedgerClientFault.refused(
       code: code, field: "invoice", value: invoice.asset.key,

@@ -49,13 +49,12 @@ extension Session {
       (BuiltinContracts.record(value.value, in: Settlements.name) as? SettlementState)
         .map { (value.asset.key, $0) }
     }
-    var paying = invoices.map { invoice in known.filter { invoice.isPaid(by: $1, named: $0) } }
-    for (name, copy) in known
-    where copy.isInForce && names.contains(name) && !paying.joined().map(\.name).contains(name) {
-      let place = invoices.indices.first {
-        paying[$0].isEmpty && copy.mayBeNamed(with: invoices[$0], among: invoices.map(\.asset.key))
+    let alike = invoices.alikeSettlements(
+      among: names.compactMap { name in known.first { $0.name == name } })
+    var paying = invoices.map { invoice in
+      known.filter {
+        invoice.isPaid(by: $1, named: $0) || $1.isInForce && alike[invoice.asset.key] == $0
       }
-      if let place { paying[place] = [(name, copy)] }
     }
     let open = invoices.indices.filter { paying[$0].isEmpty }
     let found = try await ledger.settlements(beside: open.map { invoices[$0] })

@@ -23,7 +23,7 @@ struct SettlementPairing: Sendable {
     guard !settlement.isHeld, let invoice else { return settlement.pair.differing }
     let found = invoice.link(to: settlement.facts, named: name).differing
     var differing = found.filter { !accepted.contains($0) }
-    let left = max(0, invoice.facts.amountFen - invoice.postedAtOriginFen)
+    let left = max(0, max(0, invoice.facts.amountFen) - invoice.postedAtOriginFen)
     if settlement.facts.pooledFen > left, !found.contains("postings") { differing += ["postings"] }
     if invoice.status == .reversed || invoice.isRed || invoice.link.ended {
       differing.append(PairFault.invoiceEnded.rawValue)
