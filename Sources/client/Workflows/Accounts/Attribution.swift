@@ -32,6 +32,13 @@ package struct Attribution: Sendable {
     /// `nil` for the invoice of a unit.
     var clues: PersonClues?
     var invoice: Invoice?
+
+    var unlinked: UnlinkedRecord? {
+      guard let person = clues?.number,
+        let state = BuiltinContracts.record(value.value, in: value.asset.namespace)
+      else { return nil }
+      return UnlinkedRecord(person: person, state: state)
+    }
   }
 
   /// The kinds of records whose files name a person.
@@ -87,14 +94,17 @@ package struct Attribution: Sendable {
       of: read.compactMap(\.clues), indexes, because: reason)[...]
     var found: [AssetID: RecordSubjects] = [:]
     var calls: [(record: AssetID, call: PreparedCall)] = []
-    for record in read {
+    let formers = try await session.ledger.formerIndexes(for: read.map(\.unlinked), among: indexes)
+    for (record, former) in zip(read, formers) {
       let asset = record.value.asset
       let match = record.clues == nil ? nil : matches.popFirst()
       var subjects = record.invoice.flatMap { indexes.first?.subjects(of: $0) } ?? RecordSubjects()
       var method = "attribute"
       switch (match, record.invoice?.related) {
-      case (.byNumber(let tag), _), (.byInsuredCode(let tag), _):
-        subjects.subjects = RecordSubjects(tag).subjects
+      case (.byNumber(let tag), _):
+        let kept = record.clues?.number.flatMap { former?.person($0) }
+        subjects.subjects = RecordSubjects(kept ?? tag).subjects
+      case (.byInsuredCode(let tag), _): subjects.subjects = RecordSubjects(tag).subjects
       case (nil, _) where record.invoice?.payer.identifier != nil: break
       case (_, let blue?):
         subjects.subjects = try await payer(of: blue, among: found)
@@ -189,7 +199,7 @@ extension Attribution.Obstacle {
       read: add it with 'yilian account name', or \(byHand)
       """
     case .unconfirmed:
-      "its payer is matched by phone: another member runs 'yilian invoice confirm-payer'"
+      "its payer is matched by phone or code: another member runs 'yilian invoice confirm-payer'"
     case .otherInvoice: "the file is of another invoice: use 'yilian invoice refuse'"
     case .blueUnlinked: "the file has no identity number: link its blue invoice first"
     case .failed(let reason): Words(finished: reason)

@@ -109,12 +109,12 @@ package struct InvoiceRelease: Sendable {
   private func checkPayer(of invoice: ProvenValue, is summary: ApplicationSummary) async throws {
     var subjects = invoice.subjects ?? RecordSubjects()
     let indexes = try await ledger.blindIndexes(for: session.identity)
-    if subjects.subjects.isEmpty, let index = indexes.first {
+    if subjects.subjects.isEmpty, !indexes.isEmpty {
       let use = try await session.open([invoice.asset], for: summary)
       let file = try await session.invoice(invoice.asset, under: use, readBy: parser)
       let isOwn = invoice.asset == InvoiceContract.asset(code: file.code, number: file.number)
       if isOwn, file.payer.identifier != nil {
-        subjects = index.subjects(of: file)
+        subjects = try await ledger.subjects(of: file, among: indexes)
         let payers = opensAccounts ? [PersonClues(file)].compactMap(\.self) : []
         let accounts = try await session.accountOpenings(for: payers, indexes)
         let link = session.prepare("attribute", invoice.asset, subjects)

@@ -129,8 +129,10 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     _ records: [NewRecord], updating known: [ProvenValue?]
   ) async throws -> [PreparedCall] {
     let versions = known.map { $0.flatMap { Records.head(of: $0.value) }?.version }
+    let formers =
+      index?.generation ?? 0 > 0 ? try await Kind.formerIndexes(for: records, with: self) : nil
     return try await Array(records.indices).mapOnAllCores { place in
-      let (record, version) = (records[place], versions[place])
+      let (record, version, index) = (records[place], versions[place], formers?[place] ?? index)
       var call = record.call
       (call.draft.operator, call.draft.version) = (person, record.version ?? version ?? 0)
       if let subjects = index.map(record.subjects), version == nil, !Kind.isPublic {

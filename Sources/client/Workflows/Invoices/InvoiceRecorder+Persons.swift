@@ -36,18 +36,26 @@ extension InvoiceRecorder {
     completed.forms = try await standardForms(of: batch)
     guard index != nil else { return completed }
     completed.indexes = try await ledger.blindIndexes(for: identity)
+    if completed.indexes.count > 1 {
+      let formers = try await ledger.formerIndexes(
+        for: batch.map { ledger.unlinked($0.invoice) }, among: completed.indexes)
+      for case (let place, let index?) in formers.enumerated() {
+        let payer = index.subjects(of: batch[place].invoice).subjects
+        try completed.puts[place].name(payer: payer, isRed: false)
+      }
+    }
     let doubtful = batch.indices.compactMap { place in
       PersonClues(batch[place].invoice).flatMap { $0.hasCardNumber ? nil : (place, $0) }
     }
     let matches = try await session.persons(
       of: doubtful.map(\.1), completed.indexes,
       because: AuthorisationReason("invoice import", by: person))
-    for ((place, clues), match) in zip(doubtful, matches) {
+    for ((place, _), match) in zip(doubtful, matches) {
       let invoice = batch[place].invoice
       if let blue = invoice.related {
         // The contract gives a red invoice without subjects those of its blue one.
         let isFound = if case .byInsuredCode = match { true } else { false }
-        let wasMatched = clues.number == nil ? try await isMatched(blue) : false
+        let wasMatched = isFound ? false : try await isMatched(blue)
         if isFound || wasMatched { try completed.puts[place].name(payer: [], isRed: true) }
         continue
       }

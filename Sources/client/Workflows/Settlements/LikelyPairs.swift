@@ -53,7 +53,7 @@ extension InvoiceState {
   }
 
   /// The same with a settlement that is weeks apart. Only a person decides on that.
-  fileprivate func mayBelong(to settlement: SettlementState) -> Bool {
+  func mayBelong(to settlement: SettlementState) -> Bool {
     facts.amountFen == settlement.facts.totalFen && !settlement.isReleased(from: asset.key)
       && TreatmentDays.near(facts.issueDate) ~= settlement.facts.date
   }
@@ -77,10 +77,19 @@ extension RemoteLedger {
     _ type: Value.Type, of kind: String, beside records: [(asset: AssetID, day: UInt32)]
   ) async throws -> [Named<Value>] {
     guard !records.isEmpty else { return [] }
-    let lists = try await zip(records, allValues(of: records.map(\.asset))).map { record, value in
-      guard let tag = value?.subjects?.subjects.first(where: { $0.part == .person })?.tag.octets
-      else { return [AssetID]() }
-      let (year, month) = (record.day / 10_000, record.day / 100 % 100)
+    let persons = try await zip(records, allValues(of: records.map(\.asset))).map { record, value in
+      (value?.subjects?.subjects.first { $0.part == .person }?.tag.octets, record.day)
+    }
+    return try await self.records(type, of: kind, near: persons)
+  }
+
+  /// The same for persons by their tags.
+  func records<Value: WireMessage>(
+    _ type: Value.Type, of kind: String, near persons: [(tag: [UInt8]?, day: UInt32)]
+  ) async throws -> [Named<Value>] {
+    let lists = persons.map { tag, day in
+      guard let tag else { return [AssetID]() }
+      let (year, month) = (day / 10_000, day / 100 % 100)
       let years = [year] + (month <= 3 ? [year &- 1] : month >= 10 ? [year + 1] : [])
       return years.map { Records.list(of: kind, tag: tag, year: $0) }
     }
