@@ -22,6 +22,18 @@ import Wire
     return nation
   }
 
+  @Test("Under the safeguard, the hub gets a claim's steps without its papers", arguments: 0...1)
+  func papers(lifted: Int) async throws {
+    let nation = try await prepare(
+      Nation(rules: Nation.everywhere(3), lifting: lifted == 1 ? [.patients] : []))
+    let (claim, bureau) = (try await nation.apply(visit), Bureau(nation["beijing"]))
+    try await bureau.review(claim)
+    try await bureau.decide(claim)
+    try await nation.settle()
+    let copy = try nation.claim(claim, on: "national")
+    #expect(copy.status == .approved && copy.head.contents.count == lifted)
+  }
+
   @Test(
     "Neither hop takes a request for all invoices", arguments: [nil, RuleChange.groundConditions])
   func requests(without change: RuleChange?) async throws {

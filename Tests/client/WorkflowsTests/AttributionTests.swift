@@ -68,6 +68,19 @@ struct AttributionTests {
     }
   }
 
+  @Test("Under the safeguard, one registrar's code leads nowhere until a second member agrees")
+  func guardedCode() async throws {
+    let chain = try MemoryChain(rules: TestRules.atLeast(3), safeguards: [.patients])
+    try await open(on: chain, tagging: .insuredCode, "P0314")
+    try await record(Self.invoice(1, payer: "P0314"), on: chain)
+    #expect(try await listed(on: chain) == 0)
+    let asset = InvoiceContract.asset(code: "46060126", number: "0000000001")
+    let reviewer = chain["review-1"]
+    try await reviewer.submit(reviewer.confirmPayer(of: asset, person: Self.person))
+    try await record(Self.invoice(2, payer: "P0314", reverses: 1), on: chain)
+    #expect(try await listed(on: chain) == 2)
+  }
+
   /// Finance cannot open this account.
   private func open(on chain: MemoryChain, tagging kind: AccountTag.Kind, _ tag: String)
     async throws

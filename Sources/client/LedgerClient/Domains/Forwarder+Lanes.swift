@@ -10,7 +10,9 @@ extension Forwarder {
     let records = (registers.isHub ? [false, true] : [false]).flatMap { copies in
       way.terms.grounds.compactMap { ground in
         guard ground.kind == PublicationContract.name else {
-          return lane(for: ground, copies: copies, belongings: nil)
+          // The chain on which a patient applied has the application, and needs no other papers.
+          let withheld: Safeguard? = ground.kind == ClaimContract.name ? .patients : nil
+          return lane(for: ground, copies: copies, belongings: nil, withheld: withheld)
         }
         return lane(
           for: ground, copies: copies,

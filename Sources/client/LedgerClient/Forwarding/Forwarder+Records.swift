@@ -17,9 +17,11 @@ extension Forwarder {
   /// - Parameters:
   ///   - copies: Whether it is the lane of the copies that a hub passes on.
   ///   - belongings: The namespace of assets that travel with them, and their packets.
+  ///   - withheld: Under this safeguard only the records' facts leave.
   func lane(
     for ground: WireGround, copies: Bool,
-    belongings: (namespace: String, dispatch: @Sendable (LogChange) -> Dispatch?)?
+    belongings: (namespace: String, dispatch: @Sendable (LogChange) -> Dispatch?)?,
+    withheld: Safeguard? = nil
   ) -> Lane? {
     guard let namespace = RecordRoute.namespaces[ground.kind] else { return nil }
     let own = registers.records.filter {
@@ -36,10 +38,15 @@ extension Forwarder {
       },
       handle: { changes in
         let values = try await ledger.allValues(of: changes.map { $0.assets[0] })
+        var withContents = true
+        if let withheld {
+          withContents = try await !ledger.standing().settings.safeguards.contains(withheld)
+        }
         return try await deliver(
           zip(changes, values).map { change, value in
             change.assets[0].namespace == namespace
-              ? value.flatMap { dispatch($0, on: ground) } : belongings?.dispatch(change)
+              ? value.flatMap { dispatch($0, on: ground, withContents: withContents) }
+              : belongings?.dispatch(change)
           })
       }, joinedNamespace: belongings?.namespace)
   }
@@ -101,7 +108,9 @@ extension Forwarder {
     return register.chain.isEmpty && registers.speaks(organisation, for: register.organisation)
   }
 
-  private func dispatch(_ value: ProvenValue, on ground: WireGround) -> Dispatch? {
+  private func dispatch(_ value: ProvenValue, on ground: WireGround, withContents: Bool)
+    -> Dispatch?
+  {
     guard let record = BuiltinContracts.record(value.value, in: value.asset.namespace),
       let route = RecordRoute(record, named: value.asset.key), ground.covers(region: route.place)
     else { return nil }
@@ -110,7 +119,7 @@ extension Forwarder {
     }
     let facts = packet(route.messageType, body, to: ground.recipient, for: ground.purpose)
     let canOpen = value.asset.isPublic || !record.head.contents(readableBy: identity.member).isEmpty
-    guard route.isInForce, canOpen, !record.head.contents.isEmpty else {
+    guard withContents, route.isInForce, canOpen, !record.head.contents.isEmpty else {
       return Dispatch(packet: facts)
     }
     body.copy = 1

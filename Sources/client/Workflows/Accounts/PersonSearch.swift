@@ -34,6 +34,9 @@ extension Session {
     }
     let names = try await nameTags(
       of: Set(accounts.compactMap(\.self)).sorted(), indexes, because: reason)
+    // One registrar writes both the code and the name, so the safeguard trusts it like a phone.
+    let trustsCodes =
+      names.isEmpty ? true : try await !ledger.standing().settings.safeguards.contains(.patients)
     return zip(records, accounts).map { clues, account in
       guard let account, let tag = [UInt8](hex: account).flatMap({ Digest($0) }) else {
         guard let number = clues.number, let index = indexes.first else { return .none(.noNumber) }
@@ -43,7 +46,7 @@ extension Session {
       guard let name = clues.wholeName,
         indexes.contains(where: { $0.name(name, ofAccount: account).bytes == known })
       else { return .none(.otherName) }
-      return clues.insuredCode == nil ? .byPhone(tag) : .byInsuredCode(tag)
+      return clues.insuredCode != nil && trustsCodes ? .byInsuredCode(tag) : .byPhone(tag)
     }
   }
 
