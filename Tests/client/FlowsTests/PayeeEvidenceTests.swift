@@ -31,6 +31,70 @@ import Testing
     #expect(try nation.claim(claim).payee.confirmedBy.isEmpty == isGuarded)
   }
 
+  @Test("Nor does a table confirm the account of a person's claim without invoices")
+  func allowance() async throws {
+    let (nation, name) = (try await Nation(rules: Nation.everywhere(3)), "460000:J1")
+    let facts: [String: Any] = [
+      "business": "ALLOWANCE", "agency": "bureau", "insurance": "310", "date": 20_251_009,
+      "askedFen": 900_000, "basis": "filing/460000:F1",
+    ]
+    try await Bureau(nation["hainan"])
+      .importClaim(["name": name, "person": visit.person, "facts": facts], updates: false)
+    let table = Array("受理单号,收款人,收款账号\n\(name),王五,9900000000000666\n".utf8)
+    for member in ["insurance", "review-1"] {
+      try await nation["hainan"][member]
+        .namePayees(PayeeEntry.all(in: table, region: nil), .of(member))
+    }
+    let payee = try nation.claim(name, on: "hainan").payee
+    #expect(payee.enteredBy == "insurance" && payee.confirmedBy.isEmpty)
+  }
+
+  @Test("A handler who shuts the reviewers out of the invoice gets the payment marked")
+  func shutOut() async throws {
+    let nation = try await nation()
+    try await make(paying: Self.relative, checkedBy: nil, nation)
+    let handler = nation["hainan"]["insurance"]
+    try await handler.submit(handler.removeReader("review-1", from: visit.invoice))
+    try await pass(Self.relative, nation)
+    #expect(try await marks(nation) == [.uncomparedHolder])
+  }
+
+  @Test("A masked name fits only a holder with its other letters, and is no comparison")
+  func masked() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3))
+    try await nation.publish()
+    try await nation.record(invoice: visit.invoiceFile().replacing(Visit.patientName, with: "周*"))
+    try await nation.settle()
+    let other = ["name": "王五", "account": "9900000000000666"]
+    try await make(paying: other, checkedBy: nil, nation)
+    #expect(try await objection { try await pass(other, nation) }.hasPrefix("claim.no_relation"))
+    try await enter(Self.relative, Self.atCounter, nation)
+    try await pass(Self.relative, nation)
+    #expect(try await marks(nation) == [.changedPayee, .uncomparedHolder])
+  }
+
+  @Test("An institution's month is marked if its last one went to another account")
+  func otherMonth() async throws {
+    let office = try await Office()
+    var found: [[BatchReview.Mark]] = []
+    for month in 7...9 {
+      var visit = Visit(month, isSettled: true)
+      try await office.record(visit, day: "2025-0\(month)-07")
+      let (bureau, name) = (office.bureau, "460000:M\(month)")
+      try await bureau.claimMonth(of: visit, 202_500 + UInt32(month), as: name)
+      try await bureau.assessAsAsked(name)
+      if month == 9 { visit.hospital = "H46010000666" }
+      try await bureau.reviewMonth(name, of: visit)
+      try await bureau.approve(name)
+      let batch = try await bureau.pick([name])
+      try await office.nation.settle()
+      let review = try await office.chain["review-1"].inspect(batch: batch, for: "初审", by: nil)
+      found.append(review.lines.flatMap(\.marks))
+      try await office.finishBatches()
+    }
+    #expect(found == [[], [], [.changedPayee]])
+  }
+
   @Test("A returned claim is not redirected", arguments: [2, 3] as [UInt64])
   func afterReturn(rules: UInt64) async throws {
     let nation = try await nation(rules: rules)

@@ -156,7 +156,7 @@ package struct Counter: Sendable {
   /// Refuses now a holder for whom the batch's review would miss a relation.
   private func checkHolder(_ payee: PayeeEntry, of claim: ClaimState) async throws {
     guard payee.relation == nil, !claim.facts.invoices.isEmpty,
-      try await ledger.value(of: Claims.asset(name)).fact?.subjects?.subjects.count == 1,
+      try await ledger.value(of: Claims.asset(name)).fact?.subjects?.namesOnlyPatient == true,
       try await !inspect(claim).papers.payers.allSatisfy({ $0.isSameName(as: payee.name) })
     else { return }
     throw Objection(

@@ -15,7 +15,7 @@ package struct BatchReview: Sendable {
   /// Why a payment needs a second look.
   package enum Mark: String, Sendable {
     case unconfirmed, sharedAccount, overridden, suspended, outOfRange, overclaimed
-    case changedPayee, otherHolder
+    case changedPayee, otherHolder, uncomparedHolder
   }
 
   package struct Line: Sendable {
@@ -82,7 +82,7 @@ extension Session {
       claims[value.asset.key] = try ClaimState(strict: value.value, limit: Limits.valueBytes)
     }
     for (row, _) in live { try row.check(of: name, claims: claims, suite: ledger.suite) }
-    let others = try await checkNames(
+    let (others, compared) = try await checkNames(
       of: live.map(\.0), in: name, values, claims, for: purpose, by: person)
 
     // A member without the index key tells persons apart by their names.
@@ -93,6 +93,11 @@ extension Session {
     }
     let overclaimed = try await ledger.overclaimed(among: claims)
     let changed = try await ledger.withChangedPayee(among: claims)
+      .union(withChangedAccount(live.map(\.0), of: name, claims))
+    // An invoice's owner can shut the reviewers out, so the safeguard shows what they missed.
+    let isStrict = try await ledger.standing().settings.safeguards.contains(.staff)
+    let uncompared = Set(claims.filter { isStrict && !$1.facts.invoices.isEmpty }.keys)
+      .subtracting(others).subtracting(compared)
     let lines = live.map { row, payment in
       let state = payment.state
       let marks: KeyValuePairs<BatchReview.Mark, Bool> = [
@@ -103,6 +108,7 @@ extension Session {
         .overclaimed: state.facts.claims.contains(where: overclaimed.contains),
         .changedPayee: state.facts.claims.contains(where: changed.contains),
         .otherHolder: state.facts.claims.contains(where: others.contains),
+        .uncomparedHolder: state.facts.claims.contains(where: uncompared.contains),
       ]
       return BatchReview.Line(payee: row, marks: marks.filter(\.value).map(\.key))
     }
@@ -113,15 +119,17 @@ extension Session {
 
   /// Compares each row's name with the invoices and settlements of its claims that the member can
   /// open. It may differ if the claim names a payee or applicant, or its second person a relation.
-  /// - Returns: The claims that are paid to somebody else than their patient.
+  /// - Returns: The claims that are paid to somebody else than their patient, and those for which
+  ///   a file had the patient's whole name.
   private func checkNames(
     of rows: [Payee], in batch: String, _ values: [ProvenValue], _ claims: [String: ClaimState],
     for purpose: String, by person: String?
-  ) async throws -> Set<String> {
+  ) async throws -> (others: Set<String>, compared: Set<String>) {
     var others = Set(values.filter { $0.subjects?.paysAnother == true }.map(\.asset.key))
     // Only a treatment has a patient: an allowance, for one, usually goes to the employer.
     others = others.filter { claims[$0]?.facts.records.isEmpty == false }
-    let own = Set(values.filter { $0.subjects?.subjects.map(\.part) == [.person] }.map(\.asset.key))
+    let own = Set(values.filter { $0.subjects?.namesOnlyPatient == true }.map(\.asset.key))
+    var compared: Set<String> = []
     var payees: [AssetID: (row: Payee, claim: String)] = [:]
     var records: [AssetID] = []
     for row in rows {
@@ -138,9 +146,11 @@ extension Session {
       for record in records {
         let file = try await content(of: record, under: use)
         guard let holder = (try? FileReader().read(ByteSource(file)))?.content.personName,
-          let (row, name) = payees[record], !holder.isSameName(as: row.name)
+          let (row, name) = payees[record]
         else { continue }
-        guard others.insert(name).inserted, own.contains(name), let claim = claims[name],
+        if !holder.contains(where: \.isMask) { compared.insert(name) }
+        guard !holder.isSameName(as: row.name), others.insert(name).inserted, own.contains(name),
+          let claim = claims[name],
           try await ledger.relation(ofPayee: claim, named: name) == nil
         else { continue }
         throw Objection(
@@ -149,7 +159,7 @@ extension Session {
             + "annulReview', make the claim again, and confirm its payee with --relation")
       }
     }
-    return others
+    return (others, compared)
   }
 
   /// Shows what a review of a claim decides on.
@@ -218,11 +228,17 @@ extension BatchReview.Mark {
     case .overclaimed: "settlements revoked or held back since the approval"
     case .changedPayee: "payee changed"
     case .otherHolder: "holder is not the patient"
+    case .uncomparedHolder: "holder not compared with the invoice"
     }
   }
 }
 
 extension RecordSubjects {
+  /// Whether a claim has no other subject than its patient, in whatever parts.
+  var namesOnlyPatient: Bool {
+    subjects.contains { $0.part == .person } && Set(subjects.map(\.tag)).count == 1
+  }
+
   /// Whether a claim names another payee, or else applicant, than its patient.
   fileprivate var paysAnother: Bool {
     let tag = { (part: RecordSubject.Part) in subjects.first { $0.part == part }?.tag }
@@ -246,11 +262,19 @@ extension FileContent {
   }
 }
 
+extension Character {
+  fileprivate var isMask: Bool { "*＊".contains(self) }
+}
+
 extension String {
-  /// Whether two names can be one, whatever their blanks and dots. A masked name fits any.
+  /// Whether two names can be one, whatever their blanks and dots. Of a masked name, the letters
+  /// before and after the mask count.
   func isSameName(as other: String) -> Bool {
-    let letters = { (name: String) in name.lowercased().filter(\.isLetter) }
-    return contains { "*＊".contains($0) } || letters(self) == letters(other)
+    let letters = { (name: Substring) in name.lowercased().filter(\.isLetter) }
+    let parts = split(omittingEmptySubsequences: false, whereSeparator: \.isMask).map(letters)
+    let whole = letters(other[...])
+    guard parts.count > 1 else { return parts == [whole] }
+    return whole.hasPrefix(parts.first ?? "") && whole.hasSuffix(parts.last ?? "")
   }
 }
 

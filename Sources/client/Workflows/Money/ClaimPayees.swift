@@ -190,7 +190,7 @@ private struct PayeeClerk: Sendable {
   private let indexes: [BlindIndex]
   private let decision: Decision
   private let replaces: Bool
-  /// The first member may have written a table, so none confirms a patient's account.
+  /// The first member may have written a table, so none confirms a person's account.
   private let needsTyping: Bool
 
   init(_ session: Session, _ decision: Decision, replaces: Bool) async throws {
@@ -223,7 +223,7 @@ private struct PayeeClerk: Sendable {
       }
       let isAlone = claim.payee.confirmedBy.isEmpty && claim.payee.enteredBy == member.id
       if needsTyping, entry.isFromTable, !isAlone, claim.payee.confirmedBy.isEmpty,
-        !claim.facts.invoices.isEmpty
+        claim.facts.institution.isEmpty
       {
         let reason: Words =
           "a table does not confirm the payee of \(entry.claim): type it from the patient's "
@@ -262,7 +262,7 @@ extension ClaimPayeeDetails {
 
 extension ClaimState {
   /// The details of its payee, if these are its name and account. Nothing is opened for that.
-  fileprivate func details(
+  func details(
     _ claim: String, _ name: String, _ account: String, _ indexes: [BlindIndex],
     _ suite: any CryptoSuite
   ) -> ClaimPayeeDetails? {

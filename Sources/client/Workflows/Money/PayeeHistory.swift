@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -14,6 +15,58 @@ package enum PayeeRelation: String, CaseIterable, Sendable {
 
   /// The beginning of the confirmation's reason.
   var statement: String { "holder: \(rawValue)." }
+}
+
+extension Session {
+  /// The newest approved months of an institution, among which its last paid one is looked for.
+  private static let monthsBack: Int = 4
+
+  /// The institutions' claims that have another payee than their last paid month. A member without
+  /// the index key finds none, and older rules keep no list of months.
+  func withChangedAccount(_ rows: [Payee], of batch: String, _ claims: [String: ClaimState])
+    async throws -> Set<String>
+  {
+    let own = rows.flatMap { row in
+      row.claims.map { $0.inPlace(of: batch) }.compactMap { name in
+        claims[name].flatMap { $0.facts.institution.isEmpty ? nil : (name, row, $0.facts.years) }
+      }
+    }
+    guard !own.isEmpty, try await ledger.standing().settings.has(.debts),
+      try await !member().wrappedIndexKey.isEmpty
+    else { return [] }
+    let years = try await values(ClaimYear.self, of: own.flatMap(\.2))
+    let earlier = own.map { _, _, assets in
+      assets.flatMap { years[$0]?.approved ?? [] }.suffix(Self.monthsBack)
+        .map { Claims.asset($0.claim) }
+    }
+    let months = try await values(ClaimState.self, of: earlier.flatMap(\.self))
+    let indexes = try await ledger.blindIndexes(for: identity)
+    var changed: Set<String> = []
+    for ((name, row, _), assets) in zip(own, earlier) {
+      guard let last = assets.last(where: { months[$0]?.status == .paid }),
+        let month = months[last], month.hasPayee,
+        month.details(last.key, row.name, row.account, indexes, ledger.suite) == nil
+      else { continue }
+      changed.insert(name)
+    }
+    return changed
+  }
+
+  private func values<Value: WireMessage>(_ type: Value.Type, of assets: [AssetID]) async throws
+    -> [AssetID: Value]
+  {
+    let found = try await visible(assets).values.map { ($0.asset, Value(stored: $0.value)) }
+    return Dictionary(found) { $1 }.compactMapValues(\.self)
+  }
+}
+
+extension ClaimFacts {
+  /// Its institution's year before its period, and that of its period.
+  fileprivate var years: [AssetID] {
+    [period / 100 &- 1, period / 100].map {
+      ClaimContract.year($0, of: institution, insurance: insurance)
+    }
+  }
 }
 
 extension RemoteLedger {

@@ -33,6 +33,7 @@ const MARKS = {
   overridden: ['已特批', 'Suspension overridden'], outOfRange: ['金额超限', 'Amount out of range'],
   changedPayee: ['收款账户改过', 'Payee changed'],
   otherHolder: ['户名不是本人', 'Holder is not the patient'],
+  uncomparedHolder: ['户名未与票据核对', 'Holder not compared with the invoice'],
   overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
 };
 
