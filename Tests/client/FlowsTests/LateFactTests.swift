@@ -184,6 +184,41 @@ import Testing
     #expect(try await office.bureau.claim(office.approve(visit.reissued))?.grantedFen == 20_000)
   }
 
+  @Test("A debt that a recovery is collecting is neither written off nor set off")
+  func collecting() async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    try await office.bureau.recover(20_000, of: office.claim, from: visit.person, as: "460000:Z1")
+    try await office.nation.settle()
+    await #expect(throws: Objection.self) {
+      try await office.chain["insurance"].writeOff(Visit.benefitFen, of: office.claim, .of("A"))
+    }
+    try await office.record(visit.reissued)
+    try await office.nation.apply(visit.reissued, in: "hainan")
+    let remedies = office.nation.desk("hainan/insurance").todos.compactMap(\.failure?.remedy)
+    #expect(remedies.count { $0.contains("RECOVERY") && $0.contains("is approved") } == 2)
+  }
+
+  @Test("A month's debt is not asked back by a recovery, which the next month would repeat")
+  func recoveredMonth() async throws {
+    let (office, visit, name) = (try await Office(), Visit(1, isSettled: true), "460000:Z1")
+    try await office.record(visit)
+    let month = try await office.bureau.approveMonth(of: visit)
+    try await office.pay(month)
+    try await office.bureau.step("refund", visit.settlement, as: "insurance")
+    let facts: [String: Any] = [
+      "business": "RECOVERY", "agency": "bureau", "insurance": "310", "date": 20_251_109,
+      "institution": visit.hospital, "period": 202_507, "askedFen": -Visit.shareFen,
+      "corrects": month,
+    ]
+    try await office.bureau.importClaim(["name": name, "facts": facts], updates: false)
+    try await office.bureau.assessAsAsked(name)
+    try await office.bureau.reviewMonth(name, of: visit)
+    let fault = await #expect(throws: Objection.self) { try await office.bureau.approve(name) }
+    #expect(fault?.description.hasPrefix("claim.month_owed") == true)
+  }
+
   @Test(
     "A refund stops the payment of a claim, on the settlement's chain and on another",
     arguments: [("beijing", 2), ("beijing", 3), ("hainan", 3)] as [(String, UInt64)])

@@ -97,6 +97,10 @@ extension Session {
   /// Proposes, or as a reviewer confirms, that the fund gives up a claim's debt (核销).
   package func writeOff(_ fen: Int64, of claim: String, _ decision: Decision) async throws -> Plan {
     try await needDebts()
+    guard try await !ledger.existing(ClaimState.self, Claims.asset(claim)).awaitsRecovery else {
+      throw Objection(
+        "an approved RECOVERY still collects this debt: end that claim with 'claim annulReview'")
+    }
     return ClaimMethods.writeOff {
       decision.explain(&$0)
       ($0.record, $0.amountFen) = (claim, fen)
@@ -109,6 +113,11 @@ extension Session {
     try await needDebts()
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     if claim.owedFen == 0, claim.debt.writtenOffFen == fen { return true }
+    guard claim.owedFen > 0 || claim.facts.business != .month else {
+      throw Objection(
+        "claim.other_debt: claim the month again, and write off that negative claim once it is "
+          + "approved")
+    }
     guard fen == claim.owedFen else {
       throw Objection(
         "claim.other_debt: the debt is \(Fen(rawValue: claim.owedFen)) yuan: write off all of it")
@@ -128,6 +137,9 @@ extension Session {
 extension ClaimState {
   /// A proposal counts only while the debt has its amount.
   var waitingWriteOffFen: Int64 { debt.proposedFen == owedFen ? owedFen : 0 }
+
+  /// Whether a RECOVERY of it is approved, and its money has not come.
+  var awaitsRecovery: Bool { recovery.approvedFen > recovery.paidFen }
 
   /// Whether it has ended, and the bank paid it nevertheless.
   var isPaidWithoutGrant: Bool { [.withdrawn, .recovered].contains(status) && paidTwiceFen > 0 }

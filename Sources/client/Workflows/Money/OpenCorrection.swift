@@ -47,9 +47,11 @@ extension Session {
     }
     if asset.namespace == InvoiceContract.name {
       let invoice = try await ledger.message(InvoiceState.self, of: asset).message
-      return invoice?.lapsedPostings.first {
-        standing.registers.speaks(member.organisation, for: $0.unit)
-      }?.lapse
+      for posting in invoice?.lapsedPostings ?? []
+      where standing.registers.speaks(member.organisation, for: posting.unit) {
+        if try await !hasClaim(posting, on: asset) { return posting.lapse }
+      }
+      return nil
     }
     guard let stored = ClaimState(own: try await ledger.bytes(of: [asset]).first ?? nil),
       standing.registers.speaks(member.organisation, for: stored.facts.agency),
@@ -67,6 +69,14 @@ extension Session {
       claim = try await ledger.checked(claim: asset.key) ?? claim
     }
     return claim.openCorrection
+  }
+
+  /// A unit's own posting id may look like the name of a claim.
+  private func hasClaim(_ posting: InvoicePosting, on invoice: AssetID) async throws -> Bool {
+    guard posting.postingID.contains(":") else { return false }
+    let asset = Claims.asset(ClaimContract.claim(ofPosting: posting.postingID))
+    let claim = ClaimState(own: try await visible([asset]).values.first?.value) ?? ClaimState()
+    return (claim.facts.invoices + claim.decision.invoices).contains(invoice.key)
   }
 
   private func recall(in months: [ClaimSetOff], of debtor: Debtor) async throws
@@ -118,6 +128,12 @@ extension ClaimState {
     }
     // The treasurer has a negative month among the claims to pay.
     guard !cause.isEmpty else { return nil }
+    if awaitsRecovery {
+      return .refused(
+        code: "claim.owed", field: cause, value: yuan,
+        remedy: "the named amount is still owed, and a RECOVERY is approved: the treasurer puts it "
+          + "into a batch, and the bank reports its money")
+    }
     return .refused(
       code: "claim.owed", field: cause, value: yuan,
       remedy: "the named amount is still owed, because this record has ended, or other funds paid "
@@ -127,9 +143,9 @@ extension ClaimState {
 }
 
 extension InvoiceState {
-  /// This chain's postings without a claim, once the invoice has ended. Their money left elsewhere.
+  /// This chain's postings that no claim holds, once the invoice has ended.
   fileprivate var lapsedPostings: [InvoicePosting] {
-    counts ? [] : postings.filter { $0.chain.isEmpty && !$0.postingID.contains(":") }
+    counts ? [] : postings.filter { $0.chain.isEmpty && $0.claim.isEmpty }
   }
 }
 

@@ -161,6 +161,12 @@ extension Session {
       for (rival, claim) in rivals(on: other) {
         let posted = other.postedFen(for: rival)
         if posted > 0, claim.recovery.paidFen >= max(posted, claim.debt.lapsedFen) { continue }
+        guard !claim.awaitsRecovery else {
+          throw LedgerClientFault.refused(
+            code: "claim.same_visit", field: own.asset.key, value: "\(Claims.asset(rival))",
+            remedy: "a RECOVERY of the named claim is approved: wait for its money, or end it with "
+              + "'claim annulReview', so that this claim sets the debt off")
+        }
         guard claim.canBeSetOff(on: other), claim.facts.insurance == facts.insurance else {
           throw Self.sameVisit(own, as: Claims.asset(rival))
         }
@@ -234,9 +240,8 @@ extension ClaimState.Status {
 }
 
 extension ClaimState {
-  /// Whether the ledger has the money on an invoice as a debt, and no recovery is under way.
+  /// Whether the ledger has the money on an invoice as a debt.
   fileprivate func canBeSetOff(on invoice: InvoiceState) -> Bool {
-    status == .paid && paidTwiceFen == 0 && recovery.approvedFen == recovery.paidFen
-      && debt.lapsedFen > 0 && !invoice.counts
+    status == .paid && paidTwiceFen == 0 && debt.lapsedFen > 0 && !invoice.counts
   }
 }

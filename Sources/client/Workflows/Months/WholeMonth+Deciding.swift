@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import Wording
 
 extension WholeMonth {
@@ -113,7 +114,26 @@ extension Session {
           row.unknownShares ?? row.unclaimedDebt
       }
     }
-    return due.map { $0.flatMap { reasons[[$0.institution, $0.insurance, "\($0.period)"]] } }
+    var found = due.map { $0.flatMap { reasons[[$0.institution, $0.insurance, "\($0.period)"]] } }
+    for case (let place, let claim?) in claims.enumerated() where claim.status == status {
+      if let reason = try await objection(toRecovery: claim.facts) { found[place] = reason }
+    }
+    return found
+  }
+
+  /// A RECOVERY ends no month's debt, so the next month would set that off as well. One with a
+  /// basis of its own asks other money back.
+  private func objection(toRecovery facts: ClaimFacts) async throws -> Words? {
+    guard facts.business == .recovery, !facts.institution.isEmpty, facts.basis.isEmpty,
+      let value = try await visible([Claims.asset(facts.corrects)]).values.first,
+      let month = ClaimState(stored: value.value)?.facts, month.business == .month,
+      try await InstitutionMonth(
+        month.institution, insurance: month.insurance, period: month.period, in: ledger
+      ).unclaimedFen < 0
+    else { return nil }
+    return
+      "claim.month_owed: a RECOVERY would not end the debt of \(facts.corrects): refuse it, and "
+      + "claim that month again"
   }
 
   /// No contract makes this check. So under the safeguard `staff` both reviewers do.

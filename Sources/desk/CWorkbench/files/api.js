@@ -71,7 +71,7 @@ function comparison({ code, value = '' }) {
 }
 
 // The desk's remedies for these are meant for programs and administrators.
-function forClerks({ code, value, remedy }) {
+function forClerks({ code, field, value, remedy }) {
   const compared = comparison({ code, value });
   if (compared && code === 'invoice.same_treatment') return [compared, remedy];
   if (compared) return [compared, t('请核对金额后再办。', 'Check the amounts, then try again.')];
@@ -142,7 +142,8 @@ function forClerks({ code, value, remedy }) {
       return [t('链可能丢失了记录，核对之前暂停支付。', 'The chain may have lost records, so money is held.'),
         remedy];
     case 'claim.month_owed':
-      return [t(`月结多核定了 ${value} 元。`, `Approved months are ${value} yuan too high.`), remedy];
+      return [t(`${field} 的月结多核定了 ${value} 元。`,
+        `The approved months of ${field} are ${value} yuan too high.`), remedy];
     case 'claim.owed': case 'claim.paid_twice':
       return [t(`多付了 ${value} 元。`, `${value} yuan were paid too much.`), remedy];
     case 'claim.listed':

@@ -54,7 +54,7 @@ struct WriteOffDebt: AsyncParsableCommand {
       let done: Words =
         try await session.confirmsWriteOff(amount.fen, of: name.record)
         ? "wrote off the debt of \(name.record)"
-        : "recorded: the debt of \(name.record) ends with a reviewer's confirmation"
+        : "the write-off of \(name.record) waits for a reviewer"
       try await options.run(
         session.writeOff(amount.fen, of: name.record, why.value), in: session, done: done)
     }

@@ -70,8 +70,10 @@ export async function debtsPage() {
         debt.causes.length > 0 ? [joined(debt.causes.map(causeLink)), proposal(debt.proposedFen)]
           : t('月结之后有结算撤销', "Settlements ended after the month's approval"),
         amount(debt.fen)])),
-      note(t('重开票据的报销和机构的下一次月结会自动抵扣。其余的请申报追回，或由两人核销。',
-        "A claim on the reissued invoice, or the institution's next month, sets a debt off. "
-        + 'Else submit a recovery, or have two people write it off.'))),
+      note(t('个人的欠款由重开票据的报销自动抵扣，否则请导入追回申报，或由两人核销。'
+        + '机构的欠款由下一次月结自动抵扣，否则请重新申报该月。',
+      "A claim on the reissued invoice sets a person's debt off. Else import a recovery, or have "
+        + "two people write it off. An institution's next month sets its debt off. Else claim that "
+        + 'month again.'))),
   ];
 }

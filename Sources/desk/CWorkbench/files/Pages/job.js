@@ -24,7 +24,8 @@ const HOLDS = [
 
 /** The question of a job, and the words of its two buttons. */
 function wordsOf({ rule, details, problem }) {
-  const [again, drop] = [t('再试一次', 'Try again'), t('不再办理', 'Give up')];
+  const again = rule === 'corrections' ? t('重新检查', 'Check again') : t('再试一次', 'Try again');
+  const drop = t('不再办理', 'Give up');
   if (problem) {
     const isHold = rule === 'corrections' || HOLDS.includes(problem.code);
     const cause = isHold && new Problem(problem).what;
@@ -66,7 +67,8 @@ export async function jobPage({ key }) {
   return h('div.prose',
     heading({
       above: word(job.rule), title: question,
-      below: job.retried && t('工作台会自己重试。', 'The desk tries again by itself.'),
+      below: job.retried && job.rule !== 'corrections'
+        && t('工作台会自己重试。', 'The desk tries again by itself.'),
       actions: [no && button(no, decide(no, 'decline'), { key: 'R' }),
         button(yes, decide(yes, 'perform'), { key: 'A', look: 'main' })],
     }),
