@@ -32,6 +32,14 @@ import Wire
     try await nation.settle()
     let copy = try nation.claim(claim, on: "national")
     #expect(copy.status == .approved && copy.head.contents.count == lifted)
+
+    // Turning it on later sends no step again.
+    let (province, sent) = (nation["beijing"], nation["beijing"].names(in: "relay.sent"))
+    if lifted == 1 { try province.decide([.with { $0.setSettings.safeguards = ["patients"] }]) }
+    nation.router(of: "beijing").home.losePlaces(but: "feedback")
+    await nation.router(of: "beijing").restart()
+    try await nation.settle()
+    #expect(province.names(in: "relay.sent") == sent)
   }
 
   @Test(

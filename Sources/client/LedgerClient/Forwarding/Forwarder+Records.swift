@@ -38,16 +38,13 @@ extension Forwarder {
       },
       handle: { changes in
         let values = try await ledger.allValues(of: changes.map { $0.assets[0] })
-        var withContents = true
-        if let withheld {
-          withContents = try await !ledger.standing().settings.safeguards.contains(withheld)
+        let dispatches = zip(changes, values).map { change, value in
+          change.assets[0].namespace == namespace
+            ? value.flatMap { dispatch($0, on: ground) } : belongings?.dispatch(change)
         }
-        return try await deliver(
-          zip(changes, values).map { change, value in
-            change.assets[0].namespace == namespace
-              ? value.flatMap { dispatch($0, on: ground, withContents: withContents) }
-              : belongings?.dispatch(change)
-          })
+        guard let withheld, try await ledger.standing().settings.safeguards.contains(withheld)
+        else { return try await deliver(dispatches) }
+        return try await deliver(withoutContents(dispatches))
       }, joinedNamespace: belongings?.namespace)
   }
 
@@ -108,9 +105,18 @@ extension Forwarder {
     return register.chain.isEmpty && registers.speaks(organisation, for: register.organisation)
   }
 
-  private func dispatch(_ value: ProvenValue, on ground: WireGround, withContents: Bool)
-    -> Dispatch?
-  {
+  /// A version that arrived with its contents before the safeguard needs no further packet.
+  private func withoutContents(_ dispatches: [Dispatch?]) async throws -> [Dispatch?] {
+    let whole = dispatches.compactMap { $0?.contents == nil ? nil : $0?.packet }
+    guard !whole.isEmpty else { return dispatches }
+    var fates = try await fates(of: whole)[...]
+    return dispatches.map { dispatch in
+      guard let facts = dispatch?.contents?.without else { return dispatch }
+      return fates.popFirst()??.status == .delivered ? nil : Dispatch(packet: facts)
+    }
+  }
+
+  private func dispatch(_ value: ProvenValue, on ground: WireGround) -> Dispatch? {
     guard let record = BuiltinContracts.record(value.value, in: value.asset.namespace),
       let route = RecordRoute(record, named: value.asset.key), ground.covers(region: route.place)
     else { return nil }
@@ -119,7 +125,7 @@ extension Forwarder {
     }
     let facts = packet(route.messageType, body, to: ground.recipient, for: ground.purpose)
     let canOpen = value.asset.isPublic || !record.head.contents(readableBy: identity.member).isEmpty
-    guard withContents, route.isInForce, canOpen, !record.head.contents.isEmpty else {
+    guard route.isInForce, canOpen, !record.head.contents.isEmpty else {
       return Dispatch(packet: facts)
     }
     body.copy = 1
