@@ -202,11 +202,41 @@ import Testing
 
   @Test("A month's debt is not asked back by a recovery, which the next month would repeat")
   func recoveredMonth() async throws {
-    let (office, visit, name) = (try await Office(), Visit(1, isSettled: true), "460000:Z1")
+    let (office, visit) = (try await Office(), Visit(1, isSettled: true))
     try await office.record(visit)
     let month = try await office.bureau.approveMonth(of: visit)
     try await office.pay(month)
     try await office.bureau.step("refund", visit.settlement, as: "insurance")
+    let name = try await reviewRecovery(of: month, visit, in: office)
+    let fault = await #expect(throws: Objection.self) { try await office.bureau.approve(name) }
+    #expect(fault?.description.hasPrefix("claim.month_owed") == true)
+  }
+
+  @Test(
+    "A month that was recovered before its refund is not taken back again unasked",
+    arguments: [202_507, 202_508] as [UInt32])
+  func refundAfterRecovery(period: UInt32) async throws {
+    let (office, visit) = (try await Office(), Visit(1, isSettled: true))
+    try await office.record(visit)
+    let month = try await office.bureau.approveMonth(of: visit)
+    try await office.pay(month)
+    let recovery = try await reviewRecovery(of: month, visit, in: office)
+    try await office.bureau.approve(recovery)
+    try await office.bureau.step("refund", visit.settlement, as: "insurance")
+    try await office.record(Visit(2, isSettled: true), day: "2025-08-07")
+    try await office.bureau.claimMonth(of: visit, period, as: "460000:M9")
+    try await office.bureau.assessAsAsked("460000:M9")
+    try await office.bureau.reviewMonth("460000:M9", of: visit)
+    let fault = await #expect(throws: Objection.self) {
+      try await office.bureau.approve("460000:M9")
+    }
+    #expect(fault?.description.contains(recovery) == true)
+  }
+
+  private func reviewRecovery(of month: String, _ visit: Visit, in office: Office) async throws
+    -> String
+  {
+    let name = "460000:Z1"
     let facts: [String: Any] = [
       "business": "RECOVERY", "agency": "bureau", "insurance": "310", "date": 20_251_109,
       "institution": visit.hospital, "period": 202_507, "askedFen": -Visit.shareFen,
@@ -215,8 +245,7 @@ import Testing
     try await office.bureau.importClaim(["name": name, "facts": facts], updates: false)
     try await office.bureau.assessAsAsked(name)
     try await office.bureau.reviewMonth(name, of: visit)
-    let fault = await #expect(throws: Objection.self) { try await office.bureau.approve(name) }
-    #expect(fault?.description.hasPrefix("claim.month_owed") == true)
+    return name
   }
 
   @Test(

@@ -55,6 +55,15 @@ class Month(unittest.TestCase):
         self.first.done(f"/v1/months/{period}/review", {})
         return self.second.done(f"/v1/months/{period}/approve", {})
 
+    def finish(self, number, *account):
+        """Takes a batch of one payment through its reviews and the bank."""
+        batch = f"460000:{number}"
+        self.world.yilian("fund", "accept", batch)
+        for reviewer, step in enumerate(["review", "recheck", "approve"], 1):
+            self.world.yilian("fund", step, batch, "--as", f"review-{reviewer}")
+        self.world.yilian("fund", "order", batch, *account, "--out", self.file(number, ""))
+        self.world.yilian("fund", "report", batch, "--payment", f"{number}-1", "--result", "paid")
+
     def test_one_request_claims_a_month_and_a_differing_pair_stops_only_its_own_approval(self):
         self.world.yilian("invoice", "import", *FIXTURES.glob("invoices/00[01][31]-blue-*"))
         self.world.yilian("settlement", "import", *FIXTURES.glob("settlements/000[39]-*"))
@@ -140,6 +149,30 @@ class Month(unittest.TestCase):
         shown = subprocess.run(review, capture_output=True, text=True)
         self.assertIn("[settlements revoked or held back", shown.stdout + shown.stderr)
 
+    def test_a_month_that_had_a_recovery_is_taken_back_only_on_the_reviewers_word(self):
+        self.record("settlement", settlement("F1", "F1", 20190105))
+        (row,) = self.approve(201901)["rows"]
+        table = "医疗机构,收款人,收款账号\nF1,甲医院,9900000000000321\n"
+        for desk in (self.handler, self.first):
+            desk.done("/v1/months/201901/payees", table.encode())
+        account = ("--account", "9900000000000009")
+        self.world.yilian("month", "pay", 201901, "460000:FB", "--bank", "bank", *account)
+        self.finish("FB", *account)
+        facts = {"business": "RECOVERY", "agency": "insurance-bureau", "insurance": "310"}
+        facts |= {"institution": "F1", "period": 201901, "date": 20190301, "askedFen": -6000}
+        self.record("claim", {"name": "460000:ZH", "facts": facts | {"corrects": row["claim"]}})
+        for step in ("accept", "assess"):
+            self.world.yilian("claim", step, "460000:ZH")
+        for number, step in enumerate(["review", "approve"], 1):
+            self.world.yilian("claim", step, "460000:ZH", "--as", f"review-{number}")
+        self.world.yilian("settlement", "revoke", "460100:F1")
+
+        (row,) = self.approve(201901)["rows"]
+
+        self.assertIn("460000:ZH has already asked", row["refusal"])
+        again = self.second.done("/v1/months/201901/approve", {"despiteDifferences": True})
+        self.assertEqual(again["changedFen"], -6000)
+
     def test_a_killed_run_resumes_and_a_bad_institution_holds_up_no_other(self):
         codes = [f"C{n:03}" for n in range(259)] + ["C" + "9" * 60]
         self.record("settlement", *(settlement(f"C{n}", c, 20220105) for n, c in enumerate(codes)))
@@ -187,13 +220,7 @@ class Month(unittest.TestCase):
         for _ in range(2):
             left = self.failing("month", "pay", 202401, "460000:GB", *terms)
             self.assertIn("G2-1 has no confirmed payee", left.stdout)
-        self.world.yilian("fund", "accept", "460000:GB")
-        for number, step in enumerate(["review", "recheck", "approve"], 1):
-            self.world.yilian("fund", step, "460000:GB", "--as", f"review-{number}")
-        self.world.yilian(
-            "fund", "order", "460000:GB", *terms[2:4], "--out", self.file("order", "")
-        )
-        self.world.yilian("fund", "report", "460000:GB", "--payment", "GB-1", "--result", "paid")
+        self.finish("GB", *terms[2:4])
         facts = {"sort": "FUND_REPORT", "recipient": "finance-bureau", "insurance": "310"}
         facts |= {"date": 20250301, "dueDate": DUE}
         facts["lines"] = [

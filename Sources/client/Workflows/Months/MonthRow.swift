@@ -30,6 +30,8 @@ package struct MonthRow: Sendable {
   var debts: ClaimDebtor?
   /// Under older rules, which set nothing off: an earlier month that was claimed too high.
   var owedMonth: InstitutionMonth?
+  /// An approved RECOVERY of a month whose debt the claim takes back.
+  var recovery: String?
   package private(set) var pairs: ComparisonCounts = ComparisonCounts()
   /// Settlements whose fund share the invoice's own chain does not know.
   package private(set) var unknownAtOrigin: Int = 0
@@ -76,6 +78,14 @@ package struct MonthRow: Sendable {
     guard let owedMonth, unclaimedFen > 0 else { return nil }
     return "the institution owes \(Fen(rawValue: -owedMonth.unclaimedFen)) yuan for "
       + "\(owedMonth.period): claim that month again, and approve that claim first"
+  }
+
+  /// Why the claim might take the same money back twice; `nil` if it cannot.
+  var repeatedRecovery: Words? {
+    guard let recovery else { return nil }
+    return "\(recovery) has already asked money of the owed month back: if it was for the ended "
+      + "settlements, annul it or repay it by a MAKE_UP. Then, or if both are due, run 'month "
+      + "approve --despite-differences'"
   }
 
   /// Whether settlements wait for a claim that is not made yet.

@@ -61,6 +61,23 @@ extension RemoteLedger {
     }
   }
 
+  /// An approved RECOVERY of a month whose debt a row's claim takes back. The ledger cannot tell
+  /// whether it was for the same settlements, unless it has a basis of its own.
+  func recovery(repeatedBy row: MonthRow) async throws -> String? {
+    let (own, due) = (row.month.period, row.unclaimedFen)
+    let owed = due < 0 ? [own] : row.debts?.setOffs(in: own, due: due).map(\.period) ?? []
+    guard let first = owed.min() else { return nil }
+    let lists = (first / 100...max(first, own) / 100).map {
+      ClaimContract.list($0, of: row.institution, insurance: row.insurance)
+    }
+    let claims = try await read(ClaimState.self, listed(in: lists).map(Claims.asset))
+    let months = claims.filter { $1.facts.business == .month && owed.contains($1.facts.period) }
+    return claims.first { _, claim in
+      claim.isGranted && claim.facts.business == .recovery && claim.facts.basis.isEmpty
+        && months.contains { $0.name == claim.facts.corrects }
+    }?.name
+  }
+
   private func claimedMonths(of debtors: [Debtor], before period: UInt32) async throws
     -> [Debtor: [UInt32]]
   {

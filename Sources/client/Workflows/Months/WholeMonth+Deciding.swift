@@ -15,7 +15,8 @@ extension WholeMonth {
   ///
   /// Unless institutions are named, `return` takes only the claims whose settlements have changed.
   /// - Parameters:
-  ///   - despiteDifferences: Approves also the claims of months with a pair that differs.
+  ///   - despiteDifferences: Approves also the claims of months with a pair that differs, and those
+  ///     that might repeat a RECOVERY.
   ///   - totalFen: The amount that the reviewer saw waiting. Another one refuses all.
   package func decide(
     _ step: Step, _ decision: Decision, despiteDifferences: Bool, totalFen: Int64?
@@ -68,6 +69,7 @@ extension MonthRow {
     if withShares, let reason = unknownShares { throw Objection(reason) }
     guard step == .approve else { return }
     if let reason = unclaimedDebt { throw Objection(reason) }
+    if !despiteDifferences, let reason = repeatedRecovery { throw Objection(reason) }
     guard pairs.differ == 0 || despiteDifferences else {
       throw Objection(
         "\(pairs.differ) settlements differ from their invoices: settle that, or approve despite "
@@ -111,7 +113,7 @@ extension Session {
         }
         guard isChecked else { continue }
         reasons[[row.institution, row.insurance, "\(period)"]] =
-          row.unknownShares ?? row.unclaimedDebt
+          row.unknownShares ?? row.unclaimedDebt ?? (step == "review" ? nil : row.repeatedRecovery)
       }
     }
     var found = due.map { $0.flatMap { reasons[[$0.institution, $0.insurance, "\($0.period)"]] } }

@@ -141,6 +141,7 @@ package struct WholeMonth: Sendable {
       grouping: earlier.map(\.month).filter { $0.unclaimedFen < 0 }, by: \.debtor)
     for (place, debtor) in debtors.enumerated() {
       (rows[place].debts, rows[place].owedMonth) = (entries[debtor], owed[debtor]?.first)
+      rows[place].recovery = try await ledger.recovery(repeatedBy: rows[place])
     }
   }
 
