@@ -1,7 +1,9 @@
 import BuiltinContracts
+import Flows
 import LedgerClient
 import LedgerModel
 import NetworkLayout
+import Synchronization
 import Testing
 
 @testable import MemoryNation
@@ -63,6 +65,86 @@ import Testing
     try await office.nation.settle(next, namesInvoice: false)
     let values = try await office.chain["insurance"].visible([next.invoice, next.settlement]).values
     #expect(values.map { $0.subjects?.subjects.first?.tag.first } == [1, 1])
+  }
+
+  @Test("A suspension under the former key stops a claim", arguments: [true, false])
+  func suspended(isAssessedFirst: Bool) async throws {
+    let office = try await withFormerAccount()
+    try await office.record(visit)
+    if !isAssessedFirst { try await change(Self.suspension, in: office.chain["insurance"]) }
+    let claim = try await office.nation.apply(visit, in: "hainan")
+    guard isAssessedFirst else {
+      let codes = office.nation.desk("hainan/insurance").todos.compactMap(\.failure?.code)
+      return #expect(codes == ["claim.suspended"])
+    }
+    try await office.bureau.review(claim)
+    try await change(Self.suspension, in: office.chain["insurance"])
+    #expect(await code { try await office.bureau.decide(claim) } == "claim.suspended")
+  }
+
+  @Test("A suspension under the former key stops a claim without invoices")
+  func suspendedWithoutInvoices() async throws {
+    let (office, name) = (try await withFormerAccount(), "460000:T1")
+    try await change(Self.suspension, in: office.chain["insurance"])
+    let facts: [String: Any] = [
+      "business": "SPECIAL", "agency": "bureau", "insurance": "310", "date": 20_251_109,
+      "askedFen": 100, "basis": "task/460000:T1",
+    ]
+    try await office.bureau.importClaim(
+      ["name": name, "person": visit.person, "facts": facts], updates: false)
+    #expect(await code { try await office.bureau.assessAsAsked(name) } == "claim.suspended")
+  }
+
+  @Test("A later suspension names the approved claims whose batch would not see it")
+  func suspendedAfterApproval() async throws {
+    let office = try await withFormerAccount()
+    let claim = try await office.approve(visit)
+    let notes = Mutex<[String]>([])
+    var handler = office.chain["insurance"]
+    handler.notify = { words in notes.withLock { $0.append("\(words)") } }
+    try await change(Self.suspension, in: handler)
+    #expect(notes.withLock { $0.count { $0.contains(claim) } } == 1)
+  }
+
+  @Test("A claim that was paid under the former key is recovered")
+  func recovered() async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.nation.replaceIndexKey(on: "hainan")
+    try await office.bureau.recover(20_000, of: office.claim, from: visit.person, as: "460000:Z1")
+    try await office.nation.settle()
+    #expect(try office.bureau.claim("460000:Z1")?.status == .approved)
+  }
+
+  @Test("An imported claim takes the key of its invoice")
+  func imported() async throws {
+    let (office, name) = (try await Office(), "460000:L1")
+    try await office.record(visit)
+    try await office.nation.replaceIndexKey(on: "hainan")
+    let facts: [String: Any] = [
+      "business": "SCATTERED", "agency": "bureau", "insurance": "310", "date": 20_251_109,
+      "totalFen": Visit.totalFen, "invoices": [visit.invoice.key],
+    ]
+    try await office.bureau.importClaim(
+      ["name": name, "person": visit.person, "facts": facts], updates: false)
+    let values = try await office.chain["insurance"].visible([Claims.asset(name)]).values
+    #expect(values.map { $0.subjects?.subjects.first?.tag.first } == [0])
+  }
+
+  private static let suspension = AccountChange.set(
+    (.suspension, "S1"), region: "460000", from: 20_250_101, until: 0, scope: "", institution: "",
+    isChosen: false)
+
+  private func change(_ change: AccountChange, in session: Session) async throws {
+    try await session.submit(session.change(accountOf: .person(visit.person), change))
+  }
+
+  private func withFormerAccount() async throws -> Office {
+    let office = try await Office()
+    try await office.nation.publish()
+    try await change(.open(region: "460000", insurance: "310"), in: office.chain["insurance"])
+    try await office.nation.replaceIndexKey(on: "hainan")
+    return office
   }
 }
 

@@ -73,6 +73,9 @@ extension Session {
         $0.tag.tag = (kind == .phone ? index.phone(text) : index.insuredPerson(text)).hex
       }
     case .set(let entry, let region, let from, let until, let scope, let institution, let isChosen):
+      if [.black, .suspension].contains(entry.kind) {
+        try await warnOfClaims(of: owner, beside: name)
+      }
       return AccountMethods.setStanding {
         $0.record = name
         $0.standing.kind = entry.kind

@@ -19,6 +19,8 @@ struct PersonRecords {
   private(set) var own: [InvoiceState] = []
   private(set) var others: [InvoiceState] = []
   private(set) var claims: Named<ClaimState> = []
+  /// The person's tags under other index keys than that of the own invoices.
+  private(set) var otherTags: [Digest] = []
   private let session: Session
   private let purpose: String
   private let person: String?
@@ -37,7 +39,8 @@ struct PersonRecords {
     if indexes.count > 1, let file = try await files(of: Array(own.prefix(1))).values.first,
       let payer = try? file.invoice(readBy: InvoiceParser()).payer.identifier
     {
-      tags += indexes.map { $0.person(payer) }
+      otherTags = indexes.map { $0.person(payer) }.filter { !tags.contains($0) }
+      tags += otherTags
     }
     let issued = own.map { $0.facts.issueDate / 10_000 }
     let last = max(session.today.number / 10_000, issued.max() ?? 0)
@@ -129,13 +132,15 @@ struct PersonRecords {
 
 extension Session {
   /// The debts of the treatments whose invoices a claim's invoices replace.
-  /// - Throws: `claim.same_visit` if other money is granted for one of these treatments.
+  /// - Throws: `claim.same_visit` if other money is granted for one of these treatments, and the
+  ///   refusal of a patient who is barred under another index key.
   func debts(replacedBy facts: ClaimFacts, named name: String, by person: String?) async throws
     -> [ClaimSetOff]
   {
     let records = try await PersonRecords(
       around: facts.invoices, for: "claim/\(name)", by: person, in: self)
     try await records.checkNotPaid(except: name)
+    try await checkNotBarred(records.otherTags, inClaim: name)
     let family = [name, facts.corrects].filter { !$0.isEmpty }
     func rivals(on invoice: InvoiceState) -> Named<ClaimState> {
       records.claims.filter { other, claim in
