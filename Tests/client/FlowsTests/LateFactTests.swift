@@ -184,6 +184,48 @@ import Testing
     #expect(try await office.bureau.claim(office.approve(visit.reissued))?.grantedFen == 20_000)
   }
 
+  @Test(
+    "Each of a person's equal invoices sets its own visit's debt off", arguments: [true, false])
+  func equalInvoices(isLaterFirst: Bool) async throws {
+    let office = try await Office()
+    var later = Visit(2)
+    later.person = visit.person
+    func issue(_ visit: Visit, on day: String, red: Bool = false) async throws {
+      let file = try red ? visit.redFile() : visit.invoiceFile()
+      try await office.issue(file.replacing("<IssueDate>20250707", with: "<IssueDate>\(day)"))
+    }
+    func approve(_ visit: Visit, as name: String) async throws -> [String] {
+      let facts: [String: Any] = [
+        "business": "SCATTERED", "agency": "bureau", "insurance": "310", "date": 20_251_109,
+        "totalFen": Visit.totalFen, "invoices": [visit.invoice.key],
+      ]
+      try await office.bureau.importClaim(
+        ["name": name, "person": visit.person, "facts": facts], updates: false)
+      try await office.bureau.step("accept", Claims.asset(name), as: "insurance")
+      var assessing = AssessClaim(name)
+      (assessing.grant, assessing.decision) = (.amount(fen: 10_000), .of("insurance"))
+      let handler = office.chain["insurance"]
+      try await handler.submit(assessing.prepare(in: handler).plan)
+      try await office.bureau.step("review", Claims.asset(name), as: "review-1")
+      try await office.bureau.decide(name)
+      try await office.nation.settle()
+      return try office.bureau.claim(name)?.setOffs.map(\.claim) ?? []
+    }
+    for (visit, day, name) in [(visit, "20250707", "460000:C1"), (later, "20250714", "460000:C2")] {
+      try await issue(visit, on: day)
+      #expect(try await approve(visit, as: name) == [])
+      try await office.collect(name, from: visit)
+    }
+    try await issue(visit, on: "20250707", red: true)
+    try await issue(later, on: "20250714", red: true)
+    try await issue(visit.reissued, on: "20250707")
+    try await issue(later.reissued, on: "20250714")
+    let replaced = [(visit, "460000:C1"), (later, "460000:C2")]
+    for (visit, claim) in isLaterFirst ? replaced.reversed() : replaced {
+      #expect(try await approve(visit.reissued, as: claim + "R") == [claim])
+    }
+  }
+
   @Test("A debt that a recovery is collecting is neither written off nor set off")
   func collecting() async throws {
     let office = try await Office(approving: visit)

@@ -56,9 +56,7 @@ package struct AssessClaim: Sendable {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
     let result = try await calculate(state, in: session)
     let assessment = result.assessment
-    if !result.setOffs.isEmpty {
-      session.notify("\(Fen(rawValue: result.setOffs.fen)) yuan are set off against debts")
-    }
+    session.show(result.setOffs)
     let plan = ClaimMethods.assess {
       decision.fill(&$0, claim, state.head)
       $0.assessment = assessment

@@ -168,8 +168,14 @@ extension Session {
     notify(
       "\(name), version \(claim.head.version): \(Fen(rawValue: claim.grantedFen)) yuan are "
         + "granted of \(Fen(rawValue: claim.facts.askedFen)) requested")
-    guard !claim.setOffs.isEmpty else { return }
-    notify("\(Fen(rawValue: claim.setOffs.fen)) yuan are set off against debts")
+    show(claim.setOffs)
+  }
+
+  func show(_ setOffs: [ClaimSetOff]) {
+    for debt in setOffs {
+      let name = debt.claim.isEmpty ? "\(debt.period)" : debt.claim
+      notify("\(Fen(rawValue: debt.fen)) yuan are set off against the debt of \(name)")
+    }
   }
 
   private func show(_ batch: FundState, named name: String) {

@@ -57,8 +57,8 @@ struct PersonRecords {
     }
   }
 
-  /// Each own invoice with the further ones of its visit. Files are opened only if some invoice of
-  /// the same institution `matters`.
+  /// Each own invoice with the further ones of its visit, first those whose files say so. Files are
+  /// opened only if some invoice of the same institution `matters`.
   /// - Parameter isWary: Takes any later invoice for a replacement if a file cannot be opened.
   func twins(
     isWary: Bool = false, where matters: (_ own: InvoiceState, _ other: InvoiceState) -> Bool
@@ -71,7 +71,10 @@ struct PersonRecords {
     let ownVisits = try await visits(of: pairs.map(\.own))
     pairs.removeAll { $1.facts.issueDate < ownVisits[$0.asset]?.firstDay ?? 0 }
     let otherVisits = try await visits(of: pairs.map(\.other))
-    return pairs.filter { own, other in
+    func isCertain(_ pair: (own: InvoiceState, other: InvoiceState)) -> Bool {
+      otherVisits[pair.other.asset].flatMap { ownVisits[pair.own.asset]?.isSame(as: $0) } ?? false
+    }
+    return (pairs.filter(isCertain) + pairs.filter { !isCertain($0) }).filter { own, other in
       let (one, two) = (own.facts, other.facts)
       if !other.counts, !one.settled.id.isEmpty, one.settled.id == two.settled.id { return true }
       let follows = !other.counts && one.issueDate >= two.issueDate
@@ -157,10 +160,19 @@ extension Session {
       let isPosted = max(other.postedFen, other.postedAtOriginFen) > known
       return own.mayReplace(other) && (isPosted || facts.invoices.contains(other.asset.key))
     }
-    var (debts, seen) = ([String: Int64](), Set<AssetID>())
-    for (own, other) in try await records.twins(where: {
-      isUsedOtherwise($0, $1) || !rivals(on: $1).isEmpty
-    }) {
+    var compared: Set<AssetID> = []
+    let twins = try await records.twins { own, other in
+      let matters = isUsedOtherwise(own, other) || !rivals(on: other).isEmpty
+      if matters, !other.counts { compared.insert(other.asset) }
+      return matters
+    }
+    // Without the files a reviewer takes every reversed invoice of equal amount for the same visit.
+    if compared.count > min(1, twins.count) {
+      let invoices = records.own + records.others.filter { compared.contains($0.asset) }
+      try await ledger.letReviewersRead(invoices.map(\.asset), by: identity)
+    }
+    var (debts, order, seen) = ([String: Int64](), [String](), Set<AssetID>())
+    for (own, other) in twins {
       guard !isUsedOtherwise(own, other) else { throw Self.sameVisit(own, as: other.asset) }
       guard seen.insert(other.asset).inserted else { continue }
       for (rival, claim) in rivals(on: other) {
@@ -175,14 +187,15 @@ extension Session {
         guard claim.canBeSetOff(on: other), claim.facts.insurance == facts.insurance else {
           throw Self.sameVisit(own, as: Claims.asset(rival))
         }
+        if debts[rival] == nil { order.append(rival) }
         debts[rival] = min(claim.openToSetOffFen, debts[rival, default: 0] + posted)
       }
     }
-    return debts.filter { $1 > 0 }.sorted(by: <).map { claim, fen in
+    return order.map { claim in
       var debt = ClaimSetOff()
-      (debt.claim, debt.fen) = (claim, fen)
+      (debt.claim, debt.fen) = (claim, debts[claim] ?? 0)
       return debt
-    }
+    }.filter { $0.fen > 0 }
   }
 
   /// Refuses a reviewer's step with a claim that would pay a treatment again.
@@ -198,7 +211,11 @@ extension Session {
     let debts = try await debts(replacedBy: claim.facts, named: name, by: person)
     for debt in debts.within(claim.coveredFen)
     where claim.setOffs.filter({ $0.claim == debt.claim }).fen < debt.fen {
-      throw LedgerClientFault.foreseen("claim.other_debt", "claim/\(debt.claim)", "\(debt.fen)")
+      throw LedgerClientFault.refused(
+        code: "claim.other_debt", field: "claim/\(debt.claim)", value: "\(Fen(rawValue: debt.fen))",
+        remedy: "the named yuan are not set off: return the claim and assess it again. If they "
+          + "are of another visit, the invoices' owner lets this member read both with 'invoice "
+          + "authorise'")
     }
   }
 
@@ -224,8 +241,9 @@ extension Session {
   private static func sameVisit(_ invoice: InvoiceState, as other: AssetID) -> LedgerClientFault {
     .refused(
       code: "claim.same_visit", field: invoice.asset.key, value: "\(other)",
-      remedy: "the named record is of the same visit. For a reissued invoice, wait for the red "
-        + "one, or end or recover the first reimbursement; claim a further invoice by a MAKE_UP")
+      remedy: "the named record is of the same visit. A reissued invoice needs the red one, and an "
+        + "unpaid first claim must end by 'claim annulReview'. Else recover the first "
+        + "reimbursement, or claim a further invoice by a MAKE_UP")
   }
 }
 

@@ -114,12 +114,13 @@ function strip(record) {
   /** @type {Record<string, string>} */
   const alike = { SUBMITTED: 'ACCEPTED', PAYING: 'APPROVED' };
   const current = order.indexOf(alike[record.value.status] ?? record.value.status);
+  const isStopped = record.value.status === 'APPROVED' && causesOf(record).length > 0;
   return stageStrip(record, [
     { title: t('受理、核定', 'Assessment'), post: handler, ends: ['assess'] },
     { title: t('初审', 'First review'), post: reviewer, ends: ['review'] },
     { title: t('终审', 'Final review'), post: reviewer, ends: ['decide', 'approve'] },
     { title: t('拨付', 'Payment'), post: word('treasurer'), ends: ['paid'] },
-  ], isDecided(record) ? -1 : current, Boolean(dueStep(record)));
+  ], isDecided(record) || isStopped ? -1 : current, Boolean(dueStep(record)));
 }
 
 /** @type {(record: Proven, papers: any) => unknown} */

@@ -45,8 +45,8 @@ export function lateNote(record) {
     PAYING: t('不应支付。请立即通知银行止付。', 'It must not be paid. Ask the bank at once to stop it.'),
   };
   return causes.length > 0 && payNothing('bad',
-    next[record.value.status] ?? t('付款之后情况有变。还欠多少见“欠款”。',
-      'Facts changed after the payment. Debts shows what is still owed.'),
+    next[record.value.status] ?? t('付款之后情况有变。如果还有欠款，会列在“欠款”里。',
+      'Facts changed after the payment. Debts lists the claim while money is owed.'),
     proposal(record.value.debt?.proposedFen ?? 0), t(' 原因：', ' Cause: '), joined(causes.map(causeLink)));
 }
 
