@@ -40,7 +40,9 @@ public enum FileForm: Sendable {
     case _ where start.offset(of: "%PDF-") != nil: self = .pdf
     case _ where begins("PK\u{3}\u{4}") || begins("PK\u{5}\u{6}"): self = .zip
     case _ where start.starts(with: [0x89, 0x50, 0x4E, 0x47]): self = .picture
-    case _ where start.starts(with: [0xFF, 0xD8, 0xFF]) || begins("BM"): self = .picture
+    case _ where start.starts(with: [0xFF, 0xD8, 0xFF]): self = .picture
+    // A bank's answer begins with its batch's number, which may begin so too.
+    case _ where begins("BM") && start.prefix(18).contains(0): self = .picture
     case _ where begins("II*\0") || begins("MM\0*"): self = .picture
     case _ where begins("RIFF") && start.dropFirst(8).starts(with: "WEBP".utf8): self = .picture
     case _ where start.starts(with: [0x1F, 0x8B]): self = .gzip

@@ -18,6 +18,12 @@ struct RecognitionTests {
     #expect(fault?.description.contains(name) == true)
   }
 
+  @Test("A text that begins as a bitmap does is no picture")
+  func bitmap() {
+    #expect(FileForm(Array("BM1|1|400.00\n".utf8)).nameExtension == "bin")
+    #expect(FileForm(MadeUpPrint.bmp()).nameExtension == "image")
+  }
+
   @Test("A file of no known kind is refused with its first elements")
   func unknown() {
     #expect(fault("<a><b>1</b></a>")?.value == "a/b")
