@@ -84,8 +84,8 @@ package struct MonthRow: Sendable {
   var repeatedRecovery: Words? {
     guard let recovery else { return nil }
     return "\(recovery) has already asked money of the owed month back: if it was for the ended "
-      + "settlements, annul it or repay it by a MAKE_UP. Then, or if both are due, run 'month "
-      + "approve --despite-differences'"
+      + "settlements, annul it, or repay it by a MAKE_UP that has only a basis. Then, or if both "
+      + "are due, run 'month approve --despite-differences'"
   }
 
   /// Whether settlements wait for a claim that is not made yet.

@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import LedgerClient
 internal import LedgerModel
+internal import Wire
 
 // A settlement that ends after its month was approved leaves a debt, which the institution's next
 // month sets off.
@@ -66,16 +67,38 @@ extension RemoteLedger {
   func recovery(repeatedBy row: MonthRow) async throws -> String? {
     let (own, due) = (row.month.period, row.unclaimedFen)
     let owed = due < 0 ? [own] : row.debts?.setOffs(in: own, due: due).map(\.period) ?? []
-    guard let first = owed.min() else { return nil }
-    let lists = (first / 100...max(first, own) / 100).map {
-      ClaimContract.list($0, of: row.institution, insurance: row.insurance)
+    for (name, month) in try await grantedClaims(of: row.month.debtor, in: owed)
+    where month.recovery.approvedFen > 0 {
+      let names = try await events(of: Claims.asset(name), since: 0)
+        .filter { $0.operation == "recovery" }
+        .map { try RecordListed(strict: $0.details, limit: Limits.valueBytes).record }
+      let claims = try await read(ClaimState.self, names.map(Claims.asset))
+      if let open = claims.first(where: { $1.isGranted && $1.facts.basis.isEmpty }) {
+        return open.name
+      }
     }
-    let claims = try await read(ClaimState.self, listed(in: lists).map(Claims.asset))
-    let months = claims.filter { $1.facts.business == .month && owed.contains($1.facts.period) }
-    return claims.first { _, claim in
-      claim.isGranted && claim.facts.business == .recovery && claim.facts.basis.isEmpty
-        && months.contains { $0.name == claim.facts.corrects }
-    }?.name
+    return nil
+  }
+
+  /// Whether settlements ended after a month's approval, also if their money is back already.
+  func wasOverclaimed(_ facts: ClaimFacts) async throws -> Bool {
+    let month = try await InstitutionMonth(
+      facts.institution, insurance: facts.insurance, period: facts.period, in: self)
+    let asked = try await grantedClaims(of: facts.debtor, in: [facts.period])
+      .reduce(0) { $0 + max(0, $1.value.facts.askedFen) }
+    return month.unclaimedFen < 0 || month.claimedFen < asked
+  }
+
+  private func grantedClaims(of debtor: Debtor, in periods: [UInt32]) async throws
+    -> Named<ClaimState>
+  {
+    guard !periods.isEmpty else { return [] }
+    let lists = Set(periods.map { $0 / 100 }).sorted().map {
+      ClaimContract.list($0, of: debtor.institution, insurance: debtor.insurance)
+    }
+    return try await read(ClaimState.self, listed(in: lists).map(Claims.asset)).filter {
+      $1.isGranted && $1.facts.business == .month && periods.contains($1.facts.period)
+    }
   }
 
   private func claimedMonths(of debtors: [Debtor], before period: UInt32) async throws

@@ -123,19 +123,17 @@ extension Session {
     return found
   }
 
-  /// A RECOVERY ends no month's debt, so the next month would set that off as well. One with a
+  /// Only monthly claims take a month's debt back, so a RECOVERY would repeat them. One with a
   /// basis of its own asks other money back.
   private func objection(toRecovery facts: ClaimFacts) async throws -> Words? {
     guard facts.business == .recovery, !facts.institution.isEmpty, facts.basis.isEmpty,
       let value = try await visible([Claims.asset(facts.corrects)]).values.first,
       let month = ClaimState(stored: value.value)?.facts, month.business == .month,
-      try await InstitutionMonth(
-        month.institution, insurance: month.insurance, period: month.period, in: ledger
-      ).unclaimedFen < 0
+      try await ledger.wasOverclaimed(month)
     else { return nil }
     return
-      "claim.month_owed: a RECOVERY would not end the debt of \(facts.corrects): refuse it, and "
-      + "claim that month again"
+      "claim.month_owed: monthly claims take back the ended settlements of \(facts.corrects): "
+      + "refuse this RECOVERY, or give it a basis if it is for other money"
   }
 
   /// No contract makes this check. So under the safeguard `staff` both reviewers do.
