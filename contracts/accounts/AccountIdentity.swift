@@ -69,8 +69,8 @@ extension AccountContract {
     })
 
   /// Bounds, each far above what an account meets.
-  enum Limit {
-    static let tags = 16
+  package enum Limit {
+    package static let tags = 16
     /// In force or proposed, of each kind and authority.
     static let standings = 16
     /// The newest that ended.

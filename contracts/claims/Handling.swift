@@ -21,7 +21,9 @@ extension ClaimContract {
     guard isKnown || !claim.facts.institution.isEmpty else {
       throw Refusal(Records.noSubject, field: "record", value: call.record)
     }
-    for subject in subjects.subjects {
+    // A bar stops benefits, not the return of money.
+    let isRepayment = scope.has(.debts) && claim.facts.business == .recovery
+    for subject in subjects.subjects where !isRepayment {
       guard let bar = scope.bar(on: subject, in: call.record.place) else { continue }
       let (code, entry) = bar.kind == .black ? (listed, "listed") : (suspended, "suspended")
       let field = "\(subject.part)" + (scope.rules > 1 ? ".\(entry)_in_region" : "")

@@ -242,13 +242,33 @@ import Testing
     #expect(remedies.count { $0.contains("RECOVERY") && $0.contains("is approved") } == 2)
   }
 
-  @Test("A month's debt is not asked back by a recovery, which the next month would repeat")
-  func recoveredMonth() async throws {
+  @Test("What a suspended person owes is recovered")
+  func suspendedDebtor() async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    let handler = office.chain["insurance"]
+    let suspension = AccountChange.set(
+      (.suspension, "S1"), region: "460000", from: 20_250_101, until: 0, scope: "",
+      institution: "", isChosen: false)
+    for change in [.open(region: "460000", insurance: "310"), suspension] {
+      try await handler.submit(handler.change(accountOf: .person(visit.person), change))
+    }
+    try await office.bureau.recover(20_000, of: office.claim, from: visit.person, as: "460000:Z1")
+    try await office.collect("460000:Z1", from: visit)
+    #expect(try office.bureau.claim(office.claim)?.recovery.paidFen == 20_000)
+  }
+
+  @Test(
+    "A month's debt is not asked back by a recovery, before or after a month takes it back",
+    arguments: [nil, 202_507, 202_508] as [UInt32?])
+  func recoveredMonth(takenBackIn period: UInt32?) async throws {
     let (office, visit) = (try await Office(), Visit(1, isSettled: true))
     try await office.record(visit)
     let month = try await office.bureau.approveMonth(of: visit)
     try await office.pay(month)
     try await office.bureau.step("refund", visit.settlement, as: "insurance")
+    try await office.record(Visit(2, isSettled: true), day: "2025-08-07")
+    if let period { try await office.bureau.approveMonth(of: visit, period) }
     let name = try await reviewRecovery(of: month, visit, in: office)
     let fault = await #expect(throws: Objection.self) { try await office.bureau.approve(name) }
     #expect(fault?.description.hasPrefix("claim.month_owed") == true)
@@ -278,10 +298,11 @@ import Testing
   private func reviewRecovery(of month: String, _ visit: Visit, in office: Office) async throws
     -> String
   {
+    // It is booked in the year after its month.
     let name = "460000:Z1"
     let facts: [String: Any] = [
       "business": "RECOVERY", "agency": "bureau", "insurance": "310", "date": 20_251_109,
-      "institution": visit.hospital, "period": 202_507, "askedFen": -Visit.shareFen,
+      "institution": visit.hospital, "period": 202_601, "askedFen": -Visit.shareFen,
       "corrects": month,
     ]
     try await office.bureau.importClaim(["name": name, "facts": facts], updates: false)

@@ -82,27 +82,48 @@ import Testing
     #expect(await code { try await office.bureau.decide(claim) } == "claim.suspended")
   }
 
-  @Test("A suspension under the former key stops a claim without invoices")
-  func suspendedWithoutInvoices() async throws {
-    let (office, name) = (try await withFormerAccount(), "460000:T1")
+  @Test(
+    "A suspension under the former key stops an imported claim", arguments: ["person", "payee"])
+  func suspendedOnImport(part: String) async throws {
+    let (office, other) = (try await withFormerAccount(), Visit(2))
     try await change(Self.suspension, in: office.chain["insurance"])
-    let facts: [String: Any] = [
-      "business": "SPECIAL", "agency": "bureau", "insurance": "310", "date": 20_251_109,
-      "askedFen": 100, "basis": "task/460000:T1",
-    ]
+    try await office.record(other)
+    var line: [String: Any] = ["name": "460000:T1", "person": other.person]
+    line["facts"] = part == "person" ? Self.special : Self.facts(of: other)
+    line[part] = visit.person
+    try await office.bureau.importClaim(line, updates: false)
+    #expect(await code { try await office.bureau.assessAsAsked("460000:T1") } == "claim.suspended")
+  }
+
+  @Test("A suspension under the new key stops a claim from before")
+  func suspendedUnderNewKey() async throws {
+    let (office, name) = (try await Office(), "460000:T1")
     try await office.bureau.importClaim(
-      ["name": name, "person": visit.person, "facts": facts], updates: false)
+      ["name": name, "person": visit.person, "facts": Self.special], updates: false)
+    try await office.nation.replaceIndexKey(on: "hainan")
+    for change in [.open(region: "460000", insurance: "310"), Self.suspension] {
+      try await self.change(change, in: office.chain["insurance"])
+    }
     #expect(await code { try await office.bureau.assessAsAsked(name) } == "claim.suspended")
   }
 
-  @Test("A later suspension names the approved claims whose batch would not see it")
+  @Test("A later suspension stops the order of a claim under the other key")
   func suspendedAfterApproval() async throws {
+    let office = try await withFormerAccount()
+    try await office.bureau.pick([office.approve(visit)])
+    try await change(Self.suspension, in: office.chain["insurance"])
+    let refusal = await code { try await office.finishBatches() }
+    #expect(refusal?.hasPrefix("fund.payee_suspended") == true && office.bureau.lines.isEmpty)
+  }
+
+  @Test("A handler who is no registrar is told the claims that a suspension does not reach")
+  func suspendedByHandler() async throws {
     let office = try await withFormerAccount()
     let claim = try await office.approve(visit)
     let notes = Mutex<[String]>([])
-    var handler = office.chain["insurance"]
+    var handler = office.chain["review-1"]
     handler.notify = { words in notes.withLock { $0.append("\(words)") } }
-    try await change(Self.suspension, in: handler)
+    _ = try await handler.change(accountOf: .person(visit.person), Self.suspension)
     #expect(notes.withLock { $0.count { $0.contains(claim) } } == 1)
   }
 
@@ -121,14 +142,24 @@ import Testing
     let (office, name) = (try await Office(), "460000:L1")
     try await office.record(visit)
     try await office.nation.replaceIndexKey(on: "hainan")
-    let facts: [String: Any] = [
+    try await office.bureau.importClaim(
+      ["name": name, "person": visit.person, "facts": Self.facts(of: visit)], updates: false)
+    let values = try await office.chain["insurance"].visible([Claims.asset(name)]).values
+    #expect(values.map { $0.subjects?.subjects.first?.tag.first } == [0])
+  }
+
+  private static var special: [String: Any] {
+    [
+      "business": "SPECIAL", "agency": "bureau", "insurance": "310", "date": 20_251_109,
+      "askedFen": 100, "basis": "task/460000:T1",
+    ]
+  }
+
+  private static func facts(of visit: Visit) -> [String: Any] {
+    [
       "business": "SCATTERED", "agency": "bureau", "insurance": "310", "date": 20_251_109,
       "totalFen": Visit.totalFen, "invoices": [visit.invoice.key],
     ]
-    try await office.bureau.importClaim(
-      ["name": name, "person": visit.person, "facts": facts], updates: false)
-    let values = try await office.chain["insurance"].visible([Claims.asset(name)]).values
-    #expect(values.map { $0.subjects?.subjects.first?.tag.first } == [0])
   }
 
   private static let suspension = AccountChange.set(

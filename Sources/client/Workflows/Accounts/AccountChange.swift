@@ -73,10 +73,9 @@ extension Session {
         $0.tag.tag = (kind == .phone ? index.phone(text) : index.insuredPerson(text)).hex
       }
     case .set(let entry, let region, let from, let until, let scope, let institution, let isChosen):
-      if [.black, .suspension].contains(entry.kind) {
-        try await warnOfClaims(of: owner, beside: name)
-      }
-      return AccountMethods.setStanding {
+      let isBar = [.black, .suspension].contains(entry.kind)
+      let links = isBar ? try await self.links(of: owner, to: name) : []
+      let setting = AccountMethods.setStanding {
         $0.record = name
         $0.standing.kind = entry.kind
         $0.standing.number = entry.number
@@ -87,6 +86,7 @@ extension Session {
         $0.standing.institution = institution
         $0.standing.chosen = isChosen
       }
+      return links.reduce(setting) { $1 + $0 }
     case .confirm(let entry, let reason): return step(AccountMethods.confirmStanding, entry, reason)
     case .end(let entry, let reason): return step(AccountMethods.endStanding, entry, reason)
     case .move(let number): return step(AccountMethods.moveEnrolment, (.enrolment, number), "")

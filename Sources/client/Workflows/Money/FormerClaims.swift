@@ -12,28 +12,47 @@ internal import Wording
 // of an account. Tags of two index keys cannot be compared, so clients bridge a replaced key.
 
 extension Claims {
-  /// A claim takes the key of its first invoice, else of the corrected claim, else of an account.
+  /// A claim takes the key of an account that bars it, so that `accept` sees that. Else it takes
+  /// the key of its first invoice, else of the corrected claim, else of an account.
   package static func formerIndexes(
     for records: [NewRecord], with submitter: RecordSubmitter<Self>
   ) async throws -> [BlindIndex?] {
-    let indexes = try await submitter.ledger.blindIndexes(for: submitter.identity)
-    let wanted = records.map { record in
-      let facts = (record.call as? ClaimSubmit)?.facts ?? ClaimFacts()
-      if let invoice = facts.invoices.first { return [InvoiceRelease.asset(invoice)] }
-      guard facts.corrects.isEmpty else { return [asset(facts.corrects)] }
-      return indexes.flatMap { record.subjects($0).subjects.map(\.account) }
-    }
-    let values = try await submitter.ledger.allValues(of: wanted.flatMap(\.self)).compactMap(\.self)
-    let known = Dictionary(values.map { ($0.asset, $0.subjects?.subjects ?? []) }) { $1 }
-    return zip(records, wanted).map { record, assets in
-      let found = assets.filter { known[$0] != nil }
-      let tags = found.flatMap { known[$0] ?? [] }.map(\.tag)
-      return indexes.first { index in
-        record.subjects(index).subjects.contains {
-          tags.contains($0.tag) || found.contains($0.account)
-        }
+    let ledger = submitter.ledger
+    let indexes = try await ledger.blindIndexes(for: submitter.identity)
+    let claims = records.map { ($0.call as? ClaimSubmit) ?? ClaimSubmit() }
+    let subjects = records.map { record in indexes.map { record.subjects($0).subjects } }
+    let wanted = claims.compactMap(\.facts.anchor) + subjects.joined().joined().map(\.account)
+    let values = try await ledger.allValues(of: wanted).compactMap(\.self)
+    let known = Dictionary(values.map { ($0.asset, $0) }) { $1 }
+    return zip(claims, subjects).map { claim, subjects in
+      func index(where holds: (RecordSubject) -> Bool) -> BlindIndex? {
+        zip(indexes, subjects).first { $1.contains(where: holds) }?.0
       }
+      let barring = index { subject in
+        AccountState(stored: known[subject.account]?.value)?.standings.contains {
+          $0.mayBar(claim)
+        } ?? false
+      }
+      guard let anchor = claim.facts.anchor else {
+        return barring ?? index { known[$0.account] != nil }
+      }
+      let tags = known[anchor]?.subjects?.subjects.map(\.tag) ?? []
+      return barring ?? index { tags.contains($0.tag) }
     }
+  }
+}
+
+extension ClaimFacts {
+  /// The record whose person the approval compares with the claim's.
+  fileprivate var anchor: AssetID? {
+    invoices.first.map(InvoiceRelease.asset) ?? (corrects.isEmpty ? nil : Claims.asset(corrects))
+  }
+}
+
+extension AccountStanding {
+  fileprivate func mayBar(_ claim: ClaimSubmit) -> Bool {
+    claim.facts.business != .recovery
+      && bars(in: claim.draft.name.placeOfRecord, on: max(fromDate, claim.facts.date))
   }
 }
 
@@ -53,16 +72,42 @@ extension Session {
     throw LedgerClientFault.foreseen("claim.\(entry)", "person.\(entry)_in_region", bar.place)
   }
 
-  /// Names the unpaid claims whose batch will not see a new entry of the account.
-  func warnOfClaims(of owner: AccountOwner, beside account: String) async throws {
-    let tags = try await tags(of: owner).filter { $0.hex != account }
-    guard !tags.isEmpty else { return }
-    let year = today.number / 10_000
-    for value in try await ledger.records(of: [Claims.name], in: year - 1...year, concerning: tags)
-    where [.approved, .paying].contains(ClaimState(own: value.value)?.status) {
-      notify(
-        "warning: \(value.asset.key) is approved under another index key, so its batch does not "
-          + "see this entry: use 'claim annulReview' or 'fund stop'")
+  /// The calls that lead the owner's tags under other keys to an account that gets a bar. A member
+  /// who may not make them is told the unpaid claims that the bar does not reach.
+  func links(of owner: AccountOwner, to name: String) async throws -> [Plan] {
+    let others = try await tags(of: owner).filter { $0.hex != name }
+    guard !others.isEmpty,
+      let account = try await ledger.message(AccountState.self, of: Accounts.asset(name)).message
+    else { return [] }
+    let led = try await ledger.messages(
+      AccountTagged.self, of: others.map { AccountContract.tagged($0.hex) })
+    let open = zip(others, led).filter { $1?.account != name }
+    if open.allSatisfy({ $1?.account ?? "" == "" }), try await mayAdd(open.count, to: account) {
+      return open.map { tag, _ in
+        AccountMethods.addTag { ($0.record, $0.tag.kind, $0.tag.tag) = (name, .former, tag.hex) }
+      }
     }
+    let year = today.number / 10_000
+    for value in try await ledger.records(
+      of: [Claims.name], in: year - 1...year, concerning: open.map(\.0))
+    {
+      guard let status = ClaimState(own: value.value)?.status,
+        [.submitted, .accepted, .assessed, .reviewed, .approved, .paying].contains(status)
+      else { continue }
+      notify(
+        "warning: \(value.asset.key) is under another index key, so this entry does not stop it: "
+          + "end that claim, or have its payment stopped")
+    }
+    return []
+  }
+
+  private func mayAdd(_ tags: Int, to account: AccountState) async throws -> Bool {
+    let (member, registers) = (try await member(), try await ledger.standing().registers)
+    guard member.roles.contains(AccountContract.registrar),
+      account.tags.count + tags <= AccountContract.Limit.tags,
+      let register = registers.register(Accounts.name, for: account.facts.place)
+    else { return false }
+    return register.chain.isEmpty
+      && registers.speaks(member.organisation, for: register.organisation)
   }
 }
