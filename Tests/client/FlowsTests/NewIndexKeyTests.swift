@@ -148,6 +148,21 @@ import Testing
     #expect(values.map { $0.subjects?.subjects.first?.tag.first } == [0])
   }
 
+  @Test("A claim on invoices of two keys is stopped before anything is posted")
+  func twoKeys() async throws {
+    let office = try await Office()
+    var next = Visit(2)
+    next.person = visit.person
+    try await office.nation.publish()
+    try await office.record(visit)
+    try await office.nation.replaceIndexKey(on: "hainan")
+    try await office.record(next)
+    try await office.nation.apply(
+      visit, in: "hainan", with: ["invoices": [visit.invoice.key, next.invoice.key]])
+    let remedies = office.nation.desk("hainan/insurance").todos.compactMap(\.failure?.remedy)
+    #expect(remedies.count { $0.hasSuffix("claim it separately") } == 1)
+  }
+
   private static var special: [String: Any] {
     [
       "business": "SPECIAL", "agency": "bureau", "insurance": "310", "date": 20_251_109,

@@ -21,6 +21,8 @@ struct PersonRecords {
   private(set) var claims: Named<ClaimState> = []
   /// The person's tags under other index keys than that of the own invoices.
   private(set) var otherTags: [Digest] = []
+  /// An own invoice that is linked under another index key than the first one.
+  private(set) var underOtherKey: String?
   private let session: Session
   private let purpose: String
   private let person: String?
@@ -35,6 +37,10 @@ struct PersonRecords {
     let values = try await ledger.allValues(of: names.map(InvoiceRelease.asset)).compactMap(\.self)
     own = values.compactMap { InvoiceState(stored: $0.value) }
     var tags = values.flatMap { $0.subjects?.subjects ?? [] }.compactMap { Digest($0.tag.octets) }
+    underOtherKey =
+      values.first { value in
+        value.subjects?.subjects.contains { $0.tag.first != tags.first?.bytes.first } ?? false
+      }?.asset.key
     let indexes = try await ledger.blindIndexes(for: session.identity)
     if indexes.count > 1, let file = try await files(of: Array(own.prefix(1))).values.first,
       let payer = try? file.invoice(readBy: InvoiceParser()).payer.identifier
@@ -142,6 +148,12 @@ extension Session {
   {
     let records = try await PersonRecords(
       around: facts.invoices, for: "claim/\(name)", by: person, in: self)
+    if let invoice = records.underOtherKey {
+      throw LedgerClientFault.refused(
+        code: "claim.other_person", field: "invoice", value: invoice,
+        remedy: "it is linked under another index key than the claim's first invoice, so the "
+          + "ledger cannot compare their persons: claim it separately")
+    }
     try await records.checkNotPaid(except: name)
     try await checkNotBarred(records.otherTags, inClaim: name)
     let family = [name, facts.corrects].filter { !$0.isEmpty }
