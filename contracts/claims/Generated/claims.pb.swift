@@ -589,7 +589,7 @@ public nonisolated struct ClaimRecovery: Sendable {
   public init() {}
 }
 
-/// What came to light after a claim's approval, and what became of the money paid too much.
+/// The facts that came after a claim's approval, and the state of its overpayment.
 public nonisolated struct ClaimDebt: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for

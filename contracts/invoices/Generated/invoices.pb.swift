@@ -752,7 +752,7 @@ public nonisolated struct InvoiceUpload: Sendable {
   public init() {}
 }
 
-/// What an invoice's file states of funds other than the pooled one.
+/// The payments of funds other than the pooled one, as an invoice's file states them.
 public nonisolated struct InvoiceStateFunds: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
