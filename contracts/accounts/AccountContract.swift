@@ -26,7 +26,7 @@ public enum AccountContract {
       accounts.put(
         AccountOpen.self, named: "open", by: registrar, to: .open, again: [.closed], check: check
       ).replacingWhatRecordsSaid, openForRecord,
-      addTag, endTag, checkAtCounter, setOrChangeStanding.proposingEntry,
+      addTag, endTag, checkAtCounter, setOrCorrectStanding.proposingEntry,
       confirmStandingOrChange.confirmingEntry, endStandingAndChange.endingEntry,
       moveEnrolment.confirmingEntry,
       accounts.attach(by: registrar, in: [.open], newestCounts: true),

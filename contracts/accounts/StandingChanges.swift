@@ -29,6 +29,21 @@ extension AccountContract {
     try scope.write(account, of: accounts, at: asset, "setStanding", details: call)
   }
 
+  /// A suspension stops the claims for its days also after its end, so its days can be corrected.
+  static let setOrCorrectStanding: Method = setOrChangeStanding.amended(
+    in: RuleChange.benefits.since, AccountSetStanding.self
+  ) { (call, scope, former) throws(Refusal) in
+    var (asset, account) = try scope.openAccount(call.record)
+    if call.standing.kind == .suspension,
+      let place = account.place(.suspension, call.standing.number),
+      account.standings[place].status == .ended
+    {
+      try scope.checkSpeaker(for: account.standings.remove(at: place))
+      try scope.append(to: asset, "correct", value: account, details: RecordListed(call.record))
+    }
+    try former(&scope)
+  }
+
   static let confirmStandingOrChange: Method = confirmStanding.amended(
     in: 2, AccountStandingStep.self
   ) { (call, scope, former) throws(Refusal) in

@@ -17,6 +17,8 @@ extension ClaimContract {
     _ call: RecordStep, _ claim: inout ClaimState, _ scope: inout CallScope
   ) throws(Refusal) {
     claim.shared = try scope.hold(Holding(name: call.record, claim: claim), needsPostings: true)
+    // CL20. No bank has anything to do for it.
+    if !claim.facts.invoices.isEmpty, claim.postedInvoices.isEmpty { claim.status = .paid }
   }
 
   /// CL7. A claim ends without money, and frees what it held.
@@ -107,7 +109,8 @@ extension CallScope {
     for name in held.facts.invoices {
       var (asset, invoice) = try record(name, of: InvoiceContract.invoices)
       try invoice.checkUsable()
-      try checkKeptHere(invoice)
+      // I38. A paper's number is reserved after the decision.
+      if needsPostings || !invoice.hasTyped { try checkKeptHere(invoice) }
       try checkPerson(of: asset, held)
       if let other = invoice.postings.first(where: { !$0.claim.isEmpty && $0.claim != held.holder })
       {
@@ -116,6 +119,7 @@ extension CallScope {
       paired += try settlement(of: invoice, held, alike: alike[name]).map { [$0] } ?? []
       guard needsPostings else { continue }
       let own = invoice.postings.indices.filter { isOwn(invoice.postings[$0], held) }
+      if own.isEmpty, !held.claim.postedInvoices.contains(name) { continue }
       guard !own.isEmpty, own.allSatisfy({ invoice.isSettled(invoice.postings[$0]) }) else {
         throw Refusal(
           ClaimContract.notPosted, field: "\(asset)", value: own.isEmpty ? "none" : "not settled")
@@ -243,7 +247,7 @@ extension CallScope {
     let (own, other) = (subjects(of: ClaimContract.asset(held.name)), subjects(of: asset))
     guard own.person == other.person, own.person != nil || own.payee?.tag == other.payee?.tag,
       held.facts.institution == corrected.facts.institution,
-      held.facts.insurance == corrected.facts.insurance
+      held.facts.insurance == corrected.facts.insurance, held.facts.fund == corrected.facts.fund
     else { throw Refusal(ClaimContract.otherPerson, field: "facts.corrects", value: name) }
     guard held.recovered != nil else {
       // Without postings of its own it would pay more than the invoices allow.

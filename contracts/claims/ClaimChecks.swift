@@ -7,14 +7,16 @@ extension ClaimFacts.Business {
   public var needsInvoices: Bool { [.remote, .scattered, .maternity].contains(self) }
 
   /// Whether only an institution claims it.
-  fileprivate var needsInstitution: Bool { [.month, .clearing, .prepayment].contains(self) }
+  fileprivate var needsInstitution: Bool {
+    [.month, .clearing, .prepayment, .between].contains(self)
+  }
 
   /// The amounts that it may ask for, and be granted.
   fileprivate var amounts: ClosedRange<Int64> {
     let most = Records.Limit.amountFen
     switch self {
     case .recovery: return -most...(-1)
-    case .month, .clearing: return -most...most
+    case .month, .clearing, .between: return -most...most
     default: return 0...most
     }
   }
@@ -36,6 +38,10 @@ extension ClaimFacts {
 
   func check() throws(Refusal) {
     if case .UNRECOGNIZED(let number) = business { throw malformed("business", "\(number)") }
+    // Earlier rules do not know the business, and no call of theirs has this field.
+    if business == .between, careRegion.isEmpty {
+      throw malformed("business", "\(business.rawValue)")
+    }
     try agency.checkElement("facts.agency")
     try insurance.checkElement("facts.insurance", atMost: Records.Limit.codeBytes)
     try date.checkDate("facts.date")
@@ -49,7 +55,27 @@ extension ClaimFacts {
     if period != 0 || !institution.isEmpty { try period.checkMonth("facts.period") }
     try checkRecords()
     try checkGrounds()
+    try checkFund()
   }
+
+  private func checkFund() throws(Refusal) {
+    try fund.check("facts.fund")
+    guard fund == .pooled || !institution.isEmpty && business != .clearing else {
+      throw malformed("fund", "\(fund) of \(business)")
+    }
+    let provinces = [careRegion, homeRegion]
+    guard business == .between else {
+      if provinces != ["", ""] { throw malformed("care_region", "\(careRegion) of \(business)") }
+      return
+    }
+    for code in provinces { try code.checkPlace("facts.care_region") }
+    guard provinces == provinces.map(\.province), careRegion != homeRegion,
+      provinces.contains(institution)
+    else { throw malformed("institution", "\(institution) of \(careRegion) and \(homeRegion)") }
+  }
+
+  /// Whether it has a field that version 2 of the rules does not know.
+  var namesFund: Bool { fund != .pooled || !careRegion.isEmpty || !homeRegion.isEmpty }
 
   private func checkRecords() throws(Refusal) {
     // What an institution settled is paid by the month; what is paid back frees its invoices.
@@ -82,7 +108,7 @@ extension ClaimFacts {
     let missing: String? =
       switch business {
       case .remote, .scattered, .maternity: invoices.isEmpty ? "invoices" : nil
-      case .month: nil
+      case .month, .between: nil
       case .clearing: ground?.kind == StatementContract.name ? nil : "basis"
       default: invoices.isEmpty && basis.isEmpty && corrects.isEmpty ? "basis" : nil
       }
@@ -138,9 +164,11 @@ extension ClaimAssessment {
 }
 
 extension ClaimState {
-  /// What is granted by item of the budget. Without items the business is the only one.
+  /// What is granted by item of the budget. Without items the business is the only one, or
+  /// the fund if that is not the pooled one.
   public var items: [StatementLine] {
-    facts.assessment.items.isEmpty
-      ? [StatementLine("\(facts.business)", fen: grantedFen)] : facts.assessment.items
+    let item = facts.fund == .pooled ? "\(facts.business)" : "\(facts.fund)"
+    return facts.assessment.items.isEmpty
+      ? [StatementLine(item, fen: grantedFen)] : facts.assessment.items
   }
 }

@@ -49,13 +49,13 @@ public enum ClaimContract {
         ClaimSubmit.self, named: "submit", by: handler, to: .submitted, besides: yearAssets,
         effect: submit, check: checkSubmitted
       ).worked(on: claims, .makes) { (call: ClaimSubmit) in (call.draft.name, call.draft.operator) }
-        .leavingOutHeld,
+        .leavingOutHeld.namingFunds,
       claims.update(
         ClaimSubmit.self, by: handler, in: [.submitted], besides: yearAssets, effect: submit,
         check: checkSubmitted
       ).worked(on: claims, .makes) { (call: ClaimSubmit) in (call.draft.name, call.draft.operator) }
         .endingConfirmations { (call: ClaimSubmit) in call.draft.name }.leavingOutHeld
-        .keepingApplication,
+        .keepingApplication.namingFunds,
       claims.step(
         "accept", by: .role(handler), [.submitted], to: .accepted, besides: claimantAssets,
         effect: accept),
@@ -66,13 +66,14 @@ public enum ClaimContract {
           call.assessment == claim.facts.assessment && call.setOffs == claim.setOffs
         }
       ).worked(on: claims, .makes) { (call: ClaimAssess) in (call.record, call.operator) }
-        .namingSetOffs,
+        .namingSetOffs.keepingCalculation,
       claims.step("review", by: reviewer, [.assessed], to: .reviewed, needsAnother: true)
         .worked(on: claims, .reviews),
       claims.step(
         "approve", by: reviewer, [.reviewed], to: .approved, needsAnother: true,
         besides: heldAssets, effect: approve
-      ).worked(on: claims, .reviews).approvingWithoutHeld.settingOff(RecordStep.self),
+      ).worked(on: claims, .reviews).approvingWithoutHeld.settingOff(RecordStep.self)
+        .payingNothing,
       claims.step(
         "return", by: reviewer, open, to: .submitted,
         effect: { _, claim, _ in claim.head.clearHands() }
@@ -86,11 +87,12 @@ public enum ClaimContract {
       claims.annul(besides: heldAssets, effect: annul).settingOff(RecordAnnul.self), claims.adopt,
     ] + common + [
       namePayee, confirmBasis, decide.settingOff(RecordStep.self),
-      complete.settingOff(RecordStep.self), checkDebt, writeOff,
+      complete.settingOff(RecordStep.self), checkDebt, writeOff, checkYear,
     ],
     codes: [
       listed, suspended, sumsDiffer, noBasis, notPosted, invoiceDiffers, otherPerson, inClaim,
       overRecovered, ledgerDiffers, cleared, sameStaff, notDecided, nothingGranted, otherDebt,
+      yearMoved, otherDate,
     ],
     assets: claims.assets + [
       .restricted(
@@ -103,7 +105,10 @@ public enum ClaimContract {
       .restricted(bases, value: ClaimBasis.self, permits: { $0.asker.isKeeper }),
     ] + payeeAssets + debtAssets,
     registers: [(name, handler)],
-    messages: [DocumentMessage<ReimbursementApplication>.self, RecordMessage<ClaimStatus>.self])
+    messages: [
+      DocumentMessage<ReimbursementApplication>.self, RecordMessage<ClaimStatus>.self,
+      RecordMessage<ClaimBetween>.self,
+    ])
 
   private static var common: [Method] {
     claims.common { $0.endingConfirmations { (call: RecordAttribute) in call.record } }
@@ -166,6 +171,8 @@ public enum ClaimContract {
       throw Refusal(Records.malformed, field: "draft.name", value: call.draft.name)
     }
     guard !claim.facts.institution.isEmpty else { return }
+    guard claim.facts.business != .between || claim.facts.ownRegion == call.draft.name.province
+    else { throw Refusal(.otherRegister, field: "draft.name", value: call.draft.name) }
     _ = try scope.openYear(for: claim.facts)
   }
 }

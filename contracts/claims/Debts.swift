@@ -35,6 +35,7 @@ extension ClaimContract {
     perform: { (call, scope) throws(Refusal) in
       if call.record.isEmpty {
         try call.period.checkMonth("period")
+        try call.fund.check("fund")
         try scope.checkRegister(Standing.agency, call.institution, field: "institution")
         try scope.noteDebt(of: call.month)
       } else {

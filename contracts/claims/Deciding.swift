@@ -26,7 +26,7 @@ extension ClaimContract {
         throw Refusal(Records.duplicate, field: "record", value: call.record)
       }
       var (asset, claim) = try scope.reviewedClaim(call)
-      guard claim.facts.invoices.isEmpty || claim.coveredFen >= claim.facts.invoices.count else {
+      guard claim.facts.invoices.isEmpty || claim.coveredFen >= claim.postedInvoices.count else {
         throw Refusal(
           nothingGranted, field: "assessment.granted_fen",
           value: "\(claim.grantedFen) for \(claim.facts.invoices.count) invoices")

@@ -86,7 +86,9 @@ extension ClaimState {
         debt.lapsedFen += excess
         causes.append(asset)
       } else if status != .paid {
-        if own.isEmpty || !own.allSatisfy(invoice.isSettled) { causes.append(asset) }
+        if own.isEmpty && postedInvoices.contains(asset.key) || !own.allSatisfy(invoice.isSettled) {
+          causes.append(asset)
+        }
         // Z12. Other funds' shares have become known since the approval.
         if max(invoice.otherFundsFen, invoice.link.otherFundsFen) > 0,
           invoice.postedFen + invoice.fundFen > invoice.facts.amountFen
@@ -96,6 +98,8 @@ extension ClaimState {
         causes += held.filter { $0.claim != holder }.prefix(1).map { ClaimContract.asset($0.claim) }
       }
     }
+    // CL22. The debt is lowered by all that came back, also by what has left the postings.
+    if debt.lapsedFen > 0 { debt.lapsedFen += coveredFen - postedFen }
     debt.causes = causes.distinct.map { "\($0)" }
     return limitingWriteOff(debt)
   }
@@ -154,7 +158,8 @@ extension CallScope {
   }
 
   private mutating func check(_ held: Holding) throws(Refusal) {
-    var claim = held.claim
+    try fitPostings(of: held)
+    var claim = try record(held.name, of: ClaimContract.claims).1
     if [.withdrawn, .recovered].contains(claim.status) { try keepPostings(of: held) }
     claim.debt = claim.debt(named: held.name, bytes)
     if claim.status == .paying, let cause = claim.stopCause {
@@ -169,7 +174,7 @@ extension CallScope {
   /// An ended claim holds postings exactly while its payee has money of it, also above an
   /// invoice's amount. The origin of a copy has yet to get a posting that is made here (I32).
   private mutating func keepPostings(of held: Holding) throws(Refusal) {
-    let (assets, isPaid) = (held.facts.invoices, held.claim.paidTwiceFen > 0)
+    let (assets, isPaid) = (held.claim.postedInvoices, held.claim.paidTwiceFen > 0)
     var left = held.claim.grantedFen
     for (place, asset) in assets.map(InvoiceContract.invoices.asset).enumerated() {
       guard let before = value(of: asset, as: InvoiceState.self) else { continue }

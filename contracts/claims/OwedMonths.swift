@@ -31,8 +31,15 @@ extension Method {
 }
 
 extension SettlementFacts {
-  /// The month whose claim pays it.
-  var month: ClaimFacts { ClaimFacts(month: date / 100, of: institution, insurance) }
+  /// The month whose claims pay it, once for each fund.
+  var months: [ClaimFacts] {
+    RecordFund.allCases.map { ClaimFacts(month: date / 100, of: institution, insurance, $0) }
+  }
+
+  /// The assets that `owingMonth` reads.
+  func owingAssets(_ state: AssetLookup) -> [AssetID] {
+    months.flatMap { $0.owingAssets(state) }.distinct
+  }
 }
 
 extension ClaimYear {
@@ -71,6 +78,11 @@ extension CallScope {
   func isOwed(_ month: ClaimFacts) -> Bool {
     guard month.owingAssets(declared).contains(month.year) else { return false }
     return unclaimed(month, in: value(of: month.year, as: ClaimYear.self) ?? ClaimYear()) < 0
+  }
+
+  /// A settlement's month, of the first fund that has such a debt.
+  func owingMonth(of settlement: SettlementFacts) -> ClaimFacts? {
+    settlement.months.first(where: isOwed)
   }
 
   mutating func noteApproval(of held: Holding) throws(Refusal) {

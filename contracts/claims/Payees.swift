@@ -191,7 +191,13 @@ extension ClaimState: Worked {
   /// Whether it has a field that version 1 of the rules does not know.
   public var hasLaterFields: Bool {
     hasPayee || !basisConfirmedBy.isEmpty || !workers.isEmpty || !overpaid.isEmpty || hasDecision
-      || hasDebt || !setOffs.isEmpty
+      || hasDebt || !setOffs.isEmpty || !shares.isEmpty || !regions.isEmpty || yearly
+      || !recovery.returned.isEmpty || !recovery.freed.isEmpty
+  }
+
+  /// The first version of the rules that knows all its fields.
+  public var rulesNeeded: UInt64 {
+    facts.namesFund ? RuleChange.benefits.since : hasLaterFields ? 2 : 1
   }
 }
 

@@ -7,9 +7,11 @@ internal import Wire
 extension ClaimContract {
   package static let debtors: String = "claim.debtor"
 
-  /// The months for which an institution owes one insurance.
-  package static func debtor(_ institution: String, insurance: String) -> AssetID {
-    AssetID(namespace: debtors, key: "\(institution):\(insurance)")
+  /// The months for which an institution owes one fund of an insurance.
+  package static func debtor(_ institution: String, insurance: String, fund: RecordFund = .pooled)
+    -> AssetID
+  {
+    AssetID(namespace: debtors, key: "\(institution):\(insurance)\(fund.keyEnding)")
   }
 }
 
@@ -49,41 +51,47 @@ extension Method {
 
   /// A method that ends a settlement, whose month may be claimed already.
   func notingDebt<Call: NamesRecord & WireMessage & Sendable>(_ type: Call.Type) -> Method {
-    @Sendable func assets(_ name: String, _ state: AssetLookup) -> (ClaimFacts, [AssetID]) {
-      let known = SettlementState(stored: state(SettlementContract.settlements.asset(name))?.value)
-      let month = (known?.facts ?? SettlementFacts()).month
-      let claimed = ClaimYear(stored: state(month.year)?.value)?.claimed(in: month.period) ?? 0
-      return (month, claimed == 0 ? [] : month.debtAssets + month.paymentAssets(state))
+    @Sendable func months(_ name: String, _ state: AssetLookup) -> [ClaimFacts] {
+      SettlementState(stored: state(SettlementContract.settlements.asset(name))?.value)?.facts
+        .months ?? []
+    }
+    @Sendable func isClaimed(_ month: ClaimFacts, _ state: AssetLookup) -> Bool {
+      ClaimYear(stored: state(month.year)?.value)?.claimed(in: month.period) ?? 0 != 0
     }
     return amended(
       in: RuleChange.debts.since, type,
       derives: { call, state in
-        let (month, assets) = assets(call.record, state)
-        return [month.year] + assets
+        months(call.record, state).flatMap { month in
+          isClaimed(month, state) ? month.debtAssets + month.paymentAssets(state) : [month.year]
+        }.distinct
       },
       perform: { (call, scope, end) throws(Refusal) in
         try end(&scope)
-        let (month, assets) = assets(call.record, scope.declared)
-        if !assets.isEmpty { try scope.noteDebt(of: month) }
+        for month in months(call.record, scope.declared) where isClaimed(month, scope.declared) {
+          try scope.noteDebt(of: month)
+        }
       })
   }
 }
 
 extension ClaimFacts {
-  init(month period: UInt32, of institution: String, _ insurance: String) {
+  /// The facts that name an institution's month of one fund.
+  package init(
+    month period: UInt32, of institution: String, _ insurance: String, _ fund: RecordFund
+  ) {
     self.init()
-    (business, self.period) = (.month, period)
+    (business, self.period, self.fund) = (.month, period, fund)
     (self.institution, self.insurance) = (institution, insurance)
   }
 
-  var debtor: AssetID { ClaimContract.debtor(institution, insurance: insurance) }
+  var debtor: AssetID { ClaimContract.debtor(institution, insurance: insurance, fund: fund) }
 
   /// The assets that `noteDebt` reads and changes.
   var debtAssets: [AssetID] { [debtor, ClaimContract.debtList] + yearAssets + heldBack }
 }
 
 extension ClaimCheckDebt {
-  var month: ClaimFacts { ClaimFacts(month: period, of: institution, insurance) }
+  var month: ClaimFacts { ClaimFacts(month: period, of: institution, insurance, fund) }
 }
 
 extension ClaimDebtor {
@@ -135,7 +143,7 @@ extension ClaimState {
   }
 
   fileprivate func month(_ period: UInt32) -> ClaimFacts {
-    ClaimFacts(month: period, of: facts.institution, facts.insurance)
+    ClaimFacts(month: period, of: facts.institution, facts.insurance, facts.fund)
   }
 
   fileprivate func checkSetOffs() throws(Refusal) {

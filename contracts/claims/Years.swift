@@ -50,7 +50,7 @@ extension ClaimYear {
   }
 
   mutating func claim(_ fen: Int64, of facts: ClaimFacts) throws(Refusal) {
-    guard facts.business == .month else { return }
+    guard facts.isMonthly else { return }
     if claimedFen.isEmpty { claimedFen = Array(repeating: 0, count: 12) }
     try claimedFen[Self.place(of: facts.period)].add(fen, of: facts.year)
   }
@@ -59,32 +59,81 @@ extension ClaimYear {
 }
 
 extension ClaimFacts {
-  var year: AssetID {
+  /// Where the claims of its institution, fund and year are added up.
+  package var year: AssetID {
+    let side = business != .between ? "" : isAtHome ? ":home" : ":care"
+    return AssetID(namespace: ClaimContract.years, key: pooledYear.key + fund.keyEnding + side)
+  }
+
+  fileprivate var pooledYear: AssetID {
     ClaimContract.year(period / 100, of: institution, insurance: insurance)
   }
 
-  fileprivate var days: [AssetID] {
-    business == .month
-      ? SettlementContract.lists(of: institution, insurance: insurance, in: period) : []
+  /// Whether it asks what lists of settlements make.
+  package var isMonthly: Bool { business == .month || business == .between }
+
+  /// Whether the patients' province makes this BETWEEN claim, and so pays.
+  package var isAtHome: Bool { institution == careRegion }
+
+  /// The province that makes a BETWEEN claim.
+  package var ownRegion: String { isAtHome ? homeRegion : careRegion }
+
+  /// The lists of its settlements.
+  package var days: [AssetID] {
+    switch business {
+    case .month: SettlementContract.lists(of: institution, insurance: insurance, in: period)
+    case .between:
+      [
+        SettlementContract.between(
+          care: careRegion, home: homeRegion, insurance: insurance, in: period)
+      ]
+    default: []
+    }
   }
 
-  var heldBack: [AssetID] {
+  package var heldBack: [AssetID] {
     business == .month
       ? [SettlementContract.held(of: institution, insurance: insurance, in: period)] : []
   }
 
-  var yearAssets: [AssetID] { institution.isEmpty ? [] : [year] + days }
+  var yearAssets: [AssetID] { institution.isEmpty ? [] : ([year, pooledYear] + days).distinct }
+}
+
+extension RecordFund {
+  /// The end of the keys of its assets. Those of the pooled fund have none.
+  var keyEnding: String { self == .pooled ? "" : ":\(self)" }
+
+  func check(_ field: String) throws(Refusal) {
+    guard case .UNRECOGNIZED(let number) = self else { return }
+    throw Refusal(Records.malformed, field: field, value: "\(number)")
+  }
+}
+
+extension Holding {
+  /// CL9. The parts of the grant that are not the pooled money of the province's own insured, each
+  /// with the year that it belongs to.
+  fileprivate var outside: [(year: AssetID, fen: Int64)] {
+    guard facts.fund == .pooled else { return [(facts.pooledYear, claim.grantedFen)] }
+    guard facts.business == .month else { return [] }
+    return claim.regions.filter { $0.code.province != name.province }.map { line in
+      var month = facts
+      if line.period != 0 { month.period = line.period }
+      return (month.pooledYear, line.fen)
+    }
+  }
 }
 
 extension CallScope {
   /// The institution's year, if it can take this claim now.
   func openYear(for facts: ClaimFacts) throws(Refusal) -> ClaimYear {
-    try checkRegister(Standing.agency, facts.institution, field: "facts.institution")
+    if facts.business != .between {
+      try checkRegister(Standing.agency, facts.institution, field: "facts.institution")
+    }
     let year = value(of: facts.year, as: ClaimYear.self) ?? ClaimYear()
     if facts.business != .clearing, let clearing = year.clearings.last {
       throw Refusal(ClaimContract.cleared, field: "facts.period", value: clearing)
     }
-    guard facts.business == .month else { return year }
+    guard facts.isMonthly else { return year }
     let open = unclaimed(facts, in: year)
     guard Int128(facts.askedFen) == open else {
       throw Refusal(
@@ -96,20 +145,41 @@ extension CallScope {
 
   /// CL8. What was revoked after the month was claimed makes this negative.
   func unclaimed(_ month: ClaimFacts, in year: ClaimYear) -> Int128 {
-    let held = rules > 1 ? settled("pooledFen", in: month.heldBack).fen : 0
-    return settled("pooledFen", in: month.days).fen - held - Int128(year.claimed(in: month.period))
+    func sum(_ lists: [AssetID]) -> Int128 {
+      lists.reduce(0) { $0 + month.fund.fen(in: value(of: $1, as: RecordTotals.self)?.fen ?? []) }
+    }
+    let settled = sum(month.days) - (rules > 1 ? sum(month.heldBack) : 0)
+    let sign: Int128 = month.business == .between && !month.isAtHome ? -1 : 1
+    return sign * settled - Int128(year.claimed(in: month.period))
   }
 
   mutating func enterYear(_ held: Holding) throws(Refusal) {
     let facts = held.facts
     guard !facts.institution.isEmpty else { return }
     var year = try openYear(for: facts)
+    if has(.benefits), facts.business == .month, year.claimed(in: facts.period) == 0,
+      !year.withFunds.contains(facts.period)
+    {
+      year.withFunds.append(facts.period)
+    }
     try year.claim(facts.askedFen, of: facts)
     if facts.business == .clearing {
       try checkClears(held, in: year)
       year.clearings.append(held.name)
     }
     try append(to: facts.year, "claim", value: year, details: RecordListed(held.name))
+    try keepOutside(held, sign: 1)
+  }
+
+  private mutating func keepOutside(_ held: Holding, sign: Int64) throws(Refusal) {
+    let outside = held.outside
+    for asset in outside.map(\.year).distinct {
+      var year = value(of: asset, as: ClaimYear.self) ?? ClaimYear()
+      for part in outside where part.year == asset {
+        try year.outsideFen.add(sign * part.fen, of: asset)
+      }
+      try append(to: asset, "outside", value: year, details: RecordListed(held.name))
+    }
   }
 
   /// CL9. A clearing counts on all claims before it, so only the newest one can end.
@@ -123,6 +193,7 @@ extension CallScope {
     }
     try year.claim(-facts.askedFen, of: facts)
     try append(to: facts.year, "unclaim", value: year, details: RecordListed(held.name))
+    try keepOutside(held, sign: -1)
   }
 
   /// CL9. With a clearing the year's claims make what its statement says is due.
@@ -132,7 +203,7 @@ extension CallScope {
     let list = ClaimContract.list(
       facts.period / 100, of: facts.institution, insurance: facts.insurance)
     let granted = value(of: list, as: RecordTotals.self)?.fen.last ?? 0
-    let rest = Int128(due.fen) - Int128(granted) - Int128(year.setOffFen)
+    let rest = Int128(due.fen) - Int128(granted) - Int128(year.setOffFen) + Int128(year.outsideFen)
     guard Int128(held.claim.grantedFen) == rest else {
       throw Refusal(
         ClaimContract.ledgerDiffers, field: "assessment.granted_fen",

@@ -210,6 +210,20 @@ public struct CallScope: Sendable {
       details: event.details, actor: event.actor)
   }
 
+  /// Gives this call's newest event of an asset another closed part, and other details.
+  mutating func revise(_ asset: AssetID, closed: some WireMessage, details: some WireMessage)
+    throws(Refusal)
+  {
+    guard let index = pending.lastIndex(where: { $0.asset == asset }) else { return }
+    let (event, closed) = (pending[index], closed.encoded)
+    guard closed.count <= Limits.closedBytes else {
+      throw Refusal(.tooLarge, field: "\(asset)", value: "\(closed.count) bytes")
+    }
+    pending[index] = PendingEvent(
+      asset: asset, operation: event.operation, value: event.value, closed: closed,
+      details: details.encoded, actor: event.actor)
+  }
+
   /// Appends an event that leaves the asset's value as it is; nothing if there is no such asset.
   mutating func note(in asset: AssetID, _ operation: String, details: some WireMessage) {
     guard let value = bytes(of: asset) else { return }

@@ -87,11 +87,13 @@ extension Method {
 
   /// The method whose arguments get further fields in a version. Until then they are malformed, as
   /// they are for a program that does not know these fields.
+  /// - Parameter keepsBulk: The earlier bulk forms leave calls with these fields to the plain form.
   func widened<Arguments: WireMessage & Sendable>(
-    in version: UInt64, by usesFields: @escaping @Sendable (Arguments) -> Bool
+    in version: UInt64, keepsBulk: Bool = false,
+    by usesFields: @escaping @Sendable (Arguments) -> Bool
   ) -> Method {
-    var former = refusing(usesFields)
-    former.earlier = earlier.map { $0.refusing(usesFields) }
+    var former = refusing(usesFields, keepsBulk)
+    former.earlier = earlier.map { $0.refusing(usesFields, keepsBulk) }
     return since(version, replacing: former)
   }
 
@@ -106,12 +108,12 @@ extension Method {
   }
 
   private func refusing<Arguments: WireMessage & Sendable>(
-    _ usesFields: @escaping @Sendable (Arguments) -> Bool
+    _ usesFields: @escaping @Sendable (Arguments) -> Bool, _ keepsBulk: Bool
   ) -> Method {
     precondition(arguments == Arguments.self, "\(name) takes another type")
     var method = self
     // Its view of the arguments would accept the new fields.
-    method.bulk = nil
+    if !keepsBulk { method.bulk = nil }
     method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
       if let call = try? Arguments(strict: bytes, limit: Limits.argumentBytes), usesFields(call) {
         throw Refusal(

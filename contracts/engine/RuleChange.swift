@@ -29,13 +29,15 @@ package enum RuleChange: CaseIterable, Sendable {
   case persons
   /// A record leaves only under the condition of its ground.
   case groundConditions
+  /// Amounts are kept by fund, visit and region, and paper invoices and provinces have claims.
+  case benefits
 
   /// The first version that has the change.
   package var since: UInt64 {
     switch self {
     case .payeeChecks, .decidedPackets, .bankCorrections, .reservations: 2
     case .allFunds, .originReservations, .lateFacts, .debts, .liveOrders, .successorChecks,
-      .persons, .groundConditions:
+      .persons, .groundConditions, .benefits:
       3
     }
   }

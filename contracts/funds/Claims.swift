@@ -41,7 +41,9 @@ extension CallScope {
         status == .paid ? -held.claim.grantedFen : 0
       )
     }
+    let sign = has(.benefits) ? (back(status).paid - back(before).paid).signum() : 0
     try changeRecovered(by: held) {
+      $0.countReturn(of: held.claim, sign: sign)
       $0.recovery.orderedFen += back(status).ordered - back(before).ordered
       $0.recovery.paidFen += back(status).paid - back(before).paid
     }

@@ -170,6 +170,10 @@ public enum FundContract {
   @Sendable private static func generate(
     _ call: FundGenerate, _ batch: inout FundState, _ scope: inout CallScope
   ) throws(Refusal) {
+    guard batch.facts.business != .between || scope.has(.benefits) else {
+      throw Refusal(
+        Records.malformed, field: "facts.business", value: "\(batch.facts.business.rawValue)")
+    }
     guard scope.standing.roster.contains(batch.facts.bank) else {
       throw Refusal(unknownBank, field: "facts.bank", value: batch.facts.bank)
     }

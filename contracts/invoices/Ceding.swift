@@ -7,7 +7,7 @@ internal import Wire
 extension Registers {
   /// Whether this chain recorded an invoice whose range belongs to another chain.
   public func hasCeded(_ invoice: InvoiceState) -> Bool {
-    !invoice.head.hasOrigin
+    !invoice.head.hasOrigin && !invoice.hasTyped
       && register(InvoiceContract.name, for: invoice.facts.name)?.chain.isEmpty == false
   }
 }
@@ -15,6 +15,9 @@ extension Registers {
 extension CallScope {
   /// Refuses an invoice that waits for its origin's share.
   func checkKeptHere(_ invoice: InvoiceState) throws(Refusal) {
+    if standing.registers.awaitsNumber(invoice) {
+      throw Refusal(InvoiceContract.paperWaits, field: "invoice", value: invoice.facts.name)
+    }
     guard rules > 1, standing.registers.hasCeded(invoice) else { return }
     throw Refusal(InvoiceContract.ceded, field: "invoice", value: invoice.facts.name)
   }

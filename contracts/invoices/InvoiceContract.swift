@@ -3,7 +3,7 @@ public import LedgerModel
 
 /// Medical fiscal e-invoices: recorded once, reversed once, reimbursed never above their amount.
 ///
-/// Rules I1 to I36 are in docs/spec/07-invoices.md; README.md lists methods, roles and limits.
+/// Rules I1 to I38 are in docs/spec/07-invoices.md; README.md lists methods, roles and limits.
 public enum InvoiceContract {
   /// What calls name.
   public static let name = "invoice"
@@ -48,18 +48,20 @@ public enum InvoiceContract {
     name,
     methods: [
       reservingPutBlue, namingPutRed.listingUnderNewKey.listingReversed.reachingClaims, putDetail,
-      print, exchangePaper, lock, unlock,
+      print, exchangePaper.notingPaper, lock, unlock, enterPaper, putPaper,
       post.postingCompared.postingWithKin(InvoicePost.self) { [$0] }, unpost, annul.reachingClaims,
       ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply, stateFunds,
     ] + invoices.common,
-    codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown, sameTreatment],
-    assets: invoices.assets + messageAssets + [questions, names] + matchAssets + InvoiceKin.assets,
+    codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown, sameTreatment]
+      + [notPaper, paperDiffers, paperTaken, paperWaits],
+    assets: invoices.assets + messageAssets + [questions, names, papers] + matchAssets
+      + InvoiceKin.assets,
     registers: [(name, issuer)],
     messages: [
       ShareMessage.self, RefuseMessage.self, StatusMessage.self, RequestMessage.self,
       CheckMessage.self, LockMessage.self, UnlockMessage.self, PostMessage.self, UnpostMessage.self,
       AuthoriseMessage.self, RevokeMessage.self, DocumentMessage<PostingFeedback>.self,
-      FeedbackMessage.self, CompareMessage.self,
+      FeedbackMessage.self, CompareMessage.self, PaperMessage.self,
     ])
 
   /// Whether a text names an invoice among records: its code, a colon, its number.

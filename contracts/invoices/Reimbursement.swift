@@ -124,6 +124,7 @@ extension CallScope {
     }
     try invoice.checkUsable()
     try checkKeptHere(invoice)
+    try checkPaper(of: invoice, postedBy: unit)
     try invoice.checkShareKnown()
     try checkSubject(invoice)
     if unit.chain.isEmpty, invoice.needsVerifying(by: unit.id) {

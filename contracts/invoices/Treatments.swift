@@ -34,7 +34,11 @@ extension Method {
   ) -> Method {
     amended(
       in: RuleChange.allFunds.since, type,
-      derives: { call, state in posts(call).flatMap { InvoiceContract.kin(of: $0, state) } },
+      derives: { call, state in
+        posts(call).flatMap {
+          InvoiceContract.kin(of: $0, state) + [InvoiceContract.paper($0.asset.key)]
+        }
+      },
       perform: { (call, scope, post) throws(Refusal) in
         try post(&scope)
         guard scope.pending.contains(where: { $0.asset.namespace == InvoiceContract.name }) else {

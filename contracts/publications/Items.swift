@@ -11,6 +11,8 @@ extension PublicationContract {
     /// Several years of prices.
     public static let terms = 16
     public static let tiers = 16
+    /// Rows of a policy's table for one insurance.
+    public static let rows = 256
   }
 
   /// The namespace of codes.
@@ -135,12 +137,36 @@ extension PublicationTerm {
       try charge.firstSelfPaidBp.checkShare("\(field).charge.first_self_paid_bp")
       try charge.limit.checkAmount("\(field).charge.limit")
     case .benefit(let benefit): try benefit.check("\(field).benefit")
+    case .scheme(let scheme): try scheme.check("\(field).scheme")
     case .mapping(let mapping):
       try mapping.code.checkElement("\(field).mapping.code", atMost: Records.Limit.numberBytes)
     case .threshold(let threshold):
       try threshold.least.checkAmount("\(field).threshold.least")
       try threshold.most.checkAmount("\(field).threshold.most")
     case nil: throw Refusal(Records.malformed, field: field, value: "nothing")
+    }
+  }
+}
+
+extension PublicationTerm {
+  var isScheme: Bool { if case .scheme = what { true } else { false } }
+}
+
+extension PublicationScheme {
+  fileprivate func check(_ field: String) throws(Refusal) {
+    guard 1...PublicationContract.Limit.rows ~= rows.count else {
+      throw Refusal(Records.malformed, field: "\(field).rows", value: "\(rows.count)")
+    }
+    for (index, row) in rows.enumerated() {
+      let field = "\(field).rows[\(index)]"
+      guard ClaimAmounts.funds.contains(row.fund),
+        PublicationRow.Place.allCases.contains(row.place),
+        row.care.count < RecordCare.allCases.count, !(row.yearly && row.hasAgain),
+        row.care.allSatisfy({ $0 != .unstated && RecordCare.allCases.contains($0) })
+      else { throw Refusal(Records.malformed, field: field, value: "\(row.fund.rawValue)") }
+      for word in [row.grade, row.group] where !word.isEmpty { try word.checkText(field) }
+      try row.benefit.check("\(field).benefit")
+      try row.again.deductibleFen.checkAmount("\(field).again.deductible_fen")
     }
   }
 }

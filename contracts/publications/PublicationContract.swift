@@ -34,6 +34,8 @@ public enum PublicationContract {
         try scope.revisePersons(of: call.record, publications) { persons, scope in
           scope.add(call.operator, to: &persons, for: RecordPerson.steps)
         }
+      }.widened(in: RuleChange.benefits.since) { (call: PublicationSetItems) in
+        call.items.contains(where: \.term.isScheme)
       },
       publications.step("withdraw", by: .role(publisher), [.proposed, .inForce], to: .withdrawn),
       publications.adopt,

@@ -71,10 +71,13 @@ extension AssetTable {
   }
 
   /// The closed part of a record whose subjects this member names.
-  mutating func write(_ subjects: RecordSubjectsView, by member: String) -> Range<Int> {
+  mutating func write(
+    _ subjects: RecordSubjectsView, by member: String, particulars: Span<UInt8> = Span()
+  ) -> Range<Int> {
     write { closed in
       closed.bytes.append(span: subjects.bytes)
       if subjects.subjectsCount > 0 { closed.string(RecordSubjectsField.by, member) }
+      closed.span(RecordClosedField.particulars, particulars)
     }
   }
 
@@ -92,7 +95,7 @@ extension AssetTable {
     }
   }
 
-  /// - Returns: The number of the list's records; `nil` if it has other sums, or one overflows.
+  /// - Returns: The number of the list's records; `nil` if it has more sums, or one overflows.
   private func addTotals<let sums: Int>(
     of list: Int, to fen: inout InlineArray<sums, Int64>
   ) -> UInt64? {
@@ -102,7 +105,7 @@ extension AssetTable {
     var cursor = FieldCursor()
     let records = cursor.number(RecordTotalsField.records, upTo: .max, in: bytes)
     var rest = cursor.bytes(RecordTotalsField.fen, in: bytes)
-    for index in fen.indices {
+    for index in fen.indices where !rest.isEmpty {
       guard let next = bytes.varint(at: rest.lowerBound, before: rest.upperBound),
         let (sum, overflow) = WireReader.sint64(of: next.value)?.addingReportingOverflow(
           fen[index]),

@@ -216,8 +216,7 @@ extension [String] {
 extension AssetValue? {
   /// Whom the record concerns, if there is one.
   var subjects: RecordSubjects {
-    self.flatMap { try? RecordSubjects(strict: $0.closed, limit: Limits.closedBytes) }
-      ?? RecordSubjects()
+    RecordClosed(stored: self?.closed)?.named ?? RecordSubjects()
   }
 }
 

@@ -22,6 +22,8 @@ struct RecordKind<State: Recorded>: Sendable {
   let isInForce: @Sendable (State) -> Bool
   /// What lists add up of those that they count.
   let sums: [RecordSum<State.Facts>]
+  /// Further sums, which follow from the particulars. A record that gives none adds nothing.
+  var furtherSums: (fields: [String], fen: @Sendable (RecordClosed) -> [Int64]) = ([], { _ in [] })
   /// Whether persons and units have lists of them.
   var isListed = true
   /// Lists beside those of persons and units.
@@ -58,16 +60,23 @@ struct RecordKind<State: Recorded>: Sendable {
 
   /// The lists that a record has now, for methods that change its sums.
   func lists(of state: AssetValue?) -> [AssetID] {
-    guard let record = record(in: state), let state,
-      let subjects = try? RecordSubjects(strict: state.closed, limit: Limits.closedBytes)
-    else { return [] }
-    return lists(of: subjects, record)
+    guard let record = record(in: state), let closed = RecordClosed(stored: state?.closed) else {
+      return []
+    }
+    return lists(of: closed.named, record)
   }
 
   /// What a record adds to the sums of its lists; `nil` if it is not in force here.
-  func amounts(_ record: State) -> [Int64]? {
-    isInForce(record) ? sums.map { $0.fen(record.facts) } : nil
+  func amounts(_ record: State, _ closed: RecordClosed = RecordClosed()) -> [Int64]? {
+    isInForce(record) ? amounts(record.facts, closed) : nil
   }
+
+  func amounts(_ facts: State.Facts, _ closed: RecordClosed) -> [Int64] {
+    sums.map { $0.fen(facts) } + furtherSums.fen(closed)
+  }
+
+  /// The names of all sums of a list.
+  var sumFields: [String] { sums.map(\.field) + furtherSums.fields }
 
   func newRecord(_ facts: State.Facts) -> State {
     var record = State()
@@ -104,12 +113,12 @@ struct RecordKind<State: Recorded>: Sendable {
     guard isListed else { return records }
     return records + [
       .restricted(
-        Records.lists(of: name), value: RecordTotals.self, sums: sums.map(\.field),
+        Records.lists(of: name), value: RecordTotals.self, sums: sumFields,
         permits: { $0.asker.isKeeper })
     ]
       + parties.map { list in
         .restricted(
-          "\(name).\(list.name)", value: RecordTotals.self, sums: sums.map(\.field),
+          "\(name).\(list.name)", value: RecordTotals.self, sums: sumFields,
           permits: { question in
             let (asker, key) = (question.asker, question.asset.key)
             let party = key.prefix { $0 != ":" }
@@ -262,46 +271,50 @@ extension CallScope {
 
   /// Whom the record concerns.
   func subjects(of record: AssetID) -> RecordSubjects {
-    closed(of: record, as: RecordSubjects.self)
+    closedPart(of: record).named
   }
 
   /// Gives a record its new value, and its lists the new sums.
-  /// - Parameter subjects: Whom it concerns, if that is said now; its lists then have an event.
+  /// - Parameters:
+  ///   - subjects: Whom it concerns, if that is said now; its lists then have an event.
+  ///   - particulars: The record's new ones.
   mutating func write<State: Recorded>(
     _ record: State, of kind: RecordKind<State>, at asset: AssetID, _ operation: String,
-    details: some WireMessage, subjects: RecordSubjects? = nil
+    details: some WireMessage, subjects: RecordSubjects? = nil, particulars: [UInt8]? = nil
   ) throws(Refusal) {
-    try write(record, of: kind, at: asset, operation, encoded: details.encoded, subjects)
+    try write(record, of: kind, at: asset, operation, details.encoded, subjects, particulars)
   }
 
   private mutating func write<State: Recorded>(
     _ record: State, of kind: RecordKind<State>, at asset: AssetID, _ operation: String,
-    encoded details: [UInt8], _ subjects: RecordSubjects?
+    _ details: [UInt8], _ subjects: RecordSubjects?, _ particulars: [UInt8]?
   ) throws(Refusal) {
     let before = value(of: asset, as: State.self)
-    let (old, new) = (before.flatMap(kind.amounts), kind.amounts(record))
+    let (old, new) = (before.flatMap { kind.amounts($0) }, kind.amounts(record))
     // Most changes concern no list.
     let isListedAlike = before.map { kind.areListedAlike($0, record) } ?? true
-    guard subjects != nil || old != new || !isListedAlike else {
+    guard subjects != nil || particulars != nil || old != new || !isListedAlike else {
       return try append(to: asset, operation, bytes: record.encoded, closed: nil, details: details)
     }
-    let known = self.subjects(of: asset)
+    let known = closedPart(of: asset)
+    let kept = record.isAnnulled ? [] : known.particulars.octets
+    let closed = RecordClosed(subjects ?? known.named, particulars: particulars ?? kept)
     try append(
-      to: asset, operation, bytes: record.encoded, closed: (subjects ?? known).encoded,
-      details: details)
-    try relist(asset, of: kind, operation, from: (before, known), to: (record, subjects ?? known))
+      to: asset, operation, bytes: record.encoded, closed: closed.encoded, details: details)
+    try relist(asset, of: kind, operation, from: (before, known), to: (record, closed))
   }
 
   /// J6. Moves a record from the lists that it was in to those that it is in now.
   mutating func relist<State: Recorded>(
     _ asset: AssetID, of kind: RecordKind<State>, _ operation: String,
-    from before: (record: State?, subjects: RecordSubjects),
-    to after: (record: State, subjects: RecordSubjects)
+    from before: (record: State?, closed: RecordClosed),
+    to after: (record: State, closed: RecordClosed)
   ) throws(Refusal) {
-    let (old, new) = (before.record.flatMap(kind.amounts), kind.amounts(after.record))
+    let old = before.record.flatMap { kind.amounts($0, before.closed) }
+    let new = kind.amounts(after.record, after.closed)
     let listed = before.record.flatMap { $0.isAnnulled ? nil : $0 }
-    let left = listed.map { kind.lists(of: before.subjects, $0) } ?? []
-    let joined = kind.lists(of: after.subjects, after.record)
+    let left = listed.map { kind.lists(of: before.closed.named, $0) } ?? []
+    let joined = kind.lists(of: after.closed.named, after.record)
     for list in joined {
       try change(list, operation, asset, from: left.contains(list) ? old : nil, to: new)
     }
@@ -318,13 +331,18 @@ extension CallScope {
     // A rehearsal may see the list a block later than the record.
     if old != nil { totals.records -= min(1, totals.records) }
     if new != nil { totals.records += 1 }
-    let count = (old ?? new ?? []).count
-    if totals.fen.isEmpty { totals.fen = Array(repeating: 0, count: count) }
+    let count = max(old?.count ?? 0, new?.count ?? 0)
+    totals.fen += Array(repeating: 0, count: max(0, count - totals.fen.count))
     for index in 0..<count {
-      try totals.fen[index].add((new?[index] ?? 0) - (old?[index] ?? 0), of: list)
+      try totals.fen[index].add((new ?? [])[sum: index] - (old ?? [])[sum: index], of: list)
     }
     try append(to: list, operation, value: totals, details: RecordListed(record.key))
   }
+}
+
+extension [Int64] {
+  /// One of a list's sums. Those that are missing at the end are 0.
+  package subscript(sum index: Int) -> Int64 { indices.contains(index) ? self[index] : 0 }
 }
 
 extension RecordListed {

@@ -55,8 +55,10 @@ extension RecordKind {
         try effect?(call, &record, &scope)
         var subjects = call.draft.subjects
         if !subjects.subjects.isEmpty { subjects.by = scope.caller.id }
+        let (details, particulars) = call.withoutSubjects.apartFromParticulars
         try scope.write(
-          record, of: self, at: asset, method, details: call.withoutSubjects, subjects: subjects)
+          record, of: self, at: asset, method, details: details, subjects: subjects,
+          particulars: particulars)
       })
   }
 
@@ -348,6 +350,12 @@ extension Recording {
     var call = self
     call.draft.clearSubjects()
     return call
+  }
+
+  fileprivate var apartFromParticulars: (call: Self, particulars: [UInt8]) {
+    guard var call = self as? any Particular else { return (self, []) }
+    let particulars = call.takeParticulars()
+    return (call as? Self ?? self, particulars)
   }
 }
 

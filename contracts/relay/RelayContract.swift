@@ -62,14 +62,16 @@ public enum RelayContract {
     methods: [
       update,
       send.withGrounds.askingDeciders.passingDocuments.uploadingShares.sendingReservations
+        .sendingPapers
         .keepingOwedShares.keepingConditions.sendingCompared
         .postingWithKin(RelaySend.self) { $0.packet.posts },
-      receive.reservingArrivals.passingOn.receivingReservations
+      receive.reservingArrivals.passingOn.receivingReservations.clearingCopies
         .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) }
         .postingWithKin(RelayReceive.self) { arriving($0.proof.octets).flatMap(\.posts) }
         .listingReversed.reachingClaims,
       skip,
       acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.countingPostedShares
+        .answeringPapers
         .reachingClaims,
       timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
       deposit.reservingDeposits.postingWithKin(RelayDeposit.self) { $0.packet.posts }

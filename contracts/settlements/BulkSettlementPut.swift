@@ -14,6 +14,7 @@ struct BulkSettlementPut: Sendable {
   private let isReserving: Bool
   private let keepsPersons: Bool
   private let needsOrigin: Bool
+  private let hasParticulars: Bool
   /// The encoded pair of a settlement that has met no invoice.
   private let pair: [UInt8]
 
@@ -23,7 +24,8 @@ struct BulkSettlementPut: Sendable {
     let method = Self(
       isReserving: rules >= RuleChange.reservations.since,
       keepsPersons: rules >= RuleChange.persons.since,
-      needsOrigin: pair.needsOrigin, pair: pair.encoded)
+      needsOrigin: pair.needsOrigin, hasParticulars: rules >= RuleChange.benefits.since,
+      pair: pair.encoded)
     return BulkForm(
       inVersion: { form(in: $0) },
       name: { method.nameAssets(of: SettlementPutView($0), in: &$1) },
@@ -35,7 +37,9 @@ struct BulkSettlementPut: Sendable {
     let draft = put.draft
     let facts = put.facts
     let subjects = draft.subjects
-    guard draft.isUsual, facts.isUsual else { return false }
+    guard draft.isUsual, facts.isUsual,
+      hasParticulars ? put.hasUsualParticulars : !put.namesParticulars
+    else { return false }
     table.name(in: Self.settlements) { $0.append(span: draft.name) }
     table.name(in: .members) { $0.append(span: draft.owner) }
     table.name(in: Self.days) { key in
@@ -87,11 +91,14 @@ struct BulkSettlementPut: Sendable {
       value: table.write {
         put.writeState(by: caller, of: organisation, pair: isReserving ? pair : nil, to: &$0)
       },
-      closed: table.write(draft.subjects, by: caller),
+      closed: table.write(draft.subjects, by: caller, particulars: put.particulars.bytes),
       details: table.write { put.writeDetails(to: &$0) }, by: call.cause)
     let listed = table.write { $0.span(RecordListedField.record, draft.name) }
     for list in lists {
-      guard let totals = table.writeTotals(of: list, adding: facts.sums) else { return false }
+      let short = put.hasOtherFunds ? nil : table.writeTotals(of: list, adding: facts.sums)
+      guard let totals = short ?? table.writeTotals(of: list, adding: put.sums) else {
+        return false
+      }
       table.append(to: list, operation, value: totals, details: listed, by: call.cause)
     }
     let waiting =
@@ -107,6 +114,37 @@ struct BulkSettlementPut: Sendable {
 }
 
 extension SettlementPutView {
+  /// Also empty ones count, which a view shows like none.
+  fileprivate var namesParticulars: Bool {
+    var cursor = FieldCursor()
+    _ = cursor.message(SettlementPutField.draft, in: bytes)
+    _ = cursor.message(SettlementPutField.facts, in: bytes)
+    return cursor.position < bytes.count
+  }
+
+  fileprivate var hasOtherFunds: Bool { !particulars.funds.bytes.isEmpty }
+
+  /// With the funds' sums. A list has those once one of its settlements had any.
+  fileprivate var sums: InlineArray<11, Int64> {
+    let (own, funds) = (facts.sums, particulars.funds)
+    return [
+      own[0], own[1], own[2], own[3], own[4], own[5], funds.seriousFen, funds.civilFen,
+      funds.aidFen, funds.otherFundsFen, funds.familyFen,
+    ]
+  }
+
+  /// Whether it is no visitor's, and its particulars pass their check and leave nothing unfunded.
+  fileprivate var hasUsualParticulars: Bool {
+    let (care, home) = (facts.carePlace, facts.enrolmentPlace)
+    guard care[0] == home[0], care[1] == home[1] else { return false }
+    guard namesParticulars else { return true }
+    let (sums, total, day) = (sums, facts.totalFen, particulars.careDate)
+    guard (6..<sums.count).allSatisfy({ sums[$0] >= 0 && sums[$0] <= total }) else { return false }
+    let funded = sums[6] + sums[7] + sums[8] + sums[9]
+    return day.isCalendarDate && day <= facts.date && 0...total ~= particulars.eligibleFen
+      && sums[10] == 0 && funded == facts.otherFen
+  }
+
   fileprivate func writeState(
     by member: String, of organisation: String?, pair: [UInt8]?, to state: inout WireWriter
   ) {

@@ -257,15 +257,19 @@ extension CallScope {
     let kind = SettlementContract.settlements
     let asset = kind.asset(settlement.name)
     guard let before = value(of: asset, as: SettlementState.self) else { return }
-    let state = awaitingOrigin(settlement, after: before)
+    var state = awaitingOrigin(settlement, after: before)
     guard before != state else { return }
+    // Z17. The patient's province learns of a hold with the next version.
+    let isTold = before.isInClearing != state.isInClearing
+    if isTold, !state.head.destinations.isEmpty { state.head.version = before.head.version + 1 }
     if pending.contains(where: { $0.asset == asset }) {
       try revise(asset) { (value: inout SettlementState) in value = state }
     } else {
       try append(to: asset, operation, value: state, details: details)
     }
+    if isTold { try moveInClearing(asset, from: before, closedPart(of: asset)) }
     guard before.isLeftOut != state.isLeftOut else { return }
-    let amounts = kind.sums.map { $0.fen(state.facts) }
+    let amounts = state.amounts(closedPart(of: asset))
     try change(
       SettlementContract.held(state.facts), state.isLeftOut ? "hold" : "count", asset,
       from: before.isLeftOut ? amounts : nil, to: state.isLeftOut ? amounts : nil)

@@ -22,7 +22,7 @@ extension SettlementContract {
           || isPlatform && asker.roles.contains(InvoiceContract.issuer)
       }),
     AssetKind.restricted(
-      heldLists, value: RecordTotals.self, sums: settlements.sums.map(\.field),
+      heldLists, value: RecordTotals.self, sums: settlements.sumFields,
       permits: { seesInstitution($0) }),
   ].map { kind in
     var kind = kind
@@ -68,6 +68,7 @@ extension SettlementContract {
     let number = number(of: name, at: settlement.facts.institution)
     let taken = state(number).decoded(as: SettlementNumber.self) ?? SettlementNumber()
     var assets = [number, held(settlement.facts)] + records([taken.settlement])
+    assets += settlement.clearingLists
     for invoice in [settlement.partner, taken.invoice] where !invoice.isEmpty {
       assets += withSettlement(InvoiceContract.invoices.asset(invoice), state)
     }
@@ -136,7 +137,7 @@ extension [AssetID] {
 
 extension SettlementState {
   /// Whether it has a field that version 1 of the rules does not know.
-  public var hasLaterFields: Bool { hasPair || unfundedFen != 0 }
+  public var hasLaterFields: Bool { hasPair || unfundedFen != 0 || between || heldAtOrigin }
 
   /// Whether it counts in no month and no claim until a difference is decided or gone.
   public var isHeld: Bool { !pair.differing.isEmpty }

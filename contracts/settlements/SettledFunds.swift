@@ -1,35 +1,95 @@
 internal import LedgerModel
 internal import Wire
 
-// Z12. All of `other_fen` counts as funds' money until the settler states the funds' part of it.
+// Z12. All of `other_fen` counts as funds' money, and no month pays it, until the settlement's
+// particulars divide it.
 
 extension SettlementContract {
-  /// A settler who worked on a settlement states what its message says.
-  static let stateFunds: Method = Method(
-    "stateFunds", roles: [settler], arguments: SettlementStateFunds.self,
-    touches: { call in [settlements.asset(call.record)] },
-    derives: { call, state in assets(comparing: call.record, state) },
-    perform: { (call, scope) throws(Refusal) in
-      try scope.checkRegister(name, call.record, field: "record")
-      var settlement = try scope.ownSettlement(call.record)
-      let (state, fen) = (settlement.state, call.otherFundsFen)
-      guard state.head.hands.contains(scope.caller.id) else {
-        throw Refusal(.notPermitted, field: "member", value: scope.caller.id)
-      }
-      guard fen >= 0, fen <= state.facts.totalFen else {
-        throw Refusal(shareOutside, field: "other_funds_fen", value: "\(fen)")
-      }
-      guard fen != state.otherFundsFen else {
-        throw Refusal(Records.duplicate, field: "other_funds_fen", value: "\(fen)")
-      }
-      guard call.otherFen == state.facts.otherFen, state.unfundedFen == 0 else {
-        throw Refusal(Records.conflict, field: "other_fen", value: "\(call.otherFen)")
-      }
-      settlement.state.unfundedFen = call.otherFen - fen
-      try scope.store(settlement, "stateFunds", details: call)
-      try scope.compare(call.record)
+  /// The sums of a list after those of the facts.
+  static let fundSums: (fields: [String], fen: @Sendable (RecordClosed) -> [Int64]) = (
+    ["seriousFen", "civilFen", "aidFen", "otherFundsFen", "familyFen"],
+    { closed in
+      let parts = closed.particulars(as: SettlementParticulars.self)?.funds.parts ?? []
+      return parts.allSatisfy { $0 == 0 } ? [] : parts
     }
-  ).since(RuleChange.allFunds.since)
+  )
+
+  /// A settler who recorded or owns a settlement, or the owner of a copy, adds what its message
+  /// says. Nothing that is stated changes.
+  static let supply: Method = Method(
+    "supply", arguments: SettlementSupply.self,
+    touches: { call in [settlements.asset(call.record)] },
+    derives: { call, state in
+      let known = state(settlements.asset(call.record))
+      guard let settlement = settlements.record(in: known) else { return [] }
+      return settlements.lists(of: known) + settlement.clearingLists
+        + (settlement.head.hasOrigin ? [] : assets(comparing: call.record, state))
+    },
+    perform: { (call, scope) throws(Refusal) in try scope.supply(call) }
+  ).since(RuleChange.benefits.since).reachingClaims
+}
+
+extension SettlementPut: Particular {
+  mutating func takeParticulars() -> [UInt8] {
+    defer { clearParticulars() }
+    return particulars.encoded
+  }
+}
+
+extension SettlementFunds {
+  var parts: [Int64] { [seriousFen, civilFen, aidFen, otherFundsFen, familyFen] }
+
+  /// The parts that are not the patient's own money.
+  package var fundsFen: Int64 { seriousFen + civilFen + aidFen + otherFundsFen }
+}
+
+extension SettlementParticulars {
+  /// Funds and accounts take at most what the patient did not pay in cash.
+  func check(against facts: SettlementFacts) throws(Refusal) {
+    try careDate.checkDate("particulars.care_date")
+    guard careDate <= facts.date else {
+      throw Refusal(Records.malformed, field: "particulars.care_date", value: "\(careDate)")
+    }
+    if case .UNRECOGNIZED(let number) = care {
+      throw Refusal(Records.malformed, field: "particulars.care", value: "\(number)")
+    }
+    let amounts = 0...max(0, facts.totalFen)
+    guard (funds.parts + [eligibleFen]).allSatisfy(amounts.contains),
+      funds.parts.reduce(facts.pooledFen + facts.accountFen, +) <= facts.totalFen
+    else {
+      throw Refusal(
+        SettlementContract.shareOutside, field: "particulars",
+        value: "the total is \(facts.totalFen)")
+    }
+  }
+
+  package func fits(_ facts: SettlementFacts) -> Bool { (try? check(against: facts)) != nil }
+
+  /// The part of `other_fen` that no fund paid; 0 if that is not known.
+  func unfundedFen(of facts: SettlementFacts) -> Int64 {
+    hasFunds ? facts.otherFen - funds.fundsFen : 0
+  }
+}
+
+extension RecordFund {
+  /// The sums of a settlement's lists that make this fund's share.
+  package var sums: [String] {
+    switch self {
+    case .pooled: ["pooledFen"]
+    case .serious: ["seriousFen"]
+    case .account: ["accountFen", "familyFen"]
+    case .civil: ["civilFen"]
+    case .aid: ["aidFen"]
+    case .other: ["otherFundsFen"]
+    case .UNRECOGNIZED: []
+    }
+  }
+
+  /// This fund's share of a list's sums.
+  package func fen(in amounts: [Int64]) -> Int128 {
+    zip(SettlementContract.settlements.sumFields, amounts)
+      .reduce(0) { $0 + (sums.contains($1.0) ? Int128($1.1) : 0) }
+  }
 }
 
 extension SettlementState {
@@ -40,6 +100,11 @@ extension SettlementState {
 
   /// All funds' payment. Accounts are the patient's own money, and no part of it.
   package var fundsFen: Int64 { facts.pooledFen + otherFundsFen }
+
+  /// Its part of each sum of a list.
+  package func amounts(_ closed: RecordClosed) -> [Int64] {
+    SettlementContract.settlements.amounts(facts, closed)
+  }
 }
 
 extension CallScope {
@@ -47,4 +112,44 @@ extension CallScope {
   func otherFunds(of settlement: SettlementState) -> Int64 {
     has(.allFunds) ? settlement.otherFundsFen : 0
   }
+
+  fileprivate mutating func supply(_ call: SettlementSupply) throws(Refusal) {
+    let kind = SettlementContract.settlements
+    let (asset, before) = try record(call.record, of: kind)
+    if before.head.hasOrigin {
+      try before.head.checkOwner(caller)
+    } else {
+      try check(SettlementContract.settler)
+      try checkRegister(kind.name, call.record, field: "record")
+      if !before.head.hands.contains(caller.id) { try before.head.checkOwner(caller) }
+    }
+    try before.checkStatus(in: SettlementContract.valid)
+    try call.particulars.check(against: before.facts)
+    let closed = closedPart(of: asset)
+    var new = closed.particulars(as: SettlementParticulars.self) ?? call.particulars
+    if !new.hasFunds, call.particulars.hasFunds { new.funds = call.particulars.funds }
+    if new.care == .unstated { new.care = call.particulars.care }
+    guard new.encoded != closed.particulars.octets else {
+      let code = new == call.particulars ? Records.duplicate : Records.conflict
+      throw Refusal(code, field: "record", value: call.record)
+    }
+    var state = before
+    state.unfundedFen = new.unfundedFen(of: state.facts)
+    try write(
+      state, of: kind, at: asset, "supply", details: RecordListed(call.record),
+      particulars: new.encoded)
+    try moveInClearing(asset, from: before, closed)
+    guard !state.head.hasOrigin else { return }
+    if state.isLeftOut {
+      try change(
+        SettlementContract.held(state.facts), "supply", asset, from: before.amounts(closed),
+        to: state.amounts(closedPart(of: asset)))
+    }
+    if state.hasPair { try compare(call.record) }
+  }
+}
+
+extension SettlementMethods {
+  package static let supply: MethodHandle<SettlementSupply> = MethodHandle(
+    SettlementContract.contract, "supply")
 }

@@ -18,7 +18,7 @@ public enum SettlementContract {
       RecordSum("totalFen") { $0.totalFen }, RecordSum("pooledFen") { $0.pooledFen },
       RecordSum("accountFen") { $0.accountFen }, RecordSum("cashFen") { $0.cashFen },
       RecordSum("otherFen") { $0.otherFen }, RecordSum("selfPaidFen") { $0.selfPaidFen },
-    ],
+    ], furtherSums: fundSums,
     parties: [
       PartyList(name: "institution") {
         ($0.facts.institution, "\($0.facts.insurance):\($0.facts.date)")
@@ -33,25 +33,25 @@ public enum SettlementContract {
           SettlementPut.self, by: settler, to: .settled, effect: checkPayer,
           check: { facts throws(Refusal) in try facts.check() })
       ).listingUnpaired(SettlementPut.self) { ($0.draft.name, $0.facts, $0.draft.subjects) }
-        .listingReversed,
+        .listingReversed.withParticulars,
       settlements.step("confirm", by: .role(settler), [.settled], to: .confirmed),
       end("void", [.settled], to: .void),
       end("revoke", valid, to: .revoked),
       end("refund", valid, to: .refunded),
       reservingLink, waivedReserve, decide,
       waivingDecision.listingUnpaired(SettlementDecide.self) { ($0.record, nil, nil) },
-      compareCopy, stateFunds, route,
+      compareCopy, supply, route,
       releasing(
         settlements.annul(besides: { _, state, _ in invoice(of: state) }, effect: freeInvoice),
         RecordAnnul.self
-      ).notingDebt(RecordAnnul.self),
+      ).notingDebt(RecordAnnul.self).leavingClearing(RecordAnnul.self),
       settlements.adopt, settlements.attach(by: settler, in: valid),
     ] + common,
     codes: [
       sharesDiffer, otherInvoice, posted, claimed, known, unknown, shareOutside, exceedsInvoice,
       notProposed, notReserved, noRoute, noWaiver,
     ],
-    assets: settlements.assets + reservationAssets + originAssets
+    assets: settlements.assets + reservationAssets + originAssets + [betweenAssets]
       + ["settlement.sent", "settlement.received"].map { namespace in
         .restricted(namespace, permits: { $0.asker.carriesPackets })
       },
@@ -60,6 +60,7 @@ public enum SettlementContract {
     messages: [
       UploadMessage.self, UploadRevocation.self, DocumentMessage<VoucherReport>.self,
       DocumentMessage<VoucherQuery>.self, RecordMessage<SettlementShare>.self, ReserveMessage.self,
+      RecordMessage<SettlementHold>.self,
     ])
 
   private static var common: [Method] {
@@ -73,6 +74,10 @@ public enum SettlementContract {
   @Sendable private static func checkPayer(
     _ call: SettlementPut, _ settlement: inout SettlementState, _ scope: inout CallScope
   ) throws(Refusal) {
+    if call.hasParticulars {
+      try call.particulars.check(against: call.facts)
+      settlement.unfundedFen = call.particulars.unfundedFen(of: call.facts)
+    }
     let institution = settlement.facts.institution
     guard let agency = scope.otherPayer(of: institution, than: call.draft.name) else { return }
     throw Refusal(
@@ -87,8 +92,11 @@ public enum SettlementContract {
       settlements.step(
         step, by: .role(settler), statuses, to: status,
         besides: { _, state, _ in invoice(of: state) }, effect: endInvoice), RecordStep.self
-    ).notingDebt(RecordStep.self).reachingClaims
+    ).notingDebt(RecordStep.self).leavingClearing(RecordStep.self).reachingClaims
   }
+
+  /// The names of the sums that a settlement's facts give, in the order of a list's.
+  package static var factSums: [String] { settlements.sums.map(\.field) }
 
   /// The lists of an institution's days in a month.
   /// - Parameter month: As yyyymm.
@@ -179,7 +187,7 @@ extension CallScope {
   /// How many settlements in force an institution's lists of a month have, and one of their sums.
   /// - Parameter sum: Its name in JSON, such as `pooledFen`.
   func settled(_ sum: String, in lists: [AssetID]) -> (count: Int128, fen: Int128) {
-    let place = SettlementContract.settlements.sums.firstIndex { $0.field == sum }
+    let place = SettlementContract.settlements.sumFields.firstIndex(of: sum)
     return lists.compactMap { value(of: $0, as: RecordTotals.self) }.reduce((0, 0)) { all, day in
       let fen = place.flatMap { day.fen.dropFirst($0).first } ?? 0
       return (all.count + Int128(day.records), all.fen + Int128(fen))

@@ -53,6 +53,9 @@ public struct BlindIndex: Sendable {
     Array(tag(.blindPerson, [6] + Array(claim.utf8)).bytes.suffix(16))
   }
 
+  /// I37. The tag of a paper invoice's typed file. No printed elements begin with this byte.
+  package func paper(_ file: [UInt8]) -> Digest { tag(.blindElements, [1] + file) }
+
   /// C7. An identity number of the first generation as the second writes it: with the century and a
   /// check digit.
   /// - Returns: `nil` unless it has 15 digits with a day of birth.

@@ -19,9 +19,10 @@ public struct PreparedCall: Sendable {
 
 extension ProvenValue {
   /// Whom the record concerns; `nil` if the node did not say so to this asker.
-  public var subjects: RecordSubjects? {
-    closed.flatMap { try? RecordSubjects(strict: $0, limit: Limits.closedBytes) }
-  }
+  public var subjects: RecordSubjects? { closedPart?.named }
+
+  /// The subjects with the particulars.
+  package var closedPart: RecordClosed? { RecordClosed(stored: closed) }
 
   fileprivate func concerns(_ tags: [Digest]) -> Bool {
     subjects?.subjects.contains { tags.map(\.bytes).contains($0.tag.octets) } ?? false

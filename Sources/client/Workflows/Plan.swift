@@ -13,6 +13,8 @@ package struct Plan: Sendable {
   var trail: AssetID?
   /// A refusal that means that the ledger has the same from before, although its code does not.
   var repetition: (code: String, value: String)?
+  /// Makes the plan anew after `claim.year_moved`.
+  var renew: (@Sendable () async throws -> Plan)?
 
   init(_ prepared: PreparedCall) {
     calls = [prepared.call]

@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 package import Clocks
 package import Documents
 package import LedgerClient
@@ -9,6 +10,8 @@ package import Wording
 /// A member who acts on a chain. Every workflow runs in a session, and knows nothing else of the
 /// program around it.
 package struct Session: Sendable {
+  private static let renewalsMax: Int = 3
+
   package var ledger: RemoteLedger
   package let identity: Identity
   package let clock: ProgramClock
@@ -53,7 +56,12 @@ package struct Session: Sendable {
   /// - Throws: Its refusal, unless the ledger has the same from before.
   @discardableResult
   package func submit(_ plan: Plan) async throws -> Receipt {
-    let receipts = try await receipts(of: plan)
+    var (plan, receipts) = (plan, try await receipts(of: plan))
+    for _ in 0..<Self.renewalsMax where receipts.all.refusal?.code == ClaimContract.yearMoved.name {
+      guard let renew = plan.renew else { break }
+      plan = try await renew()
+      receipts = try await self.receipts(of: plan)
+    }
     if let refused = receipts.all.refusal, plan.isJoint || !refused.isDoneAlready {
       throw LedgerClientFault(refused)
     }

@@ -84,11 +84,20 @@ static const unsigned char file_static_Money_calculation_js[] = {
 static const unsigned char file_static_Money_claim_js[] = {
 #embed "files/Money/claim.js"
 };
+static const unsigned char file_static_Money_corrections_js[] = {
+#embed "files/Money/corrections.js"
+};
 static const unsigned char file_static_Money_counter_js[] = {
 #embed "files/Money/counter.js"
 };
 static const unsigned char file_static_Money_debts_js[] = {
 #embed "files/Money/debts.js"
+};
+static const unsigned char file_static_Money_month_js[] = {
+#embed "files/Money/month.js"
+};
+static const unsigned char file_static_Money_papers_js[] = {
+#embed "files/Money/papers.js"
 };
 static const unsigned char file_static_Money_payable_js[] = {
 #embed "files/Money/payable.js"
@@ -102,8 +111,14 @@ static const unsigned char file_static_Money_refusals_js[] = {
 static const unsigned char file_static_Money_stages_js[] = {
 #embed "files/Money/stages.js"
 };
+static const unsigned char file_static_Money_visits_js[] = {
+#embed "files/Money/visits.js"
+};
 static const unsigned char file_static_Money_work_js[] = {
 #embed "files/Money/work.js"
+};
+static const unsigned char file_static_Money_year_js[] = {
+#embed "files/Money/year.js"
 };
 static const unsigned char file_static_Pages_block_js[] = {
 #embed "files/Pages/block.js"
@@ -380,13 +395,18 @@ static const struct {
     {"/static/Money/batch.js", file_static_Money_batch_js, sizeof file_static_Money_batch_js},
     {"/static/Money/calculation.js", file_static_Money_calculation_js, sizeof file_static_Money_calculation_js},
     {"/static/Money/claim.js", file_static_Money_claim_js, sizeof file_static_Money_claim_js},
+    {"/static/Money/corrections.js", file_static_Money_corrections_js, sizeof file_static_Money_corrections_js},
     {"/static/Money/counter.js", file_static_Money_counter_js, sizeof file_static_Money_counter_js},
     {"/static/Money/debts.js", file_static_Money_debts_js, sizeof file_static_Money_debts_js},
+    {"/static/Money/month.js", file_static_Money_month_js, sizeof file_static_Money_month_js},
+    {"/static/Money/papers.js", file_static_Money_papers_js, sizeof file_static_Money_papers_js},
     {"/static/Money/payable.js", file_static_Money_payable_js, sizeof file_static_Money_payable_js},
     {"/static/Money/payee.js", file_static_Money_payee_js, sizeof file_static_Money_payee_js},
     {"/static/Money/refusals.js", file_static_Money_refusals_js, sizeof file_static_Money_refusals_js},
     {"/static/Money/stages.js", file_static_Money_stages_js, sizeof file_static_Money_stages_js},
+    {"/static/Money/visits.js", file_static_Money_visits_js, sizeof file_static_Money_visits_js},
     {"/static/Money/work.js", file_static_Money_work_js, sizeof file_static_Money_work_js},
+    {"/static/Money/year.js", file_static_Money_year_js, sizeof file_static_Money_year_js},
     {"/static/Pages/block.js", file_static_Pages_block_js, sizeof file_static_Pages_block_js},
     {"/static/Pages/chips.js", file_static_Pages_chips_js, sizeof file_static_Pages_chips_js},
     {"/static/Pages/dropped.js", file_static_Pages_dropped_js, sizeof file_static_Pages_dropped_js},

@@ -49,7 +49,7 @@ public final class Desk: Service {
   let refusals = Mutex(RefusalCounts())
   let health = Mutex(Health())
   /// Each takes one of the few streams that a node gives an address.
-  let streams = Slots(16)
+  let streams = Slots(16, patience: .zero)
   /// Reading a file may take a core and some memory for seconds.
   let readers = Slots(32)
   /// Apart from those, because a file may take an hour to arrive.
@@ -170,28 +170,6 @@ public final class Desk: Service {
       await work()
       try? await Task.sleep(for: interval)
     }
-  }
-}
-
-/// Bounds how many do something at once. One operator gets a quarter.
-final class Slots: Sendable {
-  private let count: Int
-  private let taken = Mutex<[String]>([])
-
-  init(_ count: Int) { self.count = count }
-
-  /// - Throws: `Problem.busy` if none is left for this operator.
-  func use<Value>(by user: DeskOperator, _ work: () async throws -> Value) async throws -> Value {
-    try taken.withLock { taken in
-      guard taken.count < count, taken.count(where: { $0 == user.name }) < count / 4 else {
-        throw Problem.busy
-      }
-      taken.append(user.name)
-    }
-    defer {
-      taken.withLock { taken in _ = taken.firstIndex(of: user.name).map { taken.remove(at: $0) } }
-    }
-    return try await work()
   }
 }
 

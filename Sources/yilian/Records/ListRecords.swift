@@ -84,8 +84,11 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
     let listed = try await listed(in: lists, on: ledger)
     guard let header = listed.header else { return }
     let list = lists.first ?? Records.list(of: Kind.name, tag: [], year: 0)
-    let sums = BuiltinContracts.assets(in: list.namespace)?.sums ?? []
+    var sums = BuiltinContracts.assets(in: list.namespace)?.sums ?? []
     var totals = listed.totals
+    // The sums of further funds are in no record's facts, and most lists lack them.
+    let ofFacts = Kind.name == Settlements.name ? SettlementContract.factSums.count : sums.count
+    sums = Array(sums.prefix(max(ofFacts, totals.fen.count)))
     if totals.fen.isEmpty { totals.fen = sums.map { _ in 0 } }
     let records = listed.records.compactMap { value in
       BuiltinContracts.record(value.value, in: Kind.name).map { (value.asset.key, $0) }
@@ -94,7 +97,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
       let view = try ListView(records, totals, sums, at: header)
       return try Terminal.json(view)
     }
-    try show(records, sums)
+    try show(records, Array(sums.prefix(ofFacts)))
     let inYuan = zip(sums, totals.fen).map { sum, fen in
       "\(Self.name(ofSum: sum)) \(Fen(rawValue: fen))"
     }

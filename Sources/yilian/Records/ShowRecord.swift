@@ -54,9 +54,25 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
       }
     }
     if facts || !(Kind.isPublic || connection.namesMember) { opening.warn(unwritten: [files]) }
+    if record is ClaimState, connection.namesMember, !facts {
+      view.visits = try await visits(on: ledger)
+    }
     if json { try Terminal.json(view) } else { view.show(Kind.name) }
     if let refusal {
       throw Failure.refused("the sealed content stays closed: \(Failure(refusal).reason)")
+    }
+  }
+
+  /// A claim's calculation by today's ledger. It opens nothing.
+  private func visits(on ledger: RemoteLedger) async throws -> [ExplainedVisit]? {
+    let session = Session(ledger, as: try connection.identity(), clock: .system)
+    do {
+      let result = try await session.explain(claim: name.record)
+      for note in result?.notes ?? [] { Terminal.error("note: \("\(note)")") }
+      return result?.visits
+    } catch {
+      Terminal.error("note: it cannot be calculated today: \(Failure(error).reason)")
+      return nil
     }
   }
 
@@ -115,6 +131,8 @@ struct RecordView: Encodable {
   var table: Outline?
   /// The signers of a foreign chain's record, if it was opened.
   var provenBy: ForeignGrade?
+  /// A claim's calculation, for a member with the index key.
+  var visits: [ExplainedVisit]?
 
   init(
     _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
@@ -148,7 +166,7 @@ struct RecordView: Encodable {
 
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
-    case contents, table, through, provenBy
+    case contents, table, through, provenBy, visits
   }
 
   func show(_ kind: String) {
@@ -168,6 +186,7 @@ struct RecordView: Encodable {
     for line in [facts, further].flatMap({ OutlineText.lines($0, indent: 0) }) {
       Terminal.print("\(line)")
     }
+    Terminal.print(visits ?? [])
     Terminal.print("proven", proven.words)
     if let provenBy { Terminal.print("proven by", provenBy.words) }
     for outline in table.map({ [$0] }) ?? contents ?? [] {

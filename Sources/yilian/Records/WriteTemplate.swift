@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Documents
 internal import Foundation
 internal import Layout
 internal import NetworkLayout
@@ -17,20 +18,32 @@ struct WriteTemplate<Kind: RecordDomain>: ParsableCommand {
   @Argument(help: "The new file, whose name ends with .xlsx.")
   var file: String
 
-  func validate() throws {
+  func validate() throws { try Self.checkName(ofWorkbook: file) }
+
+  func run() throws {
+    guard let table = Kind.table else { return }
+    try Self.write(table.title, table.columns, to: file, for: "\(Kind.name) import")
+  }
+}
+
+extension ParsableCommand {
+  static func checkName(ofWorkbook file: String) throws {
     guard file.lowercased().hasSuffix(".xlsx") else {
       throw ValidationError("'\(file)' is not the name of a workbook: end it with .xlsx.")
     }
   }
 
-  func run() throws {
-    guard let table = Kind.table else { return }
+  /// Writes a table that people fill in, and names the command that reads it.
+  static func write(
+    _ title: String, _ columns: [FormColumn], rows: [[String]] = [], to file: String,
+    for command: String
+  ) throws {
     guard !FileManager.default.fileExists(atPath: file) else {
       throw Failure.usage("\(file) exists, and may be filled in: name a new file")
     }
-    let workbook = try WorkbookWriter.template(table.title, columns: table.columns)
+    let workbook = try WorkbookWriter.template(title, columns: columns, rows: rows)
     try Files.write(workbook, to: URL(filePath: file))
-    Terminal.print("wrote \(file): fill it in, and give it to 'yilian \(Kind.name) import'")
+    Terminal.print("wrote \(file): fill it in, and give it to 'yilian \(command)'")
   }
 }
 

@@ -8,7 +8,23 @@ extension SampleMonth {
     return "医保目录编码,医保目录名称,收费项目等级,开始日期\n" + rows.joined()
   }
 
+  /// The visits of the month meet only the rows for 门诊.
   static var policy: String {
+    let rows = insurances.flatMap { insurance in
+      [
+        "统筹,\(insurance),门诊,,每次,\(Fen(rawValue: deductibleFen)),,20000,\(ratioBp(of: insurance) / 100)%,,",
+        "统筹,\(insurance),住院,本地,每次,800,400,260000,85%,30000,90%",
+        "统筹,\(insurance),住院,异地备案,每次,800,400,260000,80%,,",
+        "统筹,\(insurance),住院,异地未备案,每次,800,,260000,65%,,",
+        "大病,\(insurance),住院,,年度,8000,,300000,60%,100000,75%",
+      ]
+    }
+    return "基金,险种,医疗类别,就医地,累计方式,起付线,再次起付线,年度限额,支付比例,起点2,比例2\n"
+      + rows.map { $0 + "\n" }.joined()
+  }
+
+  /// The same benefits for a chain of earlier rules, which has no tables.
+  static var benefits: String {
     insurances.map { insurance in
       """
       {"code": "\(insurance)", "term": {"fromDate": 20250101, "benefit": \

@@ -113,6 +113,14 @@ struct SampleMonth {
     }
   }
 
+  /// The patients who apply for reimbursement in a province, each once.
+  func applicants(in province: String) -> [Patient] {
+    var seen: Set<String> = []
+    return visits.filter { $0.course == .claimed }.map(\.patient).filter {
+      $0.region.prefix(2) == province.prefix(2) && seen.insert($0.phone).inserted
+    }
+  }
+
   /// Each sixth is insured in Beijing. The county code 99 is given to nobody.
   private static func patient(_ index: Int) -> Patient {
     let (families, givens) = (Array("王李陈符吴林黄周张刘"), Array("伟芳敏静强磊洋艳杰"))

@@ -1,6 +1,8 @@
 internal import ArgumentParser
 internal import Documents
 internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -69,7 +71,8 @@ struct TrialCommand: AsyncParsableCommand {
       return url.path
     }
     let catalogue = try file("catalogue.csv", SampleMonth.catalogue)
-    let policy = try file("policy.jsonl", SampleMonth.policy)
+    let policy = try file("policy.csv", SampleMonth.policy)
+    let benefits = try file("policy.jsonl", SampleMonth.benefits)
     var applications: [String] = []
     for visit in month.visits {
       _ = try file("invoices/\(visit.number).xml", visit.invoice)
@@ -83,12 +86,35 @@ struct TrialCommand: AsyncParsableCommand {
       try await perform("\(publish) --sort catalogue --title 医保目录", codes, on: chain)
       try await perform("publication items --class-b 10", codes, catalogue, on: chain)
       try await perform("\(publish) --sort policy --title 门诊待遇", terms, on: chain)
-      try await perform("publication items", terms, policy, on: chain)
+      let hasTables = try await rulesVersion(of: chain) > 2
+      try await perform("publication items", terms, hasTables ? policy : benefits, on: chain)
+      try await enrol(month.applicants(in: region), on: chain)
     }
     try await perform("invoice import", sample.path + "/invoices", on: "finance")
     try await perform("settlement import", sample.path + "/settlements", on: "hainan")
     for application in applications {
       try await perform("application send", application, on: "national")
+    }
+  }
+
+  private func rulesVersion(of chain: String) async throws -> UInt64 {
+    var version: UInt64 = 0
+    let folder = URL(filePath: dir).appending(path: chain).path
+    try await withLedger(ConnectionOptions.parse(["--dir", folder])) {
+      version = try await $0.standing().settings.rulesVersion
+    }
+    return version
+  }
+
+  /// A registrar proposes each enrolment, and a reviewer confirms it.
+  private func enrol(_ patients: [SampleMonth.Patient], on chain: String) async throws {
+    for patient in patients {
+      let (owner, entry) = ("--person \(patient.identityNumber)", "enrolment CB-\(patient.phone)")
+      let region = "\(owner) --place \(patient.region)"
+      try await perform("account open \(region) --insurance \(patient.insurance)", on: chain)
+      try await perform(
+        "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101", on: chain)
+      try await perform("account confirm \(entry) \(owner) --as review-1", on: chain)
     }
   }
 

@@ -34,7 +34,7 @@ import Testing
     try await Bureau(nation["hainan"]).step("accept", Claims.asset(name), as: "insurance")
     func grant(_ fen: Int64) async throws {
       var assessing = AssessClaim(name)
-      (assessing.grant, assessing.decision) = (.amount(fen: fen), .of("insurance"))
+      (assessing.typedFen, assessing.decision) = (fen, .of("insurance"))
       try await handler.submit(assessing.prepare(in: handler).plan)
     }
     await #expect(throws: (any Error).self) { try await grant(Self.patientsFen + 1) }

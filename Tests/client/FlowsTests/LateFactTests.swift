@@ -203,7 +203,7 @@ import Testing
         ["name": name, "person": visit.person, "facts": facts], updates: false)
       try await office.bureau.step("accept", Claims.asset(name), as: "insurance")
       var assessing = AssessClaim(name)
-      (assessing.grant, assessing.decision) = (.amount(fen: 10_000), .of("insurance"))
+      (assessing.typedFen, assessing.decision) = (10_000, .of("insurance"))
       let handler = office.chain["insurance"]
       try await handler.submit(assessing.prepare(in: handler).plan)
       try await office.bureau.step("review", Claims.asset(name), as: "review-1")

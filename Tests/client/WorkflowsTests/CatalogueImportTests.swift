@@ -32,7 +32,8 @@ import Workflows
     let notes = try await run(Checkout.fixtures.appending(path: "tables/\(file)"))
     let bytes = try Data(contentsOf: Checkout.fixtures.appending(path: "tables/invoice.xml"))
     let invoice = try InvoiceParser().parse(Array(bytes))
-    let divided = try await chain.ledger.assess(invoice, by: name, codes: nil, policy: nil)
+    let divided = try await chain.ledger.assess(
+      invoice, InvoiceVisit(of: []), by: name, codes: nil, policy: nil)
     #expect(divided?.eligibleYuan == yuan)
     #expect(notes.contains { $0.contains("columns read: ") })
     #expect(notes.contains { $0.contains("state no share") } == (yuan == "86.40"))

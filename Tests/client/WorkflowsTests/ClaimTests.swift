@@ -33,9 +33,9 @@ import Workflows
   func figures() async throws {
     var claim = AssessClaim(Self.name)
     claim.costs = .figures(overLimitFen: 1_000, classBFen: 200, uncoveredFen: 90)
-    claim.grant = .amount(fen: 5_000)
-    let (plan, assessment) = try await claim.prepare(in: chain["insurance"])
-    #expect(assessment.eligibleFen == 28_000)
+    claim.typedFen = 5_000
+    let (plan, result) = try await claim.prepare(in: chain["insurance"])
+    #expect(result.assessment.eligibleFen == 28_000)
     try await chain["insurance"].submit(plan)
     #expect(try await state().grantedFen == 5_000)
   }
@@ -82,7 +82,7 @@ import Workflows
 
   private func review(grantingFen fen: Int64) async throws {
     var claim = AssessClaim(Self.name)
-    claim.grant = .amount(fen: fen)
+    claim.typedFen = fen
     try await chain["insurance"].submit(claim.prepare(in: chain["insurance"]).plan)
     try await chain.step("review", Claims.asset(Self.name), as: "review-1")
   }

@@ -105,7 +105,7 @@ import Wording
     let (claim, handler) = (Claims.asset("460000:C9"), chain["insurance"])
     try await chain.step("accept", claim, as: "insurance")
     var assess = AssessClaim(claim.key)
-    assess.grant = .amount(fen: 10_900)
+    assess.typedFen = 10_900
     try await handler.submit(assess.prepare(in: handler).plan)
     try await chain.step("review", claim, as: "review-1")
     try await chain["review-2"].submit(chain["review-2"].approve(claim: claim.key, Decision()))

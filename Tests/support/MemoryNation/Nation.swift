@@ -44,15 +44,17 @@ final class Nation {
   /// - Parameters:
   ///   - rules: The version with which a chain begins, by its name. The default is the newest.
   ///   - disabled: A change that the contracts of all chains lack. Clients still count on it.
-  ///   - lifted: These safeguards stay off. A chain has all others of its rules.
+  ///   - lifting: These safeguards stay off. A chain has all others of its rules.
+  ///   - needsEnrolments: Without it `enrolments` stays off too: most patients have no account.
   init(
     seed: UInt64 = 1, rules: [String: UInt64] = [:], without disabled: RuleChange? = nil,
-    lifting lifted: [Safeguard] = [],
+    lifting: [Safeguard] = [], needsEnrolments: Bool = false,
     changing change: (inout ChainsManifest) throws -> Void = { _ in }
   ) async throws {
     var manifest = try ChainsManifest(file: Checkout.root.appending(path: "network/nation.json"))
     try change(&manifest)
     random = SeededGenerator(seed: seed)
+    let lifted = lifting + (needsEnrolments ? [] : [.enrolments])
     self.lifted = lifted
     let book = disabled.map(BuiltinContracts.rules.without)
     chains = try manifest.chains.map { [time] chain in

@@ -1143,6 +1143,15 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/claim/{key}/calculation. Each step of a calculated claim, by today's ledger. Opens
+   * nothing.
+   */
+  public JsonObject claimCalculation(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "claim/{key}/calculation", key, null, Map.of(), null);
+  }
+
+  /**
    * GET /v1/claim/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
    */
@@ -1222,6 +1231,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/claim/{key}/correct. Calculates a paid claim again, and makes the claim that moves
+   * the difference.
+   */
+  public JsonObject claimCorrect(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return claimCorrect(key, fields, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/claim/{key}/correct. Calculates a paid claim again, and makes the claim that moves
+   * the difference.
+   */
+  public JsonObject claimCorrect(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/correct", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt.
    */
   public JsonObject claimDecide(String key, Map<String, ?> fields)
@@ -1235,6 +1262,15 @@ public final class Routes {
   public JsonObject claimDecide(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "claim/{key}/decide", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * POST /v1/differences. The calculated claims of a year of care that are due another amount
+   * today.
+   */
+  public JsonObject claimDifferences(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "differences", "", fields, Map.of(), null);
   }
 
   /**
@@ -2711,6 +2747,22 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces.
+   */
+  public JsonObject monthClear(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return monthClear(key, fields, null);
+  }
+
+  /**
+   * POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces.
+   */
+  public JsonObject monthClear(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "months/{key}/clear", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
    * table of institutions.
    */
@@ -2853,6 +2905,32 @@ public final class Routes {
   public JsonObject packets()
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "packets", "", null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/templates/paper. An empty workbook with the columns of paper invoices.
+   */
+  public byte[] paperTemplate()
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "templates/paper", "", null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
+   * records them.
+   */
+  public JsonObject papersEnter(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return papersEnter(fields, null);
+  }
+
+  /**
+   * POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
+   * records them.
+   */
+  public JsonObject papersEnter(Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "papers", "", fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -3016,6 +3094,22 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/years. A person's visits of a year, and the deductibles and caps that are left.
+   */
+  public JsonObject personYear(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "years", "", fields, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/templates/policy. An empty workbook with the columns of a policy's table.
+   */
+  public byte[] policyTemplate()
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "templates/policy", "", null, Map.of(), null);
+  }
+
+  /**
    * POST /v1/proposals/{key}. Proposes changes, in the JSON of `yilian governance propose
    * --changes`.
    */
@@ -3107,7 +3201,7 @@ public final class Routes {
 
   /**
    * POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301 to
-   * 1319). Repeating is safe.
+   * 1319), or a policy's table. Repeating is safe.
    */
   public JsonObject publicationItems(String key, byte[] file)
       throws NotProven, Refused, Unanswered {
@@ -3116,7 +3210,7 @@ public final class Routes {
 
   /**
    * POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301 to
-   * 1319). Repeating is safe.
+   * 1319), or a policy's table. Repeating is safe.
    */
   public JsonObject publicationItems(String key, byte[] file, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
@@ -3201,6 +3295,15 @@ public final class Routes {
   public JsonObject publicationShow(String key)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "publication/{key}", key, null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/publication/{key}/table. A policy's table as the workbook that the import of items
+   * reads.
+   */
+  public byte[] publicationTable(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "publication/{key}/table", key, null, Map.of(), null);
   }
 
   /**
@@ -3531,6 +3634,15 @@ public final class Routes {
   public JsonObject settlementLink(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "settlement/{key}/link", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/lists/settlement.between/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject settlementListBetween(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/settlement.between/{key}", key, null, Map.of(), null);
   }
 
   /**

@@ -20,6 +20,9 @@ extension ClaimFacts: WireMessage {
     if let value = reader.string(12) { self.corrects = value }
     if let value = reader.string(13) { self.application = value }
     if let value = reader.message(14, ClaimAssessment.self) { self.assessment = value }
+    if let value = reader.enumeration(15, Swift.type(of: self.fund)) { self.fund = value }
+    if let value = reader.string(16) { self.careRegion = value }
+    if let value = reader.string(17) { self.homeRegion = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -37,6 +40,9 @@ extension ClaimFacts: WireMessage {
     writer.string(12, self.corrects)
     writer.string(13, self.application)
     if self.hasAssessment { writer.message(14, self.assessment) }
+    writer.enumeration(15, self.fund)
+    writer.string(16, self.careRegion)
+    writer.string(17, self.homeRegion)
   }
 }
 
@@ -84,6 +90,10 @@ extension ClaimAssess: WireMessage {
     if let value = reader.string(4) { self.operator = value }
     if let value = reader.message(5, ClaimAssessment.self) { self.assessment = value }
     while let value = reader.message(6, ClaimSetOff.self) { self.setOffs.append(value) }
+    if let value = reader.message(7, ClaimCalculation.self) { self.calculation = value }
+    if let value = reader.packed(8, WireReader.sint64(of:)) { self.shares = value }
+    while let value = reader.message(9, ClaimRegion.self) { self.regions.append(value) }
+    if let value = reader.bool(10) { self.yearly = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -93,6 +103,138 @@ extension ClaimAssess: WireMessage {
     writer.string(4, self.operator)
     if self.hasAssessment { writer.message(5, self.assessment) }
     for value in self.setOffs { writer.message(6, value) }
+    if self.hasCalculation { writer.message(7, self.calculation) }
+    writer.packed(8, self.shares, WireWriter.varint(of:))
+    for value in self.regions { writer.message(9, value) }
+    writer.bool(10, self.yearly)
+  }
+}
+
+extension ClaimCalculation: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, ClaimBill.self) { self.bills.append(value) }
+    while let value = reader.message(2, ClaimCalculation.Policy.self) { self.policies.append(value) }
+    while let value = reader.string(3, evenEmpty: true) { self.catalogues.append(value) }
+    while let value = reader.string(4, evenEmpty: true) { self.codes.append(value) }
+    while let value = reader.data(5, evenEmpty: true) { self.tags.append(value) }
+    if let value = reader.string(6) { self.grade = value }
+    if let value = reader.enumeration(7, Swift.type(of: self.care)) { self.care = value }
+    if let value = reader.bool(8) { self.typed = value }
+    if let value = reader.string(9) { self.insurance = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.bills { writer.message(1, value) }
+    for value in self.policies { writer.message(2, value) }
+    for value in self.catalogues { writer.string(3, value, evenEmpty: true) }
+    for value in self.codes { writer.string(4, value, evenEmpty: true) }
+    for value in self.tags { writer.data(5, value, evenEmpty: true) }
+    writer.string(6, self.grade)
+    writer.enumeration(7, self.care)
+    writer.bool(8, self.typed)
+    writer.string(9, self.insurance)
+  }
+}
+
+extension ClaimCalculation.Policy: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.uint64(2) { self.version = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.uint64(2, self.version)
+  }
+}
+
+extension ClaimBill: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.invoice = value }
+    if let value = reader.string(2) { self.visit = value }
+    if let value = reader.string(3) { self.replaces = value }
+    if let value = reader.string(4) { self.settlement = value }
+    if let value = reader.uint32(5) { self.careDate = value }
+    if let value = reader.enumeration(6, Swift.type(of: self.source)) { self.source = value }
+    if let value = reader.enumeration(7, Swift.type(of: self.care)) { self.care = value }
+    if let value = reader.sint64(8) { self.eligibleFen = value }
+    if let value = reader.message(9, ClaimAmounts.self) { self.granted = value }
+    if let value = reader.message(10, ClaimAmounts.self) { self.stated = value }
+    if let value = reader.string(11) { self.region = value }
+    if let value = reader.uint32(12) { self.policy = value }
+    if let value = reader.packed(13, WireReader.uint32(of:)) { self.rows = value }
+    if let value = reader.bool(14) { self.limited = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.invoice)
+    writer.string(2, self.visit)
+    writer.string(3, self.replaces)
+    writer.string(4, self.settlement)
+    writer.uint32(5, self.careDate)
+    writer.enumeration(6, self.source)
+    writer.enumeration(7, self.care)
+    writer.sint64(8, self.eligibleFen)
+    if self.hasGranted { writer.message(9, self.granted) }
+    if self.hasStated { writer.message(10, self.stated) }
+    writer.string(11, self.region)
+    writer.uint32(12, self.policy)
+    writer.packed(13, self.rows, WireWriter.varint(of:))
+    writer.bool(14, self.limited)
+  }
+}
+
+extension ClaimAmounts: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.sint64(1) { self.pooledFen = value }
+    if let value = reader.sint64(2) { self.seriousFen = value }
+    if let value = reader.sint64(3) { self.aidFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.sint64(1, self.pooledFen)
+    writer.sint64(2, self.seriousFen)
+    writer.sint64(3, self.aidFen)
+  }
+}
+
+extension ClaimRegion: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.sint64(2) { self.fen = value }
+    if let value = reader.uint32(3) { self.period = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.sint64(2, self.fen)
+    writer.uint32(3, self.period)
+  }
+}
+
+extension ClaimCheckYear: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, ClaimCheckYear.List.self) { self.lists.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.lists { writer.message(1, value) }
+  }
+}
+
+extension ClaimCheckYear.List: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.kind = value }
+    if let value = reader.data(2) { self.tag = value }
+    if let value = reader.uint32(3) { self.year = value }
+    if let value = reader.message(4, RecordTotals.self) { self.totals = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.kind)
+    writer.data(2, self.tag)
+    writer.uint32(3, self.year)
+    if self.hasTotals { writer.message(4, self.totals) }
   }
 }
 
@@ -111,6 +253,9 @@ extension ClaimState: WireMessage {
     if let value = reader.message(11, ClaimDecision.self) { self.decision = value }
     if let value = reader.message(12, ClaimDebt.self) { self.debt = value }
     while let value = reader.message(13, ClaimSetOff.self) { self.setOffs.append(value) }
+    if let value = reader.packed(14, WireReader.sint64(of:)) { self.shares = value }
+    while let value = reader.message(15, ClaimRegion.self) { self.regions.append(value) }
+    if let value = reader.bool(16) { self.yearly = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -127,6 +272,9 @@ extension ClaimState: WireMessage {
     if self.hasDecision { writer.message(11, self.decision) }
     if self.hasDebt { writer.message(12, self.debt) }
     for value in self.setOffs { writer.message(13, value) }
+    writer.packed(14, self.shares, WireWriter.varint(of:))
+    for value in self.regions { writer.message(15, value) }
+    writer.bool(16, self.yearly)
   }
 }
 
@@ -153,12 +301,16 @@ extension ClaimRecovery: WireMessage {
     if let value = reader.sint64(1) { self.approvedFen = value }
     if let value = reader.sint64(2) { self.orderedFen = value }
     if let value = reader.sint64(3) { self.paidFen = value }
+    if let value = reader.packed(4, WireReader.sint64(of:)) { self.returned = value }
+    if let value = reader.packed(5, WireReader.sint64(of:)) { self.freed = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.sint64(1, self.approvedFen)
     writer.sint64(2, self.orderedFen)
     writer.sint64(3, self.paidFen)
+    writer.packed(4, self.returned, WireWriter.varint(of:))
+    writer.packed(5, self.freed, WireWriter.varint(of:))
   }
 }
 
@@ -214,6 +366,7 @@ extension ClaimCheckDebt: WireMessage {
     if let value = reader.string(2) { self.institution = value }
     if let value = reader.string(3) { self.insurance = value }
     if let value = reader.uint32(4) { self.period = value }
+    if let value = reader.enumeration(5, Swift.type(of: self.fund)) { self.fund = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -221,6 +374,7 @@ extension ClaimCheckDebt: WireMessage {
     writer.string(2, self.institution)
     writer.string(3, self.insurance)
     writer.uint32(4, self.period)
+    writer.enumeration(5, self.fund)
   }
 }
 
@@ -247,6 +401,8 @@ extension ClaimYear: WireMessage {
     while let value = reader.message(3, ClaimSetOff.self) { self.cleared.append(value) }
     if let value = reader.sint64(4) { self.setOffFen = value }
     while let value = reader.message(5, ClaimSetOff.self) { self.approved.append(value) }
+    if let value = reader.sint64(6) { self.outsideFen = value }
+    if let value = reader.packed(7, WireReader.uint32(of:)) { self.withFunds = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -255,6 +411,8 @@ extension ClaimYear: WireMessage {
     for value in self.cleared { writer.message(3, value) }
     writer.sint64(4, self.setOffFen)
     for value in self.approved { writer.message(5, value) }
+    writer.sint64(6, self.outsideFen)
+    writer.packed(7, self.withFunds, WireWriter.varint(of:))
   }
 }
 

@@ -121,6 +121,24 @@ public nonisolated struct ClaimFacts: @unchecked Sendable {
   /// Clears the value of `assessment`. Subsequent reads from it will return its default value.
   public mutating func clearAssessment() {_uniqueStorage()._assessment = nil}
 
+  /// From version 3 of the rules on.
+  public var fund: RecordFund {
+    get {_storage._fund}
+    set {_uniqueStorage()._fund = newValue}
+  }
+
+  /// 就医省: of BETWEEN, whose `institution` is the other province
+  public var careRegion: String {
+    get {_storage._careRegion}
+    set {_uniqueStorage()._careRegion = newValue}
+  }
+
+  /// 参保省
+  public var homeRegion: String {
+    get {_storage._homeRegion}
+    set {_uniqueStorage()._homeRegion = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Business: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -167,6 +185,9 @@ public nonisolated struct ClaimFacts: @unchecked Sendable {
 
     /// 追回
     case recovery // = 13
+
+    /// 跨省清算
+    case between // = 14
     case UNRECOGNIZED(Int)
 
     public init() {
@@ -189,6 +210,7 @@ public nonisolated struct ClaimFacts: @unchecked Sendable {
       case 11: self = .allocation
       case 12: self = .manual
       case 13: self = .recovery
+      case 14: self = .between
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
@@ -209,6 +231,7 @@ public nonisolated struct ClaimFacts: @unchecked Sendable {
       case .allocation: return 11
       case .manual: return 12
       case .recovery: return 13
+      case .between: return 14
       case .UNRECOGNIZED(let i): return i
       }
     }
@@ -229,6 +252,7 @@ public nonisolated struct ClaimFacts: @unchecked Sendable {
       .allocation,
       .manual,
       .recovery,
+      .between,
     ]
 
   }
@@ -304,39 +328,364 @@ public nonisolated struct ClaimSubmit: Sendable {
   fileprivate var _facts: ClaimFacts? = nil
 }
 
-public nonisolated struct ClaimAssess: Sendable {
+public nonisolated struct ClaimAssess: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  public var record: String = String()
+  public var record: String {
+    get {_storage._record}
+    set {_uniqueStorage()._record = newValue}
+  }
 
   /// on which the decision is based
-  public var version: UInt32 = 0
+  public var version: UInt32 {
+    get {_storage._version}
+    set {_uniqueStorage()._version = newValue}
+  }
 
   /// 审批意见
-  public var reason: String = String()
+  public var reason: String {
+    get {_storage._reason}
+    set {_uniqueStorage()._reason = newValue}
+  }
 
-  public var `operator`: String = String()
+  public var `operator`: String {
+    get {_storage._operator}
+    set {_uniqueStorage()._operator = newValue}
+  }
 
   /// 核定
   public var assessment: ClaimAssessment {
-    get {_assessment ?? ClaimAssessment()}
-    set {_assessment = newValue}
+    get {_storage._assessment ?? ClaimAssessment()}
+    set {_uniqueStorage()._assessment = newValue}
   }
   /// Returns true if `assessment` has been explicitly set.
-  public var hasAssessment: Bool {self._assessment != nil}
+  public var hasAssessment: Bool {_storage._assessment != nil}
   /// Clears the value of `assessment`. Subsequent reads from it will return its default value.
-  public mutating func clearAssessment() {self._assessment = nil}
+  public mutating func clearAssessment() {_uniqueStorage()._assessment = nil}
 
   /// 抵扣; from version 3 of the rules on
-  public var setOffs: [ClaimSetOff] = []
+  public var setOffs: [ClaimSetOff] {
+    get {_storage._setOffs}
+    set {_uniqueStorage()._setOffs = newValue}
+  }
+
+  /// 计算明细: it goes into the closed part, and into no trail
+  public var calculation: ClaimCalculation {
+    get {_storage._calculation ?? ClaimCalculation()}
+    set {_uniqueStorage()._calculation = newValue}
+  }
+  /// Returns true if `calculation` has been explicitly set.
+  public var hasCalculation: Bool {_storage._calculation != nil}
+  /// Clears the value of `calculation`. Subsequent reads from it will return its default value.
+  public mutating func clearCalculation() {_uniqueStorage()._calculation = nil}
+
+  /// 各票据金额
+  public var shares: [Int64] {
+    get {_storage._shares}
+    set {_uniqueStorage()._shares = newValue}
+  }
+
+  /// 参保地明细
+  public var regions: [ClaimRegion] {
+    get {_storage._regions}
+    set {_uniqueStorage()._regions = newValue}
+  }
+
+  /// 涉及年度累计
+  public var yearly: Bool {
+    get {_storage._yearly}
+    set {_uniqueStorage()._yearly = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
-  fileprivate var _assessment: ClaimAssessment? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The particulars of a claim with invoices, or of its correction.
+public nonisolated struct ClaimCalculation: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var bills: [ClaimBill] = []
+
+  /// none for a typed amount
+  public var policies: [ClaimCalculation.Policy] = []
+
+  /// that divided the invoices; none for typed parts
+  public var catalogues: [String] = []
+
+  /// the institutions' CODES
+  public var codes: [String] = []
+
+  /// the patient's, under other index keys
+  public var tags: [Data] = []
+
+  /// as the handler stated it
+  public var grade: String = String()
+
+  /// the same
+  public var care: RecordCare = .unstated
+
+  /// the handler granted another amount than the policies give
+  public var typed: Bool = false
+
+  /// that the papers state, if it is not the claim's
+  public var insurance: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated struct Policy: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    /// PLACE:NUMBER/CODE
+    public var name: String = String()
+
+    public var version: UInt64 = 0
+
+    public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    public init() {}
+  }
+
+  public init() {}
+}
+
+/// One invoice of a visit, and what the claim adds to the money that it holds.
+public nonisolated struct ClaimBill: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var invoice: String {
+    get {_storage._invoice}
+    set {_uniqueStorage()._invoice = newValue}
+  }
+
+  /// the visit's first invoice, if that is another
+  public var visit: String {
+    get {_storage._visit}
+    set {_uniqueStorage()._visit = newValue}
+  }
+
+  /// a reversed invoice, whose place in the year it takes
+  public var replaces: String {
+    get {_storage._replaces}
+    set {_uniqueStorage()._replaces = newValue}
+  }
+
+  public var settlement: String {
+    get {_storage._settlement}
+    set {_uniqueStorage()._settlement = newValue}
+  }
+
+  public var careDate: UInt32 {
+    get {_storage._careDate}
+    set {_uniqueStorage()._careDate = newValue}
+  }
+
+  public var source: ClaimBill.Source {
+    get {_storage._source}
+    set {_uniqueStorage()._source = newValue}
+  }
+
+  public var care: RecordCare {
+    get {_storage._care}
+    set {_uniqueStorage()._care = newValue}
+  }
+
+  public var eligibleFen: Int64 {
+    get {_storage._eligibleFen}
+    set {_uniqueStorage()._eligibleFen = newValue}
+  }
+
+  public var granted: ClaimAmounts {
+    get {_storage._granted ?? ClaimAmounts()}
+    set {_uniqueStorage()._granted = newValue}
+  }
+  /// Returns true if `granted` has been explicitly set.
+  public var hasGranted: Bool {_storage._granted != nil}
+  /// Clears the value of `granted`. Subsequent reads from it will return its default value.
+  public mutating func clearGranted() {_uniqueStorage()._granted = nil}
+
+  /// paid at the hospital, if the ledger has no settlement
+  public var stated: ClaimAmounts {
+    get {_storage._stated ?? ClaimAmounts()}
+    set {_uniqueStorage()._stated = newValue}
+  }
+  /// Returns true if `stated` has been explicitly set.
+  public var hasStated: Bool {_storage._stated != nil}
+  /// Clears the value of `stated`. Subsequent reads from it will return its default value.
+  public mutating func clearStated() {_uniqueStorage()._stated = nil}
+
+  /// of the enrolment on that day
+  public var region: String {
+    get {_storage._region}
+    set {_uniqueStorage()._region = newValue}
+  }
+
+  /// from 1
+  public var policy: UInt32 {
+    get {_storage._policy}
+    set {_uniqueStorage()._policy = newValue}
+  }
+
+  /// of the three funds, from 1; 0 for none
+  public var rows: [UInt32] {
+    get {_storage._rows}
+    set {_uniqueStorage()._rows = newValue}
+  }
+
+  /// the invoice had no room for more
+  public var limited: Bool {
+    get {_storage._limited}
+    set {_uniqueStorage()._limited = newValue}
+  }
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  /// Where the day of care comes from.
+  public nonisolated enum Source: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 开票日期
+    case issue // = 0
+
+    /// 出院日期
+    case discharge // = 1
+
+    /// 就诊日期
+    case visit // = 2
+
+    /// 结算日期
+    case settlement // = 3
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .issue
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .issue
+      case 1: self = .discharge
+      case 2: self = .visit
+      case 3: self = .settlement
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .issue: return 0
+      case .discharge: return 1
+      case .visit: return 2
+      case .settlement: return 3
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [ClaimBill.Source] = [
+      .issue,
+      .discharge,
+      .visit,
+      .settlement,
+    ]
+
+  }
+
+  public init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The money of the three funds that a policy calculates.
+public nonisolated struct ClaimAmounts: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 统筹
+  public var pooledFen: Int64 = 0
+
+  /// 大病
+  public var seriousFen: Int64 = 0
+
+  /// 救助
+  public var aidFen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The part of a grant that the insured of one region cost.
+public nonisolated struct ClaimRegion: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 参保地
+  public var code: String = String()
+
+  /// 金额
+  public var fen: Int64 = 0
+
+  /// 所属期: of a month that is set off
+  public var period: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Refuses its transaction if a person's list has other totals than the caller read.
+public nonisolated struct ClaimCheckYear: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var lists: [ClaimCheckYear.List] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated struct List: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    /// `claim` or `settlement`
+    public var kind: String = String()
+
+    public var tag: Data = Data()
+
+    public var year: UInt32 = 0
+
+    public var totals: RecordTotals {
+      get {_totals ?? RecordTotals()}
+      set {_totals = newValue}
+    }
+    /// Returns true if `totals` has been explicitly set.
+    public var hasTotals: Bool {self._totals != nil}
+    /// Clears the value of `totals`. Subsequent reads from it will return its default value.
+    public mutating func clearTotals() {self._totals = nil}
+
+    public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    public init() {}
+
+    fileprivate var _totals: RecordTotals? = nil
+  }
+
+  public init() {}
 }
 
 /// The value of an asset in namespace `claim`.
@@ -442,6 +791,24 @@ public nonisolated struct ClaimState: @unchecked Sendable {
   public var setOffs: [ClaimSetOff] {
     get {_storage._setOffs}
     set {_uniqueStorage()._setOffs = newValue}
+  }
+
+  /// 各票据金额: in the order of its invoices, or of the corrected claim's
+  public var shares: [Int64] {
+    get {_storage._shares}
+    set {_uniqueStorage()._shares = newValue}
+  }
+
+  /// 参保地明细: they make the grant
+  public var regions: [ClaimRegion] {
+    get {_storage._regions}
+    set {_uniqueStorage()._regions = newValue}
+  }
+
+  /// 涉及年度累计: the amount depends on the patient's other visits
+  public var yearly: Bool {
+    get {_storage._yearly}
+    set {_uniqueStorage()._yearly = newValue}
   }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -584,6 +951,12 @@ public nonisolated struct ClaimRecovery: Sendable {
   /// 已收回
   public var paidFen: Int64 = 0
 
+  /// From version 3 of the rules on, in the order of the claim's invoices.
+  public var returned: [Int64] = []
+
+  /// 各票据已核减入账
+  public var freed: [Int64] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -681,6 +1054,9 @@ public nonisolated struct ClaimCheckDebt: Sendable {
   /// 所属期, yyyymm
   public var period: UInt32 = 0
 
+  /// 基金
+  public var fund: RecordFund = .pooled
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -726,6 +1102,12 @@ public nonisolated struct ClaimYear: Sendable {
 
   /// its newest MONTH claims, without their amounts
   public var approved: [ClaimSetOff] = []
+
+  /// 不计入清算: granted of other funds, or for visitors
+  public var outsideFen: Int64 = 0
+
+  /// the months that were first claimed under version 3 or later
+  public var withFunds: [UInt32] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -946,7 +1328,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.claims.v1"
 
 nonisolated extension ClaimFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Facts"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}business\0\u{1}agency\0\u{1}insurance\0\u{1}date\0\u{1}period\0\u{1}institution\0\u{3}total_fen\0\u{3}asked_fen\0\u{1}invoices\0\u{1}settlements\0\u{1}basis\0\u{1}corrects\0\u{1}application\0\u{1}assessment\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}business\0\u{1}agency\0\u{1}insurance\0\u{1}date\0\u{1}period\0\u{1}institution\0\u{3}total_fen\0\u{3}asked_fen\0\u{1}invoices\0\u{1}settlements\0\u{1}basis\0\u{1}corrects\0\u{1}application\0\u{1}assessment\0\u{1}fund\0\u{3}care_region\0\u{3}home_region\0")
 
   fileprivate class _StorageClass {
     var _business: ClaimFacts.Business = .remote
@@ -963,6 +1345,9 @@ nonisolated extension ClaimFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _corrects: String = String()
     var _application: String = String()
     var _assessment: ClaimAssessment? = nil
+    var _fund: RecordFund = .pooled
+    var _careRegion: String = String()
+    var _homeRegion: String = String()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -987,6 +1372,9 @@ nonisolated extension ClaimFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _corrects = source._corrects
       _application = source._application
       _assessment = source._assessment
+      _fund = source._fund
+      _careRegion = source._careRegion
+      _homeRegion = source._homeRegion
     }
   }
 
@@ -1019,6 +1407,9 @@ nonisolated extension ClaimFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 12: try { try decoder.decodeSingularStringField(value: &_storage._corrects) }()
         case 13: try { try decoder.decodeSingularStringField(value: &_storage._application) }()
         case 14: try { try decoder.decodeSingularMessageField(value: &_storage._assessment) }()
+        case 15: try { try decoder.decodeSingularEnumField(value: &_storage._fund) }()
+        case 16: try { try decoder.decodeSingularStringField(value: &_storage._careRegion) }()
+        case 17: try { try decoder.decodeSingularStringField(value: &_storage._homeRegion) }()
         default: break
         }
       }
@@ -1073,6 +1464,15 @@ nonisolated extension ClaimFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       try { if let v = _storage._assessment {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 14)
       } }()
+      if _storage._fund != .pooled {
+        try visitor.visitSingularEnumField(value: _storage._fund, fieldNumber: 15)
+      }
+      if !_storage._careRegion.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._careRegion, fieldNumber: 16)
+      }
+      if !_storage._homeRegion.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._homeRegion, fieldNumber: 17)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1096,6 +1496,9 @@ nonisolated extension ClaimFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._corrects != rhs_storage._corrects {return false}
         if _storage._application != rhs_storage._application {return false}
         if _storage._assessment != rhs_storage._assessment {return false}
+        if _storage._fund != rhs_storage._fund {return false}
+        if _storage._careRegion != rhs_storage._careRegion {return false}
+        if _storage._homeRegion != rhs_storage._homeRegion {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1106,7 +1509,7 @@ nonisolated extension ClaimFacts: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 }
 
 nonisolated extension ClaimFacts.Business: SwiftProtobuf._ProtoNameProviding {
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0REMOTE\0\u{1}SCATTERED\0\u{1}MATERNITY\0\u{1}ALLOWANCE\0\u{1}SPECIAL\0\u{1}MAKE_UP\0\u{1}MONTH\0\u{1}CLEARING\0\u{1}PREPAYMENT\0\u{1}REFUND\0\u{1}TRANSFER\0\u{1}ALLOCATION\0\u{1}MANUAL\0\u{1}RECOVERY\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0REMOTE\0\u{1}SCATTERED\0\u{1}MATERNITY\0\u{1}ALLOWANCE\0\u{1}SPECIAL\0\u{1}MAKE_UP\0\u{1}MONTH\0\u{1}CLEARING\0\u{1}PREPAYMENT\0\u{1}REFUND\0\u{1}TRANSFER\0\u{1}ALLOCATION\0\u{1}MANUAL\0\u{1}RECOVERY\0\u{1}BETWEEN\0")
 }
 
 nonisolated extension ClaimAssessment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -1215,7 +1618,140 @@ nonisolated extension ClaimSubmit: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Assess"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0\u{1}assessment\0\u{3}set_offs\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0\u{1}assessment\0\u{3}set_offs\0\u{1}calculation\0\u{1}shares\0\u{1}regions\0\u{1}yearly\0")
+
+  fileprivate class _StorageClass {
+    var _record: String = String()
+    var _version: UInt32 = 0
+    var _reason: String = String()
+    var _operator: String = String()
+    var _assessment: ClaimAssessment? = nil
+    var _setOffs: [ClaimSetOff] = []
+    var _calculation: ClaimCalculation? = nil
+    var _shares: [Int64] = []
+    var _regions: [ClaimRegion] = []
+    var _yearly: Bool = false
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _record = source._record
+      _version = source._version
+      _reason = source._reason
+      _operator = source._operator
+      _assessment = source._assessment
+      _setOffs = source._setOffs
+      _calculation = source._calculation
+      _shares = source._shares
+      _regions = source._regions
+      _yearly = source._yearly
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._record) }()
+        case 2: try { try decoder.decodeSingularUInt32Field(value: &_storage._version) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._reason) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._operator) }()
+        case 5: try { try decoder.decodeSingularMessageField(value: &_storage._assessment) }()
+        case 6: try { try decoder.decodeRepeatedMessageField(value: &_storage._setOffs) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._calculation) }()
+        case 8: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._shares) }()
+        case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._regions) }()
+        case 10: try { try decoder.decodeSingularBoolField(value: &_storage._yearly) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._record.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._record, fieldNumber: 1)
+      }
+      if _storage._version != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._version, fieldNumber: 2)
+      }
+      if !_storage._reason.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._reason, fieldNumber: 3)
+      }
+      if !_storage._operator.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._operator, fieldNumber: 4)
+      }
+      try { if let v = _storage._assessment {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+      } }()
+      if !_storage._setOffs.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._setOffs, fieldNumber: 6)
+      }
+      try { if let v = _storage._calculation {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      if !_storage._shares.isEmpty {
+        try visitor.visitPackedSInt64Field(value: _storage._shares, fieldNumber: 8)
+      }
+      if !_storage._regions.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._regions, fieldNumber: 9)
+      }
+      if _storage._yearly != false {
+        try visitor.visitSingularBoolField(value: _storage._yearly, fieldNumber: 10)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimAssess, rhs: ClaimAssess) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._record != rhs_storage._record {return false}
+        if _storage._version != rhs_storage._version {return false}
+        if _storage._reason != rhs_storage._reason {return false}
+        if _storage._operator != rhs_storage._operator {return false}
+        if _storage._assessment != rhs_storage._assessment {return false}
+        if _storage._setOffs != rhs_storage._setOffs {return false}
+        if _storage._calculation != rhs_storage._calculation {return false}
+        if _storage._shares != rhs_storage._shares {return false}
+        if _storage._regions != rhs_storage._regions {return false}
+        if _storage._yearly != rhs_storage._yearly {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimCalculation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Calculation"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}bills\0\u{1}policies\0\u{1}catalogues\0\u{1}codes\0\u{1}tags\0\u{1}grade\0\u{1}care\0\u{1}typed\0\u{1}insurance\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1223,12 +1759,390 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
       // allocates stack space for every case branch when no optimizations are
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
-      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
-      case 5: try { try decoder.decodeSingularMessageField(value: &self._assessment) }()
-      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.setOffs) }()
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.bills) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.policies) }()
+      case 3: try { try decoder.decodeRepeatedStringField(value: &self.catalogues) }()
+      case 4: try { try decoder.decodeRepeatedStringField(value: &self.codes) }()
+      case 5: try { try decoder.decodeRepeatedBytesField(value: &self.tags) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.grade) }()
+      case 7: try { try decoder.decodeSingularEnumField(value: &self.care) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.typed) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.insurance) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.bills.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.bills, fieldNumber: 1)
+    }
+    if !self.policies.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.policies, fieldNumber: 2)
+    }
+    if !self.catalogues.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.catalogues, fieldNumber: 3)
+    }
+    if !self.codes.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.codes, fieldNumber: 4)
+    }
+    if !self.tags.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.tags, fieldNumber: 5)
+    }
+    if !self.grade.isEmpty {
+      try visitor.visitSingularStringField(value: self.grade, fieldNumber: 6)
+    }
+    if self.care != .unstated {
+      try visitor.visitSingularEnumField(value: self.care, fieldNumber: 7)
+    }
+    if self.typed != false {
+      try visitor.visitSingularBoolField(value: self.typed, fieldNumber: 8)
+    }
+    if !self.insurance.isEmpty {
+      try visitor.visitSingularStringField(value: self.insurance, fieldNumber: 9)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimCalculation, rhs: ClaimCalculation) -> Bool {
+    if lhs.bills != rhs.bills {return false}
+    if lhs.policies != rhs.policies {return false}
+    if lhs.catalogues != rhs.catalogues {return false}
+    if lhs.codes != rhs.codes {return false}
+    if lhs.tags != rhs.tags {return false}
+    if lhs.grade != rhs.grade {return false}
+    if lhs.care != rhs.care {return false}
+    if lhs.typed != rhs.typed {return false}
+    if lhs.insurance != rhs.insurance {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimCalculation.Policy: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = ClaimCalculation.protoMessageName + ".Policy"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}version\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimCalculation.Policy, rhs: ClaimCalculation.Policy) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Bill"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}visit\0\u{1}replaces\0\u{1}settlement\0\u{3}care_date\0\u{1}source\0\u{1}care\0\u{3}eligible_fen\0\u{1}granted\0\u{1}stated\0\u{1}region\0\u{1}policy\0\u{1}rows\0\u{1}limited\0")
+
+  fileprivate class _StorageClass {
+    var _invoice: String = String()
+    var _visit: String = String()
+    var _replaces: String = String()
+    var _settlement: String = String()
+    var _careDate: UInt32 = 0
+    var _source: ClaimBill.Source = .issue
+    var _care: RecordCare = .unstated
+    var _eligibleFen: Int64 = 0
+    var _granted: ClaimAmounts? = nil
+    var _stated: ClaimAmounts? = nil
+    var _region: String = String()
+    var _policy: UInt32 = 0
+    var _rows: [UInt32] = []
+    var _limited: Bool = false
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _invoice = source._invoice
+      _visit = source._visit
+      _replaces = source._replaces
+      _settlement = source._settlement
+      _careDate = source._careDate
+      _source = source._source
+      _care = source._care
+      _eligibleFen = source._eligibleFen
+      _granted = source._granted
+      _stated = source._stated
+      _region = source._region
+      _policy = source._policy
+      _rows = source._rows
+      _limited = source._limited
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._invoice) }()
+        case 2: try { try decoder.decodeSingularStringField(value: &_storage._visit) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._replaces) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._settlement) }()
+        case 5: try { try decoder.decodeSingularUInt32Field(value: &_storage._careDate) }()
+        case 6: try { try decoder.decodeSingularEnumField(value: &_storage._source) }()
+        case 7: try { try decoder.decodeSingularEnumField(value: &_storage._care) }()
+        case 8: try { try decoder.decodeSingularSInt64Field(value: &_storage._eligibleFen) }()
+        case 9: try { try decoder.decodeSingularMessageField(value: &_storage._granted) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._stated) }()
+        case 11: try { try decoder.decodeSingularStringField(value: &_storage._region) }()
+        case 12: try { try decoder.decodeSingularUInt32Field(value: &_storage._policy) }()
+        case 13: try { try decoder.decodeRepeatedUInt32Field(value: &_storage._rows) }()
+        case 14: try { try decoder.decodeSingularBoolField(value: &_storage._limited) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._invoice.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._invoice, fieldNumber: 1)
+      }
+      if !_storage._visit.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._visit, fieldNumber: 2)
+      }
+      if !_storage._replaces.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._replaces, fieldNumber: 3)
+      }
+      if !_storage._settlement.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._settlement, fieldNumber: 4)
+      }
+      if _storage._careDate != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._careDate, fieldNumber: 5)
+      }
+      if _storage._source != .issue {
+        try visitor.visitSingularEnumField(value: _storage._source, fieldNumber: 6)
+      }
+      if _storage._care != .unstated {
+        try visitor.visitSingularEnumField(value: _storage._care, fieldNumber: 7)
+      }
+      if _storage._eligibleFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._eligibleFen, fieldNumber: 8)
+      }
+      try { if let v = _storage._granted {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._stated {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+      if !_storage._region.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._region, fieldNumber: 11)
+      }
+      if _storage._policy != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._policy, fieldNumber: 12)
+      }
+      if !_storage._rows.isEmpty {
+        try visitor.visitPackedUInt32Field(value: _storage._rows, fieldNumber: 13)
+      }
+      if _storage._limited != false {
+        try visitor.visitSingularBoolField(value: _storage._limited, fieldNumber: 14)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimBill, rhs: ClaimBill) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._invoice != rhs_storage._invoice {return false}
+        if _storage._visit != rhs_storage._visit {return false}
+        if _storage._replaces != rhs_storage._replaces {return false}
+        if _storage._settlement != rhs_storage._settlement {return false}
+        if _storage._careDate != rhs_storage._careDate {return false}
+        if _storage._source != rhs_storage._source {return false}
+        if _storage._care != rhs_storage._care {return false}
+        if _storage._eligibleFen != rhs_storage._eligibleFen {return false}
+        if _storage._granted != rhs_storage._granted {return false}
+        if _storage._stated != rhs_storage._stated {return false}
+        if _storage._region != rhs_storage._region {return false}
+        if _storage._policy != rhs_storage._policy {return false}
+        if _storage._rows != rhs_storage._rows {return false}
+        if _storage._limited != rhs_storage._limited {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimBill.Source: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ISSUE\0\u{1}DISCHARGE\0\u{1}VISIT\0\u{1}SETTLEMENT\0")
+}
+
+nonisolated extension ClaimAmounts: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Amounts"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}pooled_fen\0\u{3}serious_fen\0\u{3}aid_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularSInt64Field(value: &self.pooledFen) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.seriousFen) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.aidFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.pooledFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.pooledFen, fieldNumber: 1)
+    }
+    if self.seriousFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.seriousFen, fieldNumber: 2)
+    }
+    if self.aidFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.aidFen, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimAmounts, rhs: ClaimAmounts) -> Bool {
+    if lhs.pooledFen != rhs.pooledFen {return false}
+    if lhs.seriousFen != rhs.seriousFen {return false}
+    if lhs.aidFen != rhs.aidFen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimRegion: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Region"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}fen\0\u{1}period\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.code) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.fen) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.period) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.code.isEmpty {
+      try visitor.visitSingularStringField(value: self.code, fieldNumber: 1)
+    }
+    if self.fen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.fen, fieldNumber: 2)
+    }
+    if self.period != 0 {
+      try visitor.visitSingularUInt32Field(value: self.period, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimRegion, rhs: ClaimRegion) -> Bool {
+    if lhs.code != rhs.code {return false}
+    if lhs.fen != rhs.fen {return false}
+    if lhs.period != rhs.period {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimCheckYear: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".CheckYear"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}lists\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.lists) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.lists.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lists, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimCheckYear, rhs: ClaimCheckYear) -> Bool {
+    if lhs.lists != rhs.lists {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimCheckYear.List: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = ClaimCheckYear.protoMessageName + ".List"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{1}tag\0\u{1}year\0\u{1}totals\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.kind) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.tag) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.year) }()
+      case 4: try { try decoder.decodeSingularMessageField(value: &self._totals) }()
       default: break
       }
     }
@@ -1239,34 +2153,26 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
     // allocates stack space for every if/case branch local when no optimizations
     // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
     // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.record.isEmpty {
-      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    if !self.kind.isEmpty {
+      try visitor.visitSingularStringField(value: self.kind, fieldNumber: 1)
     }
-    if self.version != 0 {
-      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 2)
+    if !self.tag.isEmpty {
+      try visitor.visitSingularBytesField(value: self.tag, fieldNumber: 2)
     }
-    if !self.reason.isEmpty {
-      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 3)
+    if self.year != 0 {
+      try visitor.visitSingularUInt32Field(value: self.year, fieldNumber: 3)
     }
-    if !self.`operator`.isEmpty {
-      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 4)
-    }
-    try { if let v = self._assessment {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    try { if let v = self._totals {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
     } }()
-    if !self.setOffs.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.setOffs, fieldNumber: 6)
-    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  public static func ==(lhs: ClaimAssess, rhs: ClaimAssess) -> Bool {
-    if lhs.record != rhs.record {return false}
-    if lhs.version != rhs.version {return false}
-    if lhs.reason != rhs.reason {return false}
-    if lhs.`operator` != rhs.`operator` {return false}
-    if lhs._assessment != rhs._assessment {return false}
-    if lhs.setOffs != rhs.setOffs {return false}
+  public static func ==(lhs: ClaimCheckYear.List, rhs: ClaimCheckYear.List) -> Bool {
+    if lhs.kind != rhs.kind {return false}
+    if lhs.tag != rhs.tag {return false}
+    if lhs.year != rhs.year {return false}
+    if lhs._totals != rhs._totals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1274,7 +2180,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0\u{1}decision\0\u{1}debt\0\u{3}set_offs\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0\u{1}decision\0\u{1}debt\0\u{3}set_offs\0\u{1}shares\0\u{1}regions\0\u{1}yearly\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1290,6 +2196,9 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _decision: ClaimDecision? = nil
     var _debt: ClaimDebt? = nil
     var _setOffs: [ClaimSetOff] = []
+    var _shares: [Int64] = []
+    var _regions: [ClaimRegion] = []
+    var _yearly: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1313,6 +2222,9 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _decision = source._decision
       _debt = source._debt
       _setOffs = source._setOffs
+      _shares = source._shares
+      _regions = source._regions
+      _yearly = source._yearly
     }
   }
 
@@ -1344,6 +2256,9 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 11: try { try decoder.decodeSingularMessageField(value: &_storage._decision) }()
         case 12: try { try decoder.decodeSingularMessageField(value: &_storage._debt) }()
         case 13: try { try decoder.decodeRepeatedMessageField(value: &_storage._setOffs) }()
+        case 14: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._shares) }()
+        case 15: try { try decoder.decodeRepeatedMessageField(value: &_storage._regions) }()
+        case 16: try { try decoder.decodeSingularBoolField(value: &_storage._yearly) }()
         default: break
         }
       }
@@ -1395,6 +2310,15 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       if !_storage._setOffs.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._setOffs, fieldNumber: 13)
       }
+      if !_storage._shares.isEmpty {
+        try visitor.visitPackedSInt64Field(value: _storage._shares, fieldNumber: 14)
+      }
+      if !_storage._regions.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._regions, fieldNumber: 15)
+      }
+      if _storage._yearly != false {
+        try visitor.visitSingularBoolField(value: _storage._yearly, fieldNumber: 16)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1417,6 +2341,9 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._decision != rhs_storage._decision {return false}
         if _storage._debt != rhs_storage._debt {return false}
         if _storage._setOffs != rhs_storage._setOffs {return false}
+        if _storage._shares != rhs_storage._shares {return false}
+        if _storage._regions != rhs_storage._regions {return false}
+        if _storage._yearly != rhs_storage._yearly {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1482,7 +2409,7 @@ nonisolated extension ClaimDecision: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ClaimRecovery: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Recovery"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}approved_fen\0\u{3}ordered_fen\0\u{3}paid_fen\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}approved_fen\0\u{3}ordered_fen\0\u{3}paid_fen\0\u{1}returned\0\u{1}freed\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1493,6 +2420,8 @@ nonisolated extension ClaimRecovery: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 1: try { try decoder.decodeSingularSInt64Field(value: &self.approvedFen) }()
       case 2: try { try decoder.decodeSingularSInt64Field(value: &self.orderedFen) }()
       case 3: try { try decoder.decodeSingularSInt64Field(value: &self.paidFen) }()
+      case 4: try { try decoder.decodeRepeatedSInt64Field(value: &self.returned) }()
+      case 5: try { try decoder.decodeRepeatedSInt64Field(value: &self.freed) }()
       default: break
       }
     }
@@ -1508,6 +2437,12 @@ nonisolated extension ClaimRecovery: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.paidFen != 0 {
       try visitor.visitSingularSInt64Field(value: self.paidFen, fieldNumber: 3)
     }
+    if !self.returned.isEmpty {
+      try visitor.visitPackedSInt64Field(value: self.returned, fieldNumber: 4)
+    }
+    if !self.freed.isEmpty {
+      try visitor.visitPackedSInt64Field(value: self.freed, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1515,6 +2450,8 @@ nonisolated extension ClaimRecovery: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.approvedFen != rhs.approvedFen {return false}
     if lhs.orderedFen != rhs.orderedFen {return false}
     if lhs.paidFen != rhs.paidFen {return false}
+    if lhs.returned != rhs.returned {return false}
+    if lhs.freed != rhs.freed {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1656,7 +2593,7 @@ nonisolated extension ClaimDebtor: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".CheckDebt"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}institution\0\u{1}insurance\0\u{1}period\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}institution\0\u{1}insurance\0\u{1}period\0\u{1}fund\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1668,6 +2605,7 @@ nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 2: try { try decoder.decodeSingularStringField(value: &self.institution) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.insurance) }()
       case 4: try { try decoder.decodeSingularUInt32Field(value: &self.period) }()
+      case 5: try { try decoder.decodeSingularEnumField(value: &self.fund) }()
       default: break
       }
     }
@@ -1686,6 +2624,9 @@ nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.period != 0 {
       try visitor.visitSingularUInt32Field(value: self.period, fieldNumber: 4)
     }
+    if self.fund != .pooled {
+      try visitor.visitSingularEnumField(value: self.fund, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1694,6 +2635,7 @@ nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.institution != rhs.institution {return false}
     if lhs.insurance != rhs.insurance {return false}
     if lhs.period != rhs.period {return false}
+    if lhs.fund != rhs.fund {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1746,7 +2688,7 @@ nonisolated extension ClaimWriteOff: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Year"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}claimed_fen\0\u{1}clearings\0\u{1}cleared\0\u{3}set_off_fen\0\u{1}approved\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}claimed_fen\0\u{1}clearings\0\u{1}cleared\0\u{3}set_off_fen\0\u{1}approved\0\u{3}outside_fen\0\u{3}with_funds\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1759,6 +2701,8 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.cleared) }()
       case 4: try { try decoder.decodeSingularSInt64Field(value: &self.setOffFen) }()
       case 5: try { try decoder.decodeRepeatedMessageField(value: &self.approved) }()
+      case 6: try { try decoder.decodeSingularSInt64Field(value: &self.outsideFen) }()
+      case 7: try { try decoder.decodeRepeatedUInt32Field(value: &self.withFunds) }()
       default: break
       }
     }
@@ -1780,6 +2724,12 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if !self.approved.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.approved, fieldNumber: 5)
     }
+    if self.outsideFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.outsideFen, fieldNumber: 6)
+    }
+    if !self.withFunds.isEmpty {
+      try visitor.visitPackedUInt32Field(value: self.withFunds, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1789,6 +2739,8 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if lhs.cleared != rhs.cleared {return false}
     if lhs.setOffFen != rhs.setOffFen {return false}
     if lhs.approved != rhs.approved {return false}
+    if lhs.outsideFen != rhs.outsideFen {return false}
+    if lhs.withFunds != rhs.withFunds {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -16,3 +16,14 @@ enum ClaimStatus: ForwardedKind {
     if facts.hasAssessment { try facts.assessment.check(of: facts) }
   }
 }
+
+/// Each step of a claim between provinces, for the other province.
+enum ClaimBetween: ForwardedKind {
+  static let name: String = "claim.between"
+  static let since: UInt64 = RuleChange.benefits.since
+  static let records: RecordKind<ClaimState> = ClaimContract.claims
+
+  static func carries(_ claim: ClaimState) -> Bool { claim.facts.business == .between }
+  static func check(_ facts: ClaimFacts) throws(Refusal) { try ClaimStatus.check(facts) }
+  static func place(of claim: ClaimState, named name: String) -> String { claim.facts.institution }
+}

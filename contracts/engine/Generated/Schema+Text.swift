@@ -301,6 +301,9 @@ extension Schema {
       12 corrects string 原申报: the paid claim that MAKE_UP or RECOVERY corrects
       13 application string 异地申请: the key of a `reimbursement.apply` that arrived
       14 assessment yilian.claims.v1.Assessment 核定; given by `assess`
+      15 fund yilian.records.v1.Fund 基金: of an institution's claim
+      16 careRegion string 就医省: of BETWEEN, whose `institution` is the other province
+      17 homeRegion string 参保省
     enum yilian.claims.v1.Facts.Business
       0 REMOTE - 异地报销
       1 SCATTERED - 零星报销
@@ -316,6 +319,7 @@ extension Schema {
       11 ALLOCATION - 个账划拨
       12 MANUAL - 手工进账单
       13 RECOVERY - 追回
+      14 BETWEEN - 跨省清算
     message yilian.claims.v1.Assessment
       1 catalogue string 目录: the publication by which it was calculated, if any
       2 version uint32 目录版本
@@ -335,6 +339,58 @@ extension Schema {
       4 operator string
       5 assessment yilian.claims.v1.Assessment 核定
       6 setOffs *yilian.claims.v1.SetOff 抵扣; from version 3 of the rules on
+      7 calculation yilian.claims.v1.Calculation 计算明细: it goes into the closed part, and into no trail
+      8 shares *sint64 各票据金额
+      9 regions *yilian.claims.v1.Region 参保地明细
+      10 yearly bool 涉及年度累计
+    message yilian.claims.v1.Calculation
+      1 bills *yilian.claims.v1.Bill
+      2 policies *yilian.claims.v1.Calculation.Policy none for a typed amount
+      3 catalogues *string that divided the invoices; none for typed parts
+      4 codes *string the institutions' CODES
+      5 tags *bytes the patient's, under other index keys
+      6 grade string as the handler stated it
+      7 care yilian.records.v1.Care the same
+      8 typed bool the handler granted another amount than the policies give
+      9 insurance string that the papers state, if it is not the claim's
+    message yilian.claims.v1.Calculation.Policy
+      1 name string PLACE:NUMBER/CODE
+      2 version uint64
+    message yilian.claims.v1.Bill
+      1 invoice string
+      2 visit string the visit's first invoice, if that is another
+      3 replaces string a reversed invoice, whose place in the year it takes
+      4 settlement string
+      5 careDate uint32
+      6 source yilian.claims.v1.Bill.Source
+      7 care yilian.records.v1.Care
+      8 eligibleFen sint64
+      9 granted yilian.claims.v1.Amounts
+      10 stated yilian.claims.v1.Amounts paid at the hospital, if the ledger has no settlement
+      11 region string of the enrolment on that day
+      12 policy uint32 from 1
+      13 rows *uint32 of the three funds, from 1; 0 for none
+      14 limited bool the invoice had no room for more
+    enum yilian.claims.v1.Bill.Source
+      0 ISSUE - 开票日期
+      1 DISCHARGE - 出院日期
+      2 VISIT - 就诊日期
+      3 SETTLEMENT - 结算日期
+    message yilian.claims.v1.Amounts
+      1 pooledFen sint64 统筹
+      2 seriousFen sint64 大病
+      3 aidFen sint64 救助
+    message yilian.claims.v1.Region
+      1 code string 参保地
+      2 fen sint64 金额
+      3 period uint32 所属期: of a month that is set off
+    message yilian.claims.v1.CheckYear
+      1 lists *yilian.claims.v1.CheckYear.List
+    message yilian.claims.v1.CheckYear.List
+      1 kind string `claim` or `settlement`
+      2 tag bytes
+      3 year uint32
+      4 totals yilian.records.v1.Totals
     message yilian.claims.v1.State
       1 head yilian.records.v1.Head
       2 facts yilian.claims.v1.Facts
@@ -349,6 +405,9 @@ extension Schema {
       11 decision yilian.claims.v1.Decision 终审决定: the newest; it holds while the claim has its version
       12 debt yilian.claims.v1.Debt 欠款
       13 setOffs *yilian.claims.v1.SetOff 抵扣: debts that its approval ends, in place of money
+      14 shares *sint64 各票据金额: in the order of its invoices, or of the corrected claim's
+      15 regions *yilian.claims.v1.Region 参保地明细: they make the grant
+      16 yearly bool 涉及年度累计: the amount depends on the patient's other visits
     enum yilian.claims.v1.State.Status
       0 SUBMITTED - 已申报
       1 ACCEPTED - 已受理
@@ -371,6 +430,8 @@ extension Schema {
       1 approvedFen sint64 已核定追回
       2 orderedFen sint64 已列入进账单
       3 paidFen sint64 已收回
+      4 returned *sint64 各票据已收回
+      5 freed *sint64 各票据已核减入账
     message yilian.claims.v1.Debt
       1 causes *string 止付原因: KIND/NAME of the records that forbid its payment
       2 lapsedFen sint64 依据失效金额: its postings on treatments that have ended
@@ -390,6 +451,7 @@ extension Schema {
       2 institution string 医疗机构
       3 insurance string 险种
       4 period uint32 所属期, yyyymm
+      5 fund yilian.records.v1.Fund 基金
     message yilian.claims.v1.WriteOff
       1 record string
       2 amountFen sint64 核销金额
@@ -401,6 +463,8 @@ extension Schema {
       3 cleared *yilian.claims.v1.SetOff 清算扣回: the months' debts that each clearing took back
       4 setOffFen sint64 跨年抵扣: what its months set off, less its debts so ended
       5 approved *yilian.claims.v1.SetOff its newest MONTH claims, without their amounts
+      6 outsideFen sint64 不计入清算: granted of other funds, or for visitors
+      7 withFunds *uint32 the months that were first claimed under version 3 or later
     message yilian.claims.v1.Basis
       1 claim string the approved claim that rests on it; empty if none does now
     message yilian.claims.v1.Worker
@@ -824,10 +888,35 @@ extension Schema {
       41 originReserves bool of a copy: its channel carried `settlement.reserve` when it came
       42 postedShare yilian.invoices.v1.PostedShare of a copy: the funds' share that its origin holds as a posting
       43 releasedOver *string channels, if it took an annulled invoice's number
+      44 typed yilian.invoices.v1.Typed 纸质票据: two members typed it from the original
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
       1 REVERSED - 已冲红: a red invoice ended it
       2 ANNULLED - a joint decision ended it: its name is free
+    message yilian.invoices.v1.Typed
+      1 reserved bool 票号已预留: at the chain of its range, or at the hub
+    message yilian.invoices.v1.EnterPaper
+      1 name string CODE:NUMBER
+      2 digest bytes of the facts and subjects that `putPaper` must bring
+      3 operator string
+    message yilian.invoices.v1.PutPaper
+      1 facts yilian.invoices.v1.Facts
+      2 contents *yilian.records.v1.Content the typed file, then a scan; for the first member
+      3 subjects yilian.records.v1.Subjects `elements` is the tag of the typed file
+      4 operator string
+    message yilian.invoices.v1.PaperReservation
+      1 name string in its ten-digit spelling
+      2 origin bytes the chain that gives the number
+      3 round uint64 one more with each packet about it
+    message yilian.invoices.v1.PaperState
+      1 digest bytes of the first entry
+      2 member string
+      3 person yilian.records.v1.Person
+      4 givenFor string the e-invoice for which this paper was given
+      5 chain bytes that has reserved the number here
+      6 round uint64 of this chain's newest packet
+      7 passage yilian.invoices.v1.Passage that packet, until it is settled
+      8 refusal string the code with which it was refused
     message yilian.invoices.v1.Supply
       1 facts yilian.invoices.v1.Facts
       2 subjects yilian.records.v1.Subjects if the owner has the index key
@@ -988,6 +1077,7 @@ extension Schema {
       4 benefit yilian.publications.v1.Benefit 待遇
       5 mapping yilian.publications.v1.Mapping 对照
       6 threshold yilian.publications.v1.Threshold 阈值
+      7 scheme yilian.publications.v1.Scheme 待遇政策表: from version 3 of the rules on
     message yilian.publications.v1.Charge
       1 name string 名称
       2 grade yilian.publications.v1.Charge.Grade 报销类别
@@ -1001,6 +1091,24 @@ extension Schema {
       1 deductibleFen sint64 起付线
       2 tiers *yilian.publications.v1.Tier 分段
       3 capFen sint64 封顶线; 0: none
+    message yilian.publications.v1.Scheme
+      1 rows *yilian.publications.v1.Row 各行
+    message yilian.publications.v1.Row
+      1 fund yilian.records.v1.Fund 基金: POOLED, SERIOUS or AID
+      2 care *yilian.records.v1.Care 医疗类别
+      3 grade string 医院等级
+      4 group string 人员类别
+      5 place yilian.publications.v1.Row.Place 就医地
+      6 yearly bool 按年度累计: else for each visit
+      7 benefit yilian.publications.v1.Benefit 待遇: its cap is yearly
+      8 again yilian.publications.v1.Again 再次就诊
+    enum yilian.publications.v1.Row.Place
+      0 ANYWHERE - 不限
+      1 LOCAL - 本地
+      2 FILED - 异地备案
+      3 UNFILED - 异地未备案
+    message yilian.publications.v1.Again
+      1 deductibleFen sint64 再次起付线
     message yilian.publications.v1.Tier
       1 aboveFen sint64 起点
       2 ratioBp uint32 支付比例 of what is above it, in 0.01 %
@@ -1093,9 +1201,28 @@ extension Schema {
       2 APPLICANT -
       3 PAYER -
       4 PAYEE -
+    message yilian.records.v1.Closed
+      1 subjects *yilian.records.v1.Subject
+      2 elements bytes
+      3 by string
+      4 particulars bytes a settlement's `Particulars`, or a claim's `Calculation`
+    enum yilian.records.v1.Fund
+      0 POOLED - 统筹
+      1 SERIOUS - 大病
+      2 ACCOUNT - 个账
+      3 CIVIL - 公务员
+      4 AID - 救助
+      5 OTHER - 其他基金
+    enum yilian.records.v1.Care
+      0 UNSTATED - 未写明
+      1 OUTPATIENT - 门诊
+      2 INPATIENT - 住院
+      3 CHRONIC - 慢特病
+      4 PHARMACY - 购药
+      5 MATERNITY - 生育
     message yilian.records.v1.Totals
       1 records uint64
-      2 fen *sint64 the kind's sums
+      2 fen *sint64 the kind's sums; those that are missing at the end are 0
     message yilian.records.v1.Listed
       1 record string
     message yilian.records.v1.AddReader
@@ -1489,6 +1616,18 @@ extension Schema {
     message yilian.settlements.v1.Put
       1 draft yilian.records.v1.Draft
       2 facts yilian.settlements.v1.Facts
+      3 particulars yilian.settlements.v1.Particulars 就诊明细: from version 3 of the rules on
+    message yilian.settlements.v1.Particulars
+      1 funds yilian.settlements.v1.Funds 其他支付明细; absent if the message leaves them open
+      2 care yilian.records.v1.Care 医疗类别
+      3 eligibleFen sint64 政策范围内
+      4 careDate uint32 就诊日期, yyyymmdd
+    message yilian.settlements.v1.Funds
+      1 seriousFen sint64 大病保险支付
+      2 civilFen sint64 公务员补助支付
+      3 aidFen sint64 医疗救助支付
+      4 otherFundsFen sint64 其他基金支付
+      5 familyFen sint64 账户共济支付
     message yilian.settlements.v1.Link
       1 record string the settlement
       2 invoice string CODE:NUMBER
@@ -1534,10 +1673,9 @@ extension Schema {
       2 date uint32
       3 totalFen sint64
       4 released *string
-    message yilian.settlements.v1.StateFunds
+    message yilian.settlements.v1.Supply
       1 record string
-      2 otherFen sint64 其他支付: as its facts have it
-      3 otherFundsFen sint64 其他基金支付
+      2 particulars yilian.settlements.v1.Particulars 就诊明细
     message yilian.settlements.v1.CompareCopy
       1 record string the copy of another chain's settlement
     message yilian.settlements.v1.State
@@ -1548,6 +1686,8 @@ extension Schema {
       5 claims *string 已报销申报: an approved claim, once more for each MAKE_UP of it
       6 pair yilian.settlements.v1.Pair absent until it has made its reservation
       20 unfundedFen sint64 非基金支付: the part of `other_fen` that no fund paid
+      21 between bool 参与跨省清算
+      22 heldAtOrigin bool 就医地暂缓: of a copy
     enum yilian.settlements.v1.State.Status
       0 SETTLED - 已结算
       1 CONFIRMED - 确认交易

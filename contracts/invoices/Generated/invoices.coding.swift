@@ -236,6 +236,7 @@ extension InvoiceState: WireMessage {
     if let value = reader.bool(41) { self.originReserves = value }
     if let value = reader.message(42, InvoicePostedShare.self) { self.postedShare = value }
     while let value = reader.string(43, evenEmpty: true) { self.releasedOver.append(value) }
+    if let value = reader.message(44, InvoiceTyped.self) { self.typed = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -261,6 +262,85 @@ extension InvoiceState: WireMessage {
     writer.bool(41, self.originReserves)
     if self.hasPostedShare { writer.message(42, self.postedShare) }
     for value in self.releasedOver { writer.string(43, value, evenEmpty: true) }
+    if self.hasTyped { writer.message(44, self.typed) }
+  }
+}
+
+extension InvoiceTyped: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.bool(1) { self.reserved = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.bool(1, self.reserved)
+  }
+}
+
+extension InvoiceEnterPaper: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.data(2) { self.digest = value }
+    if let value = reader.string(3) { self.operator = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.data(2, self.digest)
+    writer.string(3, self.operator)
+  }
+}
+
+extension InvoicePutPaper: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, InvoiceFacts.self) { self.facts = value }
+    while let value = reader.message(2, RecordContent.self) { self.contents.append(value) }
+    if let value = reader.message(3, RecordSubjects.self) { self.subjects = value }
+    if let value = reader.string(4) { self.operator = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasFacts { writer.message(1, self.facts) }
+    for value in self.contents { writer.message(2, value) }
+    if self.hasSubjects { writer.message(3, self.subjects) }
+    writer.string(4, self.operator)
+  }
+}
+
+extension InvoicePaperReservation: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.data(2) { self.origin = value }
+    if let value = reader.uint64(3) { self.round = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.data(2, self.origin)
+    writer.uint64(3, self.round)
+  }
+}
+
+extension InvoicePaperState: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.digest = value }
+    if let value = reader.string(2) { self.member = value }
+    if let value = reader.message(3, RecordPerson.self) { self.person = value }
+    if let value = reader.string(4) { self.givenFor = value }
+    if let value = reader.data(5) { self.chain = value }
+    if let value = reader.uint64(6) { self.round = value }
+    if let value = reader.message(7, InvoicePassage.self) { self.passage = value }
+    if let value = reader.string(8) { self.refusal = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.digest)
+    writer.string(2, self.member)
+    if self.hasPerson { writer.message(3, self.person) }
+    writer.string(4, self.givenFor)
+    writer.data(5, self.chain)
+    writer.uint64(6, self.round)
+    if self.hasPassage { writer.message(7, self.passage) }
+    writer.string(8, self.refusal)
   }
 }
 

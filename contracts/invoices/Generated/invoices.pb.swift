@@ -584,6 +584,16 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
     set {_uniqueStorage()._releasedOver = newValue}
   }
 
+  /// 纸质票据: two members typed it from the original
+  public var typed: InvoiceTyped {
+    get {_storage._typed ?? InvoiceTyped()}
+    set {_uniqueStorage()._typed = newValue}
+  }
+  /// Returns true if `typed` has been explicitly set.
+  public var hasTyped: Bool {_storage._typed != nil}
+  /// Clears the value of `typed`. Subsequent reads from it will return its default value.
+  public mutating func clearTyped() {_uniqueStorage()._typed = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -631,6 +641,150 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+public nonisolated struct InvoiceTyped: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 票号已预留: at the chain of its range, or at the hub
+  public var reserved: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The first entry of a paper invoice. It shows the second person nothing.
+public nonisolated struct InvoiceEnterPaper: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// CODE:NUMBER
+  public var name: String = String()
+
+  /// of the facts and subjects that `putPaper` must bring
+  public var digest: Data = Data()
+
+  public var `operator`: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+public nonisolated struct InvoicePutPaper: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var facts: InvoiceFacts {
+    get {_storage._facts ?? InvoiceFacts()}
+    set {_uniqueStorage()._facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {_storage._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {_uniqueStorage()._facts = nil}
+
+  /// the typed file, then a scan; for the first member
+  public var contents: [RecordContent] {
+    get {_storage._contents}
+    set {_uniqueStorage()._contents = newValue}
+  }
+
+  /// `elements` is the tag of the typed file
+  public var subjects: RecordSubjects {
+    get {_storage._subjects ?? RecordSubjects()}
+    set {_uniqueStorage()._subjects = newValue}
+  }
+  /// Returns true if `subjects` has been explicitly set.
+  public var hasSubjects: Bool {_storage._subjects != nil}
+  /// Clears the value of `subjects`. Subsequent reads from it will return its default value.
+  public mutating func clearSubjects() {_uniqueStorage()._subjects = nil}
+
+  public var `operator`: String {
+    get {_storage._operator}
+    set {_uniqueStorage()._operator = newValue}
+  }
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The public part of `invoice.reserve`.
+public nonisolated struct InvoicePaperReservation: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// in its ten-digit spelling
+  public var name: String = String()
+
+  /// the chain that gives the number
+  public var origin: Data = Data()
+
+  /// one more with each packet about it
+  public var round: UInt64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The value of an asset in namespace `invoice.paper`, whose key is the ten-digit spelling.
+public nonisolated struct InvoicePaperState: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// of the first entry
+  public var digest: Data = Data()
+
+  public var member: String = String()
+
+  public var person: RecordPerson {
+    get {_person ?? RecordPerson()}
+    set {_person = newValue}
+  }
+  /// Returns true if `person` has been explicitly set.
+  public var hasPerson: Bool {self._person != nil}
+  /// Clears the value of `person`. Subsequent reads from it will return its default value.
+  public mutating func clearPerson() {self._person = nil}
+
+  /// the e-invoice for which this paper was given
+  public var givenFor: String = String()
+
+  /// that has reserved the number here
+  public var chain: Data = Data()
+
+  /// of this chain's newest packet
+  public var round: UInt64 = 0
+
+  /// that packet, until it is settled
+  public var passage: InvoicePassage {
+    get {_passage ?? InvoicePassage()}
+    set {_passage = newValue}
+  }
+  /// Returns true if `passage` has been explicitly set.
+  public var hasPassage: Bool {self._passage != nil}
+  /// Clears the value of `passage`. Subsequent reads from it will return its default value.
+  public mutating func clearPassage() {self._passage = nil}
+
+  /// the code with which it was refused
+  public var refusal: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _person: RecordPerson? = nil
+  fileprivate var _passage: InvoicePassage? = nil
 }
 
 /// The owner completes the facts of an invoice from a legacy chain, as its sealed file has them.
@@ -2030,7 +2184,7 @@ nonisolated extension InvoicePayment: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0\u{4}\u{12}other_funds_fen\0\u{3}origin_reserves\0\u{3}posted_share\0\u{3}released_over\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0\u{4}\u{12}other_funds_fen\0\u{3}origin_reserves\0\u{3}posted_share\0\u{3}released_over\0\u{1}typed\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -2055,6 +2209,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _originReserves: Bool = false
     var _postedShare: InvoicePostedShare? = nil
     var _releasedOver: [String] = []
+    var _typed: InvoiceTyped? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2087,6 +2242,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _originReserves = source._originReserves
       _postedShare = source._postedShare
       _releasedOver = source._releasedOver
+      _typed = source._typed
     }
   }
 
@@ -2127,6 +2283,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 41: try { try decoder.decodeSingularBoolField(value: &_storage._originReserves) }()
         case 42: try { try decoder.decodeSingularMessageField(value: &_storage._postedShare) }()
         case 43: try { try decoder.decodeRepeatedStringField(value: &_storage._releasedOver) }()
+        case 44: try { try decoder.decodeSingularMessageField(value: &_storage._typed) }()
         default: break
         }
       }
@@ -2205,6 +2362,9 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       if !_storage._releasedOver.isEmpty {
         try visitor.visitRepeatedStringField(value: _storage._releasedOver, fieldNumber: 43)
       }
+      try { if let v = _storage._typed {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 44)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2236,6 +2396,7 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._originReserves != rhs_storage._originReserves {return false}
         if _storage._postedShare != rhs_storage._postedShare {return false}
         if _storage._releasedOver != rhs_storage._releasedOver {return false}
+        if _storage._typed != rhs_storage._typed {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -2247,6 +2408,276 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension InvoiceState.Status: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0RECORDED\0\u{1}REVERSED\0\u{1}ANNULLED\0")
+}
+
+nonisolated extension InvoiceTyped: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Typed"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reserved\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBoolField(value: &self.reserved) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.reserved != false {
+      try visitor.visitSingularBoolField(value: self.reserved, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceTyped, rhs: InvoiceTyped) -> Bool {
+    if lhs.reserved != rhs.reserved {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceEnterPaper: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".EnterPaper"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}digest\0\u{1}operator\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.digest) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.digest.isEmpty {
+      try visitor.visitSingularBytesField(value: self.digest, fieldNumber: 2)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceEnterPaper, rhs: InvoiceEnterPaper) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.digest != rhs.digest {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoicePutPaper: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".PutPaper"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}contents\0\u{1}subjects\0\u{1}operator\0")
+
+  fileprivate class _StorageClass {
+    var _facts: InvoiceFacts? = nil
+    var _contents: [RecordContent] = []
+    var _subjects: RecordSubjects? = nil
+    var _operator: String = String()
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _facts = source._facts
+      _contents = source._contents
+      _subjects = source._subjects
+      _operator = source._operator
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
+        case 2: try { try decoder.decodeRepeatedMessageField(value: &_storage._contents) }()
+        case 3: try { try decoder.decodeSingularMessageField(value: &_storage._subjects) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._operator) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._facts {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if !_storage._contents.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._contents, fieldNumber: 2)
+      }
+      try { if let v = _storage._subjects {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+      } }()
+      if !_storage._operator.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._operator, fieldNumber: 4)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoicePutPaper, rhs: InvoicePutPaper) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._facts != rhs_storage._facts {return false}
+        if _storage._contents != rhs_storage._contents {return false}
+        if _storage._subjects != rhs_storage._subjects {return false}
+        if _storage._operator != rhs_storage._operator {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoicePaperReservation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".PaperReservation"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}origin\0\u{1}round\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.origin) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.round) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.origin.isEmpty {
+      try visitor.visitSingularBytesField(value: self.origin, fieldNumber: 2)
+    }
+    if self.round != 0 {
+      try visitor.visitSingularUInt64Field(value: self.round, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoicePaperReservation, rhs: InvoicePaperReservation) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.origin != rhs.origin {return false}
+    if lhs.round != rhs.round {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".PaperState"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}digest\0\u{1}member\0\u{1}person\0\u{3}given_for\0\u{1}chain\0\u{1}round\0\u{1}passage\0\u{1}refusal\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.digest) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.member) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._person) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.givenFor) }()
+      case 5: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.round) }()
+      case 7: try { try decoder.decodeSingularMessageField(value: &self._passage) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self.refusal) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.digest.isEmpty {
+      try visitor.visitSingularBytesField(value: self.digest, fieldNumber: 1)
+    }
+    if !self.member.isEmpty {
+      try visitor.visitSingularStringField(value: self.member, fieldNumber: 2)
+    }
+    try { if let v = self._person {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    if !self.givenFor.isEmpty {
+      try visitor.visitSingularStringField(value: self.givenFor, fieldNumber: 4)
+    }
+    if !self.chain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 5)
+    }
+    if self.round != 0 {
+      try visitor.visitSingularUInt64Field(value: self.round, fieldNumber: 6)
+    }
+    try { if let v = self._passage {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+    } }()
+    if !self.refusal.isEmpty {
+      try visitor.visitSingularStringField(value: self.refusal, fieldNumber: 8)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoicePaperState, rhs: InvoicePaperState) -> Bool {
+    if lhs.digest != rhs.digest {return false}
+    if lhs.member != rhs.member {return false}
+    if lhs._person != rhs._person {return false}
+    if lhs.givenFor != rhs.givenFor {return false}
+    if lhs.chain != rhs.chain {return false}
+    if lhs.round != rhs.round {return false}
+    if lhs._passage != rhs._passage {return false}
+    if lhs.refusal != rhs.refusal {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension InvoiceSupply: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

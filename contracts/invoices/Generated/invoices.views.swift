@@ -119,6 +119,7 @@ enum InvoiceStateField {
   static let originReserves: Int = 41
   static let postedShare: Int = 42
   static let releasedOver: Int = 43
+  static let typed: Int = 44
 }
 
 enum InvoiceSharedNameField {

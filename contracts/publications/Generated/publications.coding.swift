@@ -58,6 +58,7 @@ extension PublicationTerm: WireMessage {
     if case .none = self.what, let value = reader.message(4, PublicationBenefit.self) { self.benefit = value }
     if case .none = self.what, let value = reader.message(5, PublicationMapping.self) { self.mapping = value }
     if case .none = self.what, let value = reader.message(6, PublicationThreshold.self) { self.threshold = value }
+    if case .none = self.what, let value = reader.message(7, PublicationScheme.self) { self.scheme = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -67,6 +68,7 @@ extension PublicationTerm: WireMessage {
     if case .benefit(let value)? = self.what { writer.message(4, value) }
     if case .mapping(let value)? = self.what { writer.message(5, value) }
     if case .threshold(let value)? = self.what { writer.message(6, value) }
+    if case .scheme(let value)? = self.what { writer.message(7, value) }
   }
 }
 
@@ -97,6 +99,50 @@ extension PublicationBenefit: WireMessage {
     writer.sint64(1, self.deductibleFen)
     for value in self.tiers { writer.message(2, value) }
     writer.sint64(3, self.capFen)
+  }
+}
+
+extension PublicationScheme: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, PublicationRow.self) { self.rows.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.rows { writer.message(1, value) }
+  }
+}
+
+extension PublicationRow: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.enumeration(1, Swift.type(of: self.fund)) { self.fund = value }
+    if let value = reader.packed(2, WireReader.enumeration(of:)) { self.care = value }
+    if let value = reader.string(3) { self.grade = value }
+    if let value = reader.string(4) { self.group = value }
+    if let value = reader.enumeration(5, Swift.type(of: self.place)) { self.place = value }
+    if let value = reader.bool(6) { self.yearly = value }
+    if let value = reader.message(7, PublicationBenefit.self) { self.benefit = value }
+    if let value = reader.message(8, PublicationAgain.self) { self.again = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.enumeration(1, self.fund)
+    writer.packed(2, self.care, WireWriter.varint(of:))
+    writer.string(3, self.grade)
+    writer.string(4, self.group)
+    writer.enumeration(5, self.place)
+    writer.bool(6, self.yearly)
+    if self.hasBenefit { writer.message(7, self.benefit) }
+    if self.hasAgain { writer.message(8, self.again) }
+  }
+}
+
+extension PublicationAgain: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.sint64(1) { self.deductibleFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.sint64(1, self.deductibleFen)
   }
 }
 

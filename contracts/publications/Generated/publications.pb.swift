@@ -279,6 +279,15 @@ public nonisolated struct PublicationTerm: Sendable {
     set {what = .threshold(newValue)}
   }
 
+  /// 待遇政策表: from version 3 of the rules on
+  public var scheme: PublicationScheme {
+    get {
+      if case .scheme(let v)? = what {return v}
+      return PublicationScheme()
+    }
+    set {what = .scheme(newValue)}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum OneOf_What: Equatable, Sendable {
@@ -290,6 +299,8 @@ public nonisolated struct PublicationTerm: Sendable {
     case mapping(PublicationMapping)
     /// 阈值
     case threshold(PublicationThreshold)
+    /// 待遇政策表: from version 3 of the rules on
+    case scheme(PublicationScheme)
 
   }
 
@@ -377,6 +388,136 @@ public nonisolated struct PublicationBenefit: Sendable {
 
   /// 封顶线; 0: none
   public var capFen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A policy's table for one insurance. For each fund the first matching row counts.
+public nonisolated struct PublicationScheme: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 各行
+  public var rows: [PublicationRow] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// An empty condition matches all visits.
+public nonisolated struct PublicationRow: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 基金: POOLED, SERIOUS or AID
+  public var fund: RecordFund = .pooled
+
+  /// 医疗类别
+  public var care: [RecordCare] = []
+
+  /// 医院等级
+  public var grade: String = String()
+
+  /// 人员类别
+  public var group: String = String()
+
+  /// 就医地
+  public var place: PublicationRow.Place = .anywhere
+
+  /// 按年度累计: else for each visit
+  public var yearly: Bool = false
+
+  /// 待遇: its cap is yearly
+  public var benefit: PublicationBenefit {
+    get {_benefit ?? PublicationBenefit()}
+    set {_benefit = newValue}
+  }
+  /// Returns true if `benefit` has been explicitly set.
+  public var hasBenefit: Bool {self._benefit != nil}
+  /// Clears the value of `benefit`. Subsequent reads from it will return its default value.
+  public mutating func clearBenefit() {self._benefit = nil}
+
+  /// 再次就诊
+  public var again: PublicationAgain {
+    get {_again ?? PublicationAgain()}
+    set {_again = newValue}
+  }
+  /// Returns true if `again` has been explicitly set.
+  public var hasAgain: Bool {self._again != nil}
+  /// Clears the value of `again`. Subsequent reads from it will return its default value.
+  public mutating func clearAgain() {self._again = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated enum Place: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 不限
+    case anywhere // = 0
+
+    /// 本地
+    case local // = 1
+
+    /// 异地备案
+    case filed // = 2
+
+    /// 异地未备案
+    case unfiled // = 3
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .anywhere
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .anywhere
+      case 1: self = .local
+      case 2: self = .filed
+      case 3: self = .unfiled
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .anywhere: return 0
+      case .local: return 1
+      case .filed: return 2
+      case .unfiled: return 3
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [PublicationRow.Place] = [
+      .anywhere,
+      .local,
+      .filed,
+      .unfiled,
+    ]
+
+  }
+
+  public init() {}
+
+  fileprivate var _benefit: PublicationBenefit? = nil
+  fileprivate var _again: PublicationAgain? = nil
+}
+
+/// The terms of a year's later visits.
+public nonisolated struct PublicationAgain: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 再次起付线
+  public var deductibleFen: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -722,7 +863,7 @@ nonisolated extension PublicationState.Status: SwiftProtobuf._ProtoNameProviding
 
 nonisolated extension PublicationTerm: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Term"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}from_date\0\u{3}until_date\0\u{1}charge\0\u{1}benefit\0\u{1}mapping\0\u{1}threshold\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}from_date\0\u{3}until_date\0\u{1}charge\0\u{1}benefit\0\u{1}mapping\0\u{1}threshold\0\u{1}scheme\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -784,6 +925,19 @@ nonisolated extension PublicationTerm: SwiftProtobuf.Message, SwiftProtobuf._Mes
           self.what = .threshold(v)
         }
       }()
+      case 7: try {
+        var v: PublicationScheme?
+        var hadOneofValue = false
+        if let current = self.what {
+          hadOneofValue = true
+          if case .scheme(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.what = .scheme(v)
+        }
+      }()
       default: break
       }
     }
@@ -816,6 +970,10 @@ nonisolated extension PublicationTerm: SwiftProtobuf.Message, SwiftProtobuf._Mes
     case .threshold?: try {
       guard case .threshold(let v)? = self.what else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+    }()
+    case .scheme?: try {
+      guard case .scheme(let v)? = self.what else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
     }()
     case nil: break
     }
@@ -915,6 +1073,139 @@ nonisolated extension PublicationBenefit: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.deductibleFen != rhs.deductibleFen {return false}
     if lhs.tiers != rhs.tiers {return false}
     if lhs.capFen != rhs.capFen {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PublicationScheme: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Scheme"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}rows\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.rows) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.rows.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.rows, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationScheme, rhs: PublicationScheme) -> Bool {
+    if lhs.rows != rhs.rows {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PublicationRow: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Row"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}fund\0\u{1}care\0\u{1}grade\0\u{1}group\0\u{1}place\0\u{1}yearly\0\u{1}benefit\0\u{1}again\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.fund) }()
+      case 2: try { try decoder.decodeRepeatedEnumField(value: &self.care) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.grade) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.group) }()
+      case 5: try { try decoder.decodeSingularEnumField(value: &self.place) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.yearly) }()
+      case 7: try { try decoder.decodeSingularMessageField(value: &self._benefit) }()
+      case 8: try { try decoder.decodeSingularMessageField(value: &self._again) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.fund != .pooled {
+      try visitor.visitSingularEnumField(value: self.fund, fieldNumber: 1)
+    }
+    if !self.care.isEmpty {
+      try visitor.visitPackedEnumField(value: self.care, fieldNumber: 2)
+    }
+    if !self.grade.isEmpty {
+      try visitor.visitSingularStringField(value: self.grade, fieldNumber: 3)
+    }
+    if !self.group.isEmpty {
+      try visitor.visitSingularStringField(value: self.group, fieldNumber: 4)
+    }
+    if self.place != .anywhere {
+      try visitor.visitSingularEnumField(value: self.place, fieldNumber: 5)
+    }
+    if self.yearly != false {
+      try visitor.visitSingularBoolField(value: self.yearly, fieldNumber: 6)
+    }
+    try { if let v = self._benefit {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+    } }()
+    try { if let v = self._again {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationRow, rhs: PublicationRow) -> Bool {
+    if lhs.fund != rhs.fund {return false}
+    if lhs.care != rhs.care {return false}
+    if lhs.grade != rhs.grade {return false}
+    if lhs.group != rhs.group {return false}
+    if lhs.place != rhs.place {return false}
+    if lhs.yearly != rhs.yearly {return false}
+    if lhs._benefit != rhs._benefit {return false}
+    if lhs._again != rhs._again {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PublicationRow.Place: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ANYWHERE\0\u{1}LOCAL\0\u{1}FILED\0\u{1}UNFILED\0")
+}
+
+nonisolated extension PublicationAgain: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Again"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}deductible_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularSInt64Field(value: &self.deductibleFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.deductibleFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.deductibleFen, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationAgain, rhs: PublicationAgain) -> Bool {
+    if lhs.deductibleFen != rhs.deductibleFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

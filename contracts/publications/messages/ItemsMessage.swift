@@ -61,7 +61,8 @@ enum ItemsMessage: PlainMessage {
     }
     let limit = RelayContract.Limit.toldBytes
     guard let items = try? PublicationToldItems(strict: packet.told.octets, limit: limit).items,
-      items.count == body.codes.count
+      items.count == body.codes.count,
+      scope.has(.benefits) || !items.flatMap(\.terms).contains(where: \.isScheme)
     else {
       throw Refusal(Records.malformed, field: "packet.told", value: "\(packet.told.count) bytes")
     }

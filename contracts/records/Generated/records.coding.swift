@@ -194,6 +194,22 @@ extension RecordSubject: WireMessage {
   }
 }
 
+extension RecordClosed: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, RecordSubject.self) { self.subjects.append(value) }
+    if let value = reader.data(2) { self.elements = value }
+    if let value = reader.string(3) { self.by = value }
+    if let value = reader.data(4) { self.particulars = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.subjects { writer.message(1, value) }
+    writer.data(2, self.elements)
+    writer.string(3, self.by)
+    writer.data(4, self.particulars)
+  }
+}
+
 extension RecordTotals: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.uint64(1) { self.records = value }

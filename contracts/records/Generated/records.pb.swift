@@ -27,6 +27,132 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
+/// The money from which a part of a bill is paid.
+public nonisolated enum RecordFund: SwiftProtobuf.Enum, Swift.CaseIterable {
+  public typealias RawValue = Int
+
+  /// 统筹
+  case pooled // = 0
+
+  /// 大病
+  case serious // = 1
+
+  /// 个账
+  case account // = 2
+
+  /// 公务员
+  case civil // = 3
+
+  /// 救助
+  case aid // = 4
+
+  /// 其他基金
+  case other // = 5
+  case UNRECOGNIZED(Int)
+
+  public init() {
+    self = .pooled
+  }
+
+  public init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .pooled
+    case 1: self = .serious
+    case 2: self = .account
+    case 3: self = .civil
+    case 4: self = .aid
+    case 5: self = .other
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  public var rawValue: Int {
+    switch self {
+    case .pooled: return 0
+    case .serious: return 1
+    case .account: return 2
+    case .civil: return 3
+    case .aid: return 4
+    case .other: return 5
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  public static let allCases: [RecordFund] = [
+    .pooled,
+    .serious,
+    .account,
+    .civil,
+    .aid,
+    .other,
+  ]
+
+}
+
+/// The kind of care (医疗类别).
+public nonisolated enum RecordCare: SwiftProtobuf.Enum, Swift.CaseIterable {
+  public typealias RawValue = Int
+
+  /// 未写明
+  case unstated // = 0
+
+  /// 门诊
+  case outpatient // = 1
+
+  /// 住院
+  case inpatient // = 2
+
+  /// 慢特病
+  case chronic // = 3
+
+  /// 购药
+  case pharmacy // = 4
+
+  /// 生育
+  case maternity // = 5
+  case UNRECOGNIZED(Int)
+
+  public init() {
+    self = .unstated
+  }
+
+  public init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unstated
+    case 1: self = .outpatient
+    case 2: self = .inpatient
+    case 3: self = .chronic
+    case 4: self = .pharmacy
+    case 5: self = .maternity
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  public var rawValue: Int {
+    switch self {
+    case .unstated: return 0
+    case .outpatient: return 1
+    case .inpatient: return 2
+    case .chronic: return 3
+    case .pharmacy: return 4
+    case .maternity: return 5
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  public static let allCases: [RecordCare] = [
+    .unstated,
+    .outpatient,
+    .inpatient,
+    .chronic,
+    .pharmacy,
+    .maternity,
+  ]
+
+}
+
 /// Field 1 of every record's value.
 public nonisolated struct RecordHead: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -365,6 +491,27 @@ public nonisolated struct RecordSubject: Sendable {
   public init() {}
 }
 
+/// The closed part of a value: `Subjects`, and from version 3 of the rules on the kind's own facts
+/// that only keepers see.
+public nonisolated struct RecordClosed: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var subjects: [RecordSubject] = []
+
+  public var elements: Data = Data()
+
+  public var by: String = String()
+
+  /// a settlement's `Particulars`, or a claim's `Calculation`
+  public var particulars: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 /// The value of a list: what is in force of what it lists.
 public nonisolated struct RecordTotals: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -373,7 +520,7 @@ public nonisolated struct RecordTotals: Sendable {
 
   public var records: UInt64 = 0
 
-  /// the kind's sums
+  /// the kind's sums; those that are missing at the end are 0
   public var fen: [Int64] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -622,6 +769,14 @@ public nonisolated struct RecordAdopt: Sendable {
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "yilian.records.v1"
+
+nonisolated extension RecordFund: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0POOLED\0\u{1}SERIOUS\0\u{1}ACCOUNT\0\u{1}CIVIL\0\u{1}AID\0\u{1}OTHER\0")
+}
+
+nonisolated extension RecordCare: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0UNSTATED\0\u{1}OUTPATIENT\0\u{1}INPATIENT\0\u{1}CHRONIC\0\u{1}PHARMACY\0\u{1}MATERNITY\0")
+}
 
 nonisolated extension RecordHead: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Head"
@@ -1176,6 +1331,51 @@ nonisolated extension RecordSubject: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension RecordSubject.Part: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PERSON\0\u{1}UNIT\0\u{1}APPLICANT\0\u{1}PAYER\0\u{1}PAYEE\0")
+}
+
+nonisolated extension RecordClosed: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Closed"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}subjects\0\u{1}elements\0\u{1}by\0\u{1}particulars\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.subjects) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.elements) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.by) }()
+      case 4: try { try decoder.decodeSingularBytesField(value: &self.particulars) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.subjects.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.subjects, fieldNumber: 1)
+    }
+    if !self.elements.isEmpty {
+      try visitor.visitSingularBytesField(value: self.elements, fieldNumber: 2)
+    }
+    if !self.by.isEmpty {
+      try visitor.visitSingularStringField(value: self.by, fieldNumber: 3)
+    }
+    if !self.particulars.isEmpty {
+      try visitor.visitSingularBytesField(value: self.particulars, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: RecordClosed, rhs: RecordClosed) -> Bool {
+    if lhs.subjects != rhs.subjects {return false}
+    if lhs.elements != rhs.elements {return false}
+    if lhs.by != rhs.by {return false}
+    if lhs.particulars != rhs.particulars {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension RecordTotals: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -199,6 +199,13 @@ enum RecordSubjectsField {
   static let by: Int = 3
 }
 
+enum RecordClosedField {
+  static let subjects: Int = 1
+  static let elements: Int = 2
+  static let by: Int = 3
+  static let particulars: Int = 4
+}
+
 enum RecordTotalsField {
   static let records: Int = 1
   static let fen: Int = 2

@@ -11,6 +11,11 @@ protocol ForwardedKind: Sendable {
   static var records: RecordKind<State> { get }
   /// Whether a record travels under this name as it is now. One type of a kind says yes.
   static func carries(_ record: State) -> Bool
+  /// The first version of the rules that has it.
+  static var since: UInt64 { get }
+  /// Whether the sender's record is in the state that this name tells. A further type of a kind
+  /// takes the first one's place while it says yes, on channels that have it.
+  static func tells(_ record: State) -> Bool
   /// The place that a ground's region must contain.
   static func place(of record: State, named name: String) -> String
   /// Checks facts as `put` does: another chain may lie.
@@ -18,6 +23,8 @@ protocol ForwardedKind: Sendable {
 }
 
 extension ForwardedKind {
+  static var since: UInt64 { 1 }
+  static func tells(_ record: State) -> Bool { true }
   static func place(of record: State, named name: String) -> String { name.place }
 }
 
@@ -27,6 +34,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
   typealias State = Kind.State
 
   static var name: String { Kind.name }
+  static var since: UInt64 { Kind.since }
 
   static func businessKey(_ packet: RelayPacket, _ body: RecordForwarded) -> String {
     packet.key(body.record, "\(body.version)", "\(body.copy)")
@@ -66,7 +74,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
         Records.newerVersion, field: "packet.body.version",
         value: "\(body.version), it is \(record.head.version)")
     }
-    guard Kind.carries(record) else {
+    guard Kind.carries(record), Kind.tells(record) else {
       throw Refusal(RelayContract.malformed, field: "packet.message_type", value: name)
     }
     try body.checkContent(of: packet)
@@ -157,9 +165,9 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
       // Documents for everybody are there once the recipient has unsealed them.
       if Kind.records.isPublic { copy.head.contents = [] }
     }
-    let subjects = scope.subjects(of: asset)
+    let closed = scope.closedPart(of: asset)
     try scope.relist(
-      asset, of: Kind.records, "receive", from: (known, subjects), to: (copy, subjects))
+      asset, of: Kind.records, "receive", from: (known, closed), to: (copy, closed))
     return copy
   }
 

@@ -15,6 +15,15 @@ public struct RecordRoute: Hashable, Sendable {
     self = route
   }
 
+  /// The same for a channel with these types of messages.
+  package init?(_ record: any Recorded, named name: String, over types: [String]) {
+    let all = Self.types.compactMap { $0.route(of: record, named: name) }
+    guard let route = all.last(where: { types.contains($0.messageType) }) ?? all.first else {
+      return nil
+    }
+    self = route
+  }
+
   fileprivate init(messageType: String, place: String, isInForce: Bool) {
     (self.messageType, self.place, self.isInForce) = (messageType, place, isInForce)
   }
@@ -38,7 +47,9 @@ extension RecordMessage: Routing {
   static var kind: (name: String, namespace: String) { (Kind.records.name, Kind.records.namespace) }
 
   static func route(of record: any Recorded, named name: String) -> RecordRoute? {
-    guard let record = record as? State, Kind.carries(record) else { return nil }
+    guard let record = record as? State, Kind.carries(record), Kind.tells(record) else {
+      return nil
+    }
     return RecordRoute(
       messageType: Kind.name, place: Kind.place(of: record, named: name),
       isInForce: Kind.records.isInForce(record))

@@ -44,11 +44,47 @@ extension SettlementPut: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.message(1, RecordDraft.self) { self.draft = value }
     if let value = reader.message(2, SettlementFacts.self) { self.facts = value }
+    if let value = reader.message(3, SettlementParticulars.self) { self.particulars = value }
   }
 
   public func write(to writer: inout WireWriter) {
     if self.hasDraft { writer.message(1, self.draft) }
     if self.hasFacts { writer.message(2, self.facts) }
+    if self.hasParticulars { writer.message(3, self.particulars) }
+  }
+}
+
+extension SettlementParticulars: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, SettlementFunds.self) { self.funds = value }
+    if let value = reader.enumeration(2, Swift.type(of: self.care)) { self.care = value }
+    if let value = reader.sint64(3) { self.eligibleFen = value }
+    if let value = reader.uint32(4) { self.careDate = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasFunds { writer.message(1, self.funds) }
+    writer.enumeration(2, self.care)
+    writer.sint64(3, self.eligibleFen)
+    writer.uint32(4, self.careDate)
+  }
+}
+
+extension SettlementFunds: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.sint64(1) { self.seriousFen = value }
+    if let value = reader.sint64(2) { self.civilFen = value }
+    if let value = reader.sint64(3) { self.aidFen = value }
+    if let value = reader.sint64(4) { self.otherFundsFen = value }
+    if let value = reader.sint64(5) { self.familyFen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.sint64(1, self.seriousFen)
+    writer.sint64(2, self.civilFen)
+    writer.sint64(3, self.aidFen)
+    writer.sint64(4, self.otherFundsFen)
+    writer.sint64(5, self.familyFen)
   }
 }
 
@@ -162,17 +198,15 @@ extension SettlementNumber.Unpaired: WireMessage {
   }
 }
 
-extension SettlementStateFunds: WireMessage {
+extension SettlementSupply: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.string(1) { self.record = value }
-    if let value = reader.sint64(2) { self.otherFen = value }
-    if let value = reader.sint64(3) { self.otherFundsFen = value }
+    if let value = reader.message(2, SettlementParticulars.self) { self.particulars = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.record)
-    writer.sint64(2, self.otherFen)
-    writer.sint64(3, self.otherFundsFen)
+    if self.hasParticulars { writer.message(2, self.particulars) }
   }
 }
 
@@ -195,6 +229,8 @@ extension SettlementState: WireMessage {
     while let value = reader.string(5, evenEmpty: true) { self.claims.append(value) }
     if let value = reader.message(6, SettlementPair.self) { self.pair = value }
     if let value = reader.sint64(20) { self.unfundedFen = value }
+    if let value = reader.bool(21) { self.between = value }
+    if let value = reader.bool(22) { self.heldAtOrigin = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -205,5 +241,7 @@ extension SettlementState: WireMessage {
     for value in self.claims { writer.string(5, value, evenEmpty: true) }
     if self.hasPair { writer.message(6, self.pair) }
     writer.sint64(20, self.unfundedFen)
+    writer.bool(21, self.between)
+    writer.bool(22, self.heldAtOrigin)
   }
 }

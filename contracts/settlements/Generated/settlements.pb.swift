@@ -103,11 +103,79 @@ public nonisolated struct SettlementPut: @unchecked Sendable {
   /// Clears the value of `facts`. Subsequent reads from it will return its default value.
   public mutating func clearFacts() {_uniqueStorage()._facts = nil}
 
+  /// 就诊明细: from version 3 of the rules on
+  public var particulars: SettlementParticulars {
+    get {_storage._particulars ?? SettlementParticulars()}
+    set {_uniqueStorage()._particulars = newValue}
+  }
+  /// Returns true if `particulars` has been explicitly set.
+  public var hasParticulars: Bool {_storage._particulars != nil}
+  /// Clears the value of `particulars`. Subsequent reads from it will return its default value.
+  public mutating func clearParticulars() {_uniqueStorage()._particulars = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The facts of a settlement that only keepers see.
+public nonisolated struct SettlementParticulars: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 其他支付明细; absent if the message leaves them open
+  public var funds: SettlementFunds {
+    get {_funds ?? SettlementFunds()}
+    set {_funds = newValue}
+  }
+  /// Returns true if `funds` has been explicitly set.
+  public var hasFunds: Bool {self._funds != nil}
+  /// Clears the value of `funds`. Subsequent reads from it will return its default value.
+  public mutating func clearFunds() {self._funds = nil}
+
+  /// 医疗类别
+  public var care: RecordCare = .unstated
+
+  /// 政策范围内
+  public var eligibleFen: Int64 = 0
+
+  /// 就诊日期, yyyymmdd
+  public var careDate: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _funds: SettlementFunds? = nil
+}
+
+/// The parts of `other_fen`. The institution bears the rest.
+public nonisolated struct SettlementFunds: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 大病保险支付
+  public var seriousFen: Int64 = 0
+
+  /// 公务员补助支付
+  public var civilFen: Int64 = 0
+
+  /// 医疗救助支付
+  public var aidFen: Int64 = 0
+
+  /// 其他基金支付
+  public var otherFundsFen: Int64 = 0
+
+  /// 账户共济支付
+  public var familyFen: Int64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 /// An invoice and the settlement that paid a part of it.
@@ -372,23 +440,29 @@ public nonisolated struct SettlementNumber: Sendable {
   public init() {}
 }
 
-/// Which part of a settlement's `other_fen` funds paid.
-public nonisolated struct SettlementStateFunds: Sendable {
+/// Adds the particulars that a settlement lacks.
+public nonisolated struct SettlementSupply: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   public var record: String = String()
 
-  /// 其他支付: as its facts have it
-  public var otherFen: Int64 = 0
-
-  /// 其他基金支付
-  public var otherFundsFen: Int64 = 0
+  /// 就诊明细
+  public var particulars: SettlementParticulars {
+    get {_particulars ?? SettlementParticulars()}
+    set {_particulars = newValue}
+  }
+  /// Returns true if `particulars` has been explicitly set.
+  public var hasParticulars: Bool {self._particulars != nil}
+  /// Clears the value of `particulars`. Subsequent reads from it will return its default value.
+  public mutating func clearParticulars() {self._particulars = nil}
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
+
+  fileprivate var _particulars: SettlementParticulars? = nil
 }
 
 public nonisolated struct SettlementCompareCopy: Sendable {
@@ -459,6 +533,18 @@ public nonisolated struct SettlementState: @unchecked Sendable {
   public var unfundedFen: Int64 {
     get {_storage._unfundedFen}
     set {_uniqueStorage()._unfundedFen = newValue}
+  }
+
+  /// 参与跨省清算
+  public var between: Bool {
+    get {_storage._between}
+    set {_uniqueStorage()._between = newValue}
+  }
+
+  /// 就医地暂缓: of a copy
+  public var heldAtOrigin: Bool {
+    get {_storage._heldAtOrigin}
+    set {_uniqueStorage()._heldAtOrigin = newValue}
   }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -631,11 +717,12 @@ nonisolated extension SettlementFacts: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension SettlementPut: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Put"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}draft\0\u{1}facts\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}draft\0\u{1}facts\0\u{1}particulars\0")
 
   fileprivate class _StorageClass {
     var _draft: RecordDraft? = nil
     var _facts: SettlementFacts? = nil
+    var _particulars: SettlementParticulars? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -648,6 +735,7 @@ nonisolated extension SettlementPut: SwiftProtobuf.Message, SwiftProtobuf._Messa
     init(copying source: _StorageClass) {
       _draft = source._draft
       _facts = source._facts
+      _particulars = source._particulars
     }
   }
 
@@ -668,6 +756,7 @@ nonisolated extension SettlementPut: SwiftProtobuf.Message, SwiftProtobuf._Messa
         switch fieldNumber {
         case 1: try { try decoder.decodeSingularMessageField(value: &_storage._draft) }()
         case 2: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
+        case 3: try { try decoder.decodeSingularMessageField(value: &_storage._particulars) }()
         default: break
         }
       }
@@ -686,6 +775,9 @@ nonisolated extension SettlementPut: SwiftProtobuf.Message, SwiftProtobuf._Messa
       try { if let v = _storage._facts {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
       } }()
+      try { if let v = _storage._particulars {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -697,10 +789,110 @@ nonisolated extension SettlementPut: SwiftProtobuf.Message, SwiftProtobuf._Messa
         let rhs_storage = _args.1
         if _storage._draft != rhs_storage._draft {return false}
         if _storage._facts != rhs_storage._facts {return false}
+        if _storage._particulars != rhs_storage._particulars {return false}
         return true
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementParticulars: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Particulars"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}funds\0\u{1}care\0\u{3}eligible_fen\0\u{3}care_date\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._funds) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.care) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.eligibleFen) }()
+      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.careDate) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._funds {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if self.care != .unstated {
+      try visitor.visitSingularEnumField(value: self.care, fieldNumber: 2)
+    }
+    if self.eligibleFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.eligibleFen, fieldNumber: 3)
+    }
+    if self.careDate != 0 {
+      try visitor.visitSingularUInt32Field(value: self.careDate, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementParticulars, rhs: SettlementParticulars) -> Bool {
+    if lhs._funds != rhs._funds {return false}
+    if lhs.care != rhs.care {return false}
+    if lhs.eligibleFen != rhs.eligibleFen {return false}
+    if lhs.careDate != rhs.careDate {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementFunds: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Funds"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}serious_fen\0\u{3}civil_fen\0\u{3}aid_fen\0\u{3}other_funds_fen\0\u{3}family_fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularSInt64Field(value: &self.seriousFen) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.civilFen) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.aidFen) }()
+      case 4: try { try decoder.decodeSingularSInt64Field(value: &self.otherFundsFen) }()
+      case 5: try { try decoder.decodeSingularSInt64Field(value: &self.familyFen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.seriousFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.seriousFen, fieldNumber: 1)
+    }
+    if self.civilFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.civilFen, fieldNumber: 2)
+    }
+    if self.aidFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.aidFen, fieldNumber: 3)
+    }
+    if self.otherFundsFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.otherFundsFen, fieldNumber: 4)
+    }
+    if self.familyFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.familyFen, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementFunds, rhs: SettlementFunds) -> Bool {
+    if lhs.seriousFen != rhs.seriousFen {return false}
+    if lhs.civilFen != rhs.civilFen {return false}
+    if lhs.aidFen != rhs.aidFen {return false}
+    if lhs.otherFundsFen != rhs.otherFundsFen {return false}
+    if lhs.familyFen != rhs.familyFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1086,9 +1278,9 @@ nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftPro
   }
 }
 
-nonisolated extension SettlementStateFunds: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
-  public static let protoMessageName: String = _protobuf_package + ".StateFunds"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{3}other_fen\0\u{3}other_funds_fen\0")
+nonisolated extension SettlementSupply: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Supply"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}particulars\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1097,30 +1289,29 @@ nonisolated extension SettlementStateFunds: SwiftProtobuf.Message, SwiftProtobuf
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
-      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.otherFen) }()
-      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.otherFundsFen) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._particulars) }()
       default: break
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.record.isEmpty {
       try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
     }
-    if self.otherFen != 0 {
-      try visitor.visitSingularSInt64Field(value: self.otherFen, fieldNumber: 2)
-    }
-    if self.otherFundsFen != 0 {
-      try visitor.visitSingularSInt64Field(value: self.otherFundsFen, fieldNumber: 3)
-    }
+    try { if let v = self._particulars {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  public static func ==(lhs: SettlementStateFunds, rhs: SettlementStateFunds) -> Bool {
+  public static func ==(lhs: SettlementSupply, rhs: SettlementSupply) -> Bool {
     if lhs.record != rhs.record {return false}
-    if lhs.otherFen != rhs.otherFen {return false}
-    if lhs.otherFundsFen != rhs.otherFundsFen {return false}
+    if lhs._particulars != rhs._particulars {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1158,7 +1349,7 @@ nonisolated extension SettlementCompareCopy: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}invoice\0\u{1}claims\0\u{1}pair\0\u{4}\u{e}unfunded_fen\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}invoice\0\u{1}claims\0\u{1}pair\0\u{4}\u{e}unfunded_fen\0\u{1}between\0\u{3}held_at_origin\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -1168,6 +1359,8 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _claims: [String] = []
     var _pair: SettlementPair? = nil
     var _unfundedFen: Int64 = 0
+    var _between: Bool = false
+    var _heldAtOrigin: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1185,6 +1378,8 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _claims = source._claims
       _pair = source._pair
       _unfundedFen = source._unfundedFen
+      _between = source._between
+      _heldAtOrigin = source._heldAtOrigin
     }
   }
 
@@ -1210,6 +1405,8 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 5: try { try decoder.decodeRepeatedStringField(value: &_storage._claims) }()
         case 6: try { try decoder.decodeSingularMessageField(value: &_storage._pair) }()
         case 20: try { try decoder.decodeSingularSInt64Field(value: &_storage._unfundedFen) }()
+        case 21: try { try decoder.decodeSingularBoolField(value: &_storage._between) }()
+        case 22: try { try decoder.decodeSingularBoolField(value: &_storage._heldAtOrigin) }()
         default: break
         }
       }
@@ -1243,6 +1440,12 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
       if _storage._unfundedFen != 0 {
         try visitor.visitSingularSInt64Field(value: _storage._unfundedFen, fieldNumber: 20)
       }
+      if _storage._between != false {
+        try visitor.visitSingularBoolField(value: _storage._between, fieldNumber: 21)
+      }
+      if _storage._heldAtOrigin != false {
+        try visitor.visitSingularBoolField(value: _storage._heldAtOrigin, fieldNumber: 22)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1259,6 +1462,8 @@ nonisolated extension SettlementState: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._claims != rhs_storage._claims {return false}
         if _storage._pair != rhs_storage._pair {return false}
         if _storage._unfundedFen != rhs_storage._unfundedFen {return false}
+        if _storage._between != rhs_storage._between {return false}
+        if _storage._heldAtOrigin != rhs_storage._heldAtOrigin {return false}
         return true
       }
       if !storagesAreEqual {return false}

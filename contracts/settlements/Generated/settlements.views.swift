@@ -62,6 +62,8 @@ struct SettlementPutView: ~Escapable {
   var draft: RecordDraftView { @_lifetime(copy self) get { RecordDraftView(bytes.extracting(draftRange)) } }
   private let factsRange: Range<Int>
   var facts: SettlementFactsView { @_lifetime(copy self) get { SettlementFactsView(bytes.extracting(factsRange)) } }
+  private let particularsRange: Range<Int>
+  var particulars: SettlementParticularsView { @_lifetime(copy self) get { SettlementParticularsView(bytes.extracting(particularsRange)) } }
 
   @_lifetime(copy bytes)
   init(_ bytes: Span<UInt8>) {
@@ -69,16 +71,69 @@ struct SettlementPutView: ~Escapable {
     self.bytes = bytes
     self.draftRange = cursor.message(1, in: bytes) ?? 0..<0
     self.factsRange = cursor.message(2, in: bytes) ?? 0..<0
+    self.particularsRange = cursor.message(3, in: bytes) ?? 0..<0
     self.isWhole = cursor.position == bytes.count
   }
 
   /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
-  var isCanonical: Bool { isWhole && draft.isCanonical && facts.isCanonical }
+  var isCanonical: Bool { isWhole && draft.isCanonical && facts.isCanonical && particulars.isCanonical }
+}
+
+/// The fields of an encoded `SettlementParticulars`. They count only if it `isCanonical`.
+struct SettlementParticularsView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  private let fundsRange: Range<Int>
+  var funds: SettlementFundsView { @_lifetime(copy self) get { SettlementFundsView(bytes.extracting(fundsRange)) } }
+  let care: UInt64
+  let eligibleFen: Int64
+  let careDate: UInt32
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.fundsRange = cursor.message(1, in: bytes) ?? 0..<0
+    self.care = cursor.number(2, upTo: 5, in: bytes)
+    self.eligibleFen = WireReader.sint64(of: cursor.number(3, upTo: .max, in: bytes)) ?? 0
+    self.careDate = UInt32(cursor.number(4, upTo: UInt64(UInt32.max), in: bytes))
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole && funds.isCanonical }
+}
+
+/// The fields of an encoded `SettlementFunds`. They count only if it `isCanonical`.
+struct SettlementFundsView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  let seriousFen: Int64
+  let civilFen: Int64
+  let aidFen: Int64
+  let otherFundsFen: Int64
+  let familyFen: Int64
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.seriousFen = WireReader.sint64(of: cursor.number(1, upTo: .max, in: bytes)) ?? 0
+    self.civilFen = WireReader.sint64(of: cursor.number(2, upTo: .max, in: bytes)) ?? 0
+    self.aidFen = WireReader.sint64(of: cursor.number(3, upTo: .max, in: bytes)) ?? 0
+    self.otherFundsFen = WireReader.sint64(of: cursor.number(4, upTo: .max, in: bytes)) ?? 0
+    self.familyFen = WireReader.sint64(of: cursor.number(5, upTo: .max, in: bytes)) ?? 0
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole }
 }
 
 enum SettlementPutField {
   static let draft: Int = 1
   static let facts: Int = 2
+  static let particulars: Int = 3
 }
 
 enum SettlementNumberField {
@@ -97,4 +152,6 @@ enum SettlementStateField {
   static let claims: Int = 5
   static let pair: Int = 6
   static let unfundedFen: Int = 20
+  static let between: Int = 21
+  static let heldAtOrigin: Int = 22
 }

@@ -76,16 +76,16 @@ extension Method {
       in: RuleChange.originReservations.since, RelaySend.self,
       derives: { call, state in
         guard let asset = settlement(call.packet, state) else { return [] }
-        let month = SettlementState(stored: state(asset)?.value)?.facts.month
-        return [asset] + (month?.owingAssets(state) ?? [])
+        let facts = SettlementState(stored: state(asset)?.value)?.facts
+        return [asset] + (facts?.owingAssets(state) ?? [])
       },
       perform: { (call, scope, send) throws(Refusal) in
         try send(&scope)
         guard let asset = settlement(call.packet, scope.declared),
           let state = scope.value(of: asset, as: SettlementState.self), !state.isInForce,
-          scope.isOwed(state.facts.month)
+          let month = scope.owingMonth(of: state.facts)
         else { return }
-        throw Refusal(Records.inUse, field: "debtor", value: state.facts.month.debtor.key)
+        throw Refusal(Records.inUse, field: "debtor", value: month.debtor.key)
       })
   }
 

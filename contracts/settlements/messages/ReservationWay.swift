@@ -61,6 +61,11 @@ extension RelayPacket {
   fileprivate var reservation: SettlementReservation? {
     messageType == ReserveMessage.name ? ReserveMessage.body(of: self) : nil
   }
+
+  /// The chain that answers the reservation of a share, or of a paper's number.
+  fileprivate var reservingChain: [UInt8]? {
+    (reservation?.origin ?? paperReservation?.origin)?.octets
+  }
 }
 
 extension Method {
@@ -71,8 +76,8 @@ extension Method {
       touches: { call in call.packet.reservation.map { [$0.settlement] } ?? [] },
       derives: { call, state in
         guard let share = call.packet.reservation, share.ends else { return [] }
-        return SettlementState(stored: state(share.settlement)?.value)?.facts.month.owingAssets(
-          state) ?? []
+        return SettlementState(stored: state(share.settlement)?.value)?.facts.owingAssets(state)
+          ?? []
       },
       perform: { (_, scope, send) throws(Refusal) in try send(&scope) })
   }
@@ -83,28 +88,28 @@ extension Method {
       in: ReserveMessage.since, RelayReceive.self,
       derives: { call, state in
         guard let packet = RelayContract.arriving(call.proof.octets).first,
-          let share = packet.reservation
+          let chain = packet.reservingChain
         else { return [] }
-        guard share.origin != packet.destinationChain else {
-          return
-            (SettlementContract.assets(naming: share.invoice, state) + share.unpairedAssets(state))
-            .distinct
+        let share = packet.reservation
+        guard chain != packet.destinationChain.octets else {
+          let invoice = share?.invoice ?? packet.paperReservation?.name ?? ""
+          let unpaired = share?.unpairedAssets(state) ?? []
+          return (SettlementContract.assets(naming: invoice, state) + unpaired).distinct
         }
-        let asset = SettlementContract.route(to: share.origin.octets)
+        let asset = SettlementContract.route(to: chain)
         let route = state(asset).decoded(as: SettlementRoute.self)
-        return [asset, ReserveMessage.origin(packet)]
-          + (route.map { Self.assets(passing: packet, to: $0.way(of: share), state) } ?? [])
+        return [asset] + (share == nil ? [] : [ReserveMessage.origin(packet)])
+          + (route.map { Self.assets(passing: packet, to: $0.way(to: chain), state) } ?? [])
       },
       perform: { (call, scope, receive) throws(Refusal) in
         try receive(&scope)
         guard scope.standing.registers.isHub,
           let packet = RelayContract.arriving(call.proof.octets).first, packet.told.isEmpty,
-          let share = packet.reservation, share.origin != packet.sourceChain,
+          let chain = packet.reservingChain, chain != packet.sourceChain.octets,
           scope.hasFailed(packet, with: SettlementContract.noRoute),
-          let route = scope.value(
-            of: SettlementContract.route(to: share.origin.octets), as: SettlementRoute.self)
+          let route = scope.value(of: SettlementContract.route(to: chain), as: SettlementRoute.self)
         else { return }
-        try scope.passOn(packet, to: route.way(of: share), recipient: route.recipient)
+        try scope.passOn(packet, to: route.way(to: chain), recipient: route.recipient)
       })
   }
 
@@ -134,9 +139,9 @@ extension Method {
 }
 
 extension SettlementRoute {
-  fileprivate func way(of share: SettlementReservation) -> RecordOrigin {
+  fileprivate func way(to chain: [UInt8]) -> RecordOrigin {
     var origin = RecordOrigin()
-    origin.chain = share.origin
+    origin.chain = chain.data
     origin.channel = channel
     return origin
   }

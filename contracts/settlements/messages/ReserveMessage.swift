@@ -52,7 +52,7 @@ enum ReserveMessage: PassedMessage {
     let settlement = scope.value(of: share.settlement, as: SettlementState.self)
     let due = settlement?.dueReservation(named: share.record, after: state, registers)
     guard let settlement, due?.encoded == share.encoded,
-      settlement.isInForce || !scope.isOwed(settlement.facts.month)
+      settlement.isInForce || scope.owingMonth(of: settlement.facts) == nil
     else {
       throw Refusal(RelayContract.noDecision, field: "packet.body", value: share.record)
     }

@@ -141,7 +141,7 @@ extension FlowContext {
         return texts.flatMap { found[$0] ?? [] }
       }
       let inForce = Set(try await keys(where: "status", isAmong: ["IN_FORCE"]))
-      return try await keys(where: "sort", isAmong: ["CATALOGUE", "POLICY"])
+      return try await keys(where: "sort", isAmong: ["CATALOGUE", "POLICY", "CODES"])
         .filter(inForce.contains).map(Publications.asset)
     }
   }

@@ -10,7 +10,8 @@ extension Flow {
     [
       context.follower("passing", of: PacketNamespace.both) { events in
         let packets = try await context.arrivedPackets(in: events).map(\.1.packet)
-        if packets.contains(where: { $0.messageType == SettlementContract.reservationType }) {
+        let routed = [SettlementContract.reservationType, InvoiceContract.paperType]
+        if packets.map(\.messageType).contains(where: routed.contains) {
           try await context.session.route(over: context.waysToPartners)
         }
         let arrived = packets.compactMap(\.passedDocument)

@@ -78,8 +78,10 @@ extension FlowContext {
       let settled = events.filter {
         $0.event.asset.namespace == sent && $0.event.operation != "send"
       }
-      let answered = try await session.visible(settled.assets).values.compactMap {
-        DecidedClaim.claim(ofPacket: $0.value)
+      var answered: [AssetID] = []
+      for packet in try await session.visible(settled.assets).values.map(\.value) {
+        answered += [DecidedClaim.claim(ofPacket: packet)].compactMap(\.self)
+        answered += try await DecidedClaim.claims(ofPaperIn: packet, in: session)
       }
       var seen: Set<AssetID> = []
       for claim in changed.assets + answered where seen.insert(claim).inserted {
@@ -123,7 +125,7 @@ extension FlowContext {
   }
 
   fileprivate func claim(of job: Job) -> DecidedClaim {
-    DecidedClaim(job.key, in: session)
+    DecidedClaim(job.key, in: session, over: waysToPartners)
   }
 
   fileprivate func batch(of job: Job) async throws -> FundState? {

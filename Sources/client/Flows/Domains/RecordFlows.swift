@@ -4,7 +4,9 @@ internal import NetworkLayout
 extension Flow {
   static let ofRecords: [Flow] = [
     Flow(name: "attribute", rules: [.attribute]) { [$0.attributing] },
-    Flow(name: "compare", rules: [.compare, .reserveShare]) { [$0.comparing, $0.awaitingOrigins] },
+    Flow(name: "compare", rules: [.compare, .reserveShare, .correctClaim]) {
+      [$0.comparing, $0.awaitingOrigins, $0.comparingYears]
+    },
     Flow(name: "sync", rules: [.sync]) { $0.syncing },
     // `rules.feedback` has the same follower.
     Flow(name: "feedback", rules: []) { $0.rules.feedback == nil ? [$0.feedingBack] : [] },

@@ -5,7 +5,7 @@ internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
 internal import Wording
-internal import Workflows
+package import Workflows
 
 extension Rule {
   /// A settlement whose reservation has not reached its invoice's origin. Z13
@@ -26,7 +26,7 @@ extension FlowContext {
   static let reservationStates: String = SettlementContract.reservation(of: "").namespace
 
   /// The ways to the partners, finance first.
-  var waysToPartners: [Crossing] {
+  package var waysToPartners: [Crossing] {
     let partners = (rules.partners ?? [:]).sorted { $0.key < $1.key }.map(\.value)
     return ([rules[.finance]].compactMap(\.self) + partners).map {
       Crossing(over: $0.channel, to: $0.member, for: "同步")

@@ -118,7 +118,8 @@ extension Forwarder {
 
   private func dispatch(_ value: ProvenValue, on ground: WireGround) -> Dispatch? {
     guard let record = BuiltinContracts.record(value.value, in: value.asset.namespace),
-      let route = RecordRoute(record, named: value.asset.key), ground.covers(region: route.place)
+      let route = RecordRoute(record, named: value.asset.key, over: way.terms.messageTypes),
+      ground.covers(region: route.place)
     else { return nil }
     var body = RecordForwarded.with {
       ($0.record, $0.version) = (value.asset.key, record.head.version)

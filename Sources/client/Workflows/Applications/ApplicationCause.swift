@@ -79,7 +79,7 @@ package enum ApplicationCause {
 }
 
 extension LedgerClientFault {
-  init(_ cause: Refusal.Code, _ field: String, _ value: String) {
+  package init(_ cause: Refusal.Code, _ field: String, _ value: String) {
     self = .refused(code: cause.name, field: field, value: value, remedy: cause.remedy)
   }
 

@@ -1,9 +1,10 @@
-internal import BuiltinContracts
+package import BuiltinContracts
 internal import Cryptography
 internal import Documents
 internal import LedgerClient
 package import LedgerModel
 internal import LightVerifier
+internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
@@ -19,6 +20,7 @@ package struct ApplicationIntake: Sendable {
   let publications: Listing
   /// The handler at the counter; `nil` for a flow.
   var person: String?
+  var stated: StatedFacts = StatedFacts()
 
   package init(_ release: InvoiceRelease, hub: Crossing?, publications: @escaping Listing) {
     self.release = release
@@ -169,29 +171,42 @@ package struct ApplicationIntake: Sendable {
   func assessing(_ name: String, _ facts: ClaimFacts, in region: String, under use: AssetID)
     async throws -> AssessClaim
   {
-    var invoices: [Invoice] = []
-    for asset in facts.invoices.map(InvoiceRelease.asset) {
-      invoices.append(try await session.invoice(asset, under: use, readBy: release.parser))
-    }
-    let choice = try await PublicationChoice(
-      among: publications(), for: region, invoices, on: ledger)
+    let choice = try await PublicationChoice(among: publications(), in: region, on: ledger)
+    let invoices = try await ledger.invoices(of: .with { $0.facts = facts })
     var assessing = AssessClaim(name)
-    assessing.costs = .catalogue(try await choice.catalogue(), codes: nil, release.parser)
-    assessing.grant = .policy(try await choice.policy(for: facts.insurance))
-    assessing.use = use
+    assessing.costs = .catalogues(
+      choice.catalogues, codes: choice.codes(of: invoices.map(\.facts.institution)))
+    assessing.policies = stated.policy.map { [$0] } ?? choice.policies(for: facts.insurance)
+    guard !assessing.policies.isEmpty else {
+      let cause =
+        choice.catalogues.isEmpty ? ApplicationCause.noCatalogue : ApplicationCause.noPolicy
+      throw LedgerClientFault(
+        cause, choice.catalogues.isEmpty ? "catalogue" : "policy", facts.insurance)
+    }
+    (assessing.parser, assessing.use) = (release.parser, use)
+    (assessing.choosingFor, assessing.namesPolicy) = (region, stated.policy != nil)
+    (assessing.care, assessing.grade) = (stated.care, stated.grade)
     return assessing
   }
 }
 
+/// A handler's word on what the papers and the ledger leave open.
+package struct StatedFacts: Sendable {
+  package var care: RecordCare = .unstated
+  package var grade: String = ""
+  /// One of several policies that fit equally, as PLACE:NUMBER/CODE.
+  package var policy: String?
+
+  package init() {}
+}
+
 extension AssessClaim {
-  /// Names the policy as the reason, unless the handler grants an amount of their own.
+  /// - Parameter own: The handler's amount in the place of the calculated one, and the reason.
   mutating func decide(
     by person: String?, basedOn version: UInt32, own: (fen: Int64, reason: String)?
   ) {
-    var reason = own?.reason
-    if case .policy(let policy) = grant { reason = reason ?? "policy \(policy)" }
-    if let own { grant = .amount(fen: own.fen) }
-    decision = Decision(reason: reason, by: person, basedOn: version)
+    typedFen = own?.fen
+    decision = Decision(reason: own?.reason, by: person, basedOn: version)
   }
 }
 

@@ -18,11 +18,13 @@ package struct Counter: Sendable {
     /// The payers as the invoices' own files name them.
     package var payers: [String] = []
     var payerNumbers: [String?] = []
+    /// The basic insurance that the invoices state, if any does.
+    package var insurance: String?
     /// Only of a checked application from another chain. Otherwise the reviewer types the payee.
     package var payee: (name: String, account: String)?
     /// Whether no SMS showed the patient that payee.
     package var isWithoutPatient: Bool = false
-    package var calculation: ClaimCalculation?
+    package var calculation: AssessedClaim?
     /// The reason why there is no calculation.
     package var obstacle: LedgerClientFault?
   }
@@ -33,9 +35,12 @@ package struct Counter: Sendable {
   private let intake: ApplicationIntake
   private let name: String
 
-  package init(_ intake: ApplicationIntake, claim name: String, by person: String) {
+  package init(
+    _ intake: ApplicationIntake, claim name: String, by person: String,
+    stating stated: StatedFacts = StatedFacts()
+  ) {
     var intake = intake
-    intake.person = person
+    (intake.person, intake.stated) = (person, stated)
     self.intake = intake
     self.name = name
   }
@@ -148,7 +153,7 @@ package struct Counter: Sendable {
       }
       claim = try await current(nil)
     }
-    try await session.check(claim, named: name, before: "review", by: intake.person)
+    _ = try await session.check(claim, named: name, before: "review", by: intake.person)
     let decision = Decision(reason: reason, by: intake.person, basedOn: claim.head.version)
     try await session.submit(session.step("review", with: Claims.asset(name), claim.head, decision))
   }
@@ -211,13 +216,20 @@ package struct Counter: Sendable {
   {
     var papers = Papers(facts: facts)
     for asset in facts.invoices.map(InvoiceRelease.asset) {
-      let file = try await session.invoice(asset, under: use, readBy: intake.release.parser)
+      let (file, visit) = try await session.visit(asset, under: use, readBy: intake.release.parser)
+      papers.insurance = papers.insurance ?? visit.insurance
       papers.payers.append(file.payer.name)
       papers.payerNumbers.append(file.payer.identifier)
     }
     do {
-      let work = try await intake.assessing(name, facts, in: region, under: use)
-      papers.calculation = try await work.calculate(.with { $0.facts = facts }, in: session)
+      var work = try await intake.assessing(name, facts, in: region, under: use)
+      // Reviewers see the calculation with the handler's statements.
+      if facts.hasAssessment, let value = try await ledger.value(of: Claims.asset(name)).fact,
+        ClaimState(stored: value.value)?.awaitsAssessment == false
+      {
+        work.repeatStatements(of: value.calculation)
+      }
+      papers.calculation = try await work.calculate(facts, in: session)
       return (papers, work)
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
       papers.obstacle = fault
@@ -225,20 +237,22 @@ package struct Counter: Sendable {
     }
   }
 
-  /// One person's looks at one claim on one day are one reading.
-  /// - Parameter sealed: The claim's contents. A reading does not cover those of a later update.
   private func open(_ records: [AssetID], sealed: [RecordContent] = []) async throws -> AssetID {
-    let person = intake.person ?? ""
-    let index = try await ledger.blindIndex(for: session.identity)
-    // The blinding is secret, so no stranger can use the name up beforehand.
-    let secret = index.payeeBlinding(ofClaim: name).hex
-    let lines =
-      [session.identity.member, person, secret, "\(session.today.number)"]
-      + sealed.map(\.attachment.octets.hex)
-    let use = Digest(ofLines: lines + records.map { "\($0)" }).hex.prefix(32)
-    return try await ledger.open(
-      records, because: AuthorisationReason("报销审核 \(name)", by: person), named: String(use),
-      by: session.identity)
+    try await session.open(papers: records, of: name, sealed: sealed, by: intake.person ?? "")
+  }
+}
+
+extension ClaimState {
+  fileprivate var awaitsAssessment: Bool { [.submitted, .accepted].contains(status) }
+}
+
+extension AssessClaim {
+  fileprivate mutating func repeatStatements(of calculation: ClaimCalculation) {
+    (care, grade) = (calculation.care, calculation.grade)
+    // A policy that the handler chose among equals is still one of those in force.
+    let chosen = calculation.policies.map(\.name).filter(policies.contains)
+    let depths = Set(chosen.map(\.regionDepth))
+    policies.removeAll { depths.contains($0.regionDepth) && !chosen.contains($0) }
   }
 }
 
@@ -264,6 +278,31 @@ extension Counter.Papers {
 }
 
 extension Session {
+  /// One person's looks at one claim on one day are one reading.
+  /// - Parameter sealed: The claim's contents. A reading does not cover those of a later update.
+  func open(papers records: [AssetID], of claim: String, sealed: [RecordContent], by person: String)
+    async throws -> AssetID
+  {
+    // The blinding is secret, so no stranger can use the name up beforehand.
+    let secret = try await ledger.blindIndex(for: identity).payeeBlinding(ofClaim: claim).hex
+    let lines =
+      [identity.member, person, secret, "\(today.number)"] + sealed.map(\.attachment.octets.hex)
+    let use = Digest(ofLines: lines + records.map { "\($0)" }).hex.prefix(32)
+    return try await ledger.open(
+      records, because: AuthorisationReason("报销审核 \(claim)", by: person), named: String(use),
+      by: identity)
+  }
+
+  fileprivate func visit(_ asset: AssetID, under use: AssetID, readBy parser: InvoiceParser)
+    async throws -> (Invoice, InvoiceVisit)
+  {
+    let files = try await ledger.invoiceFiles(
+      of: asset, under: use, by: identity, timeMs: clock.nowMs())
+    return try await onThread {
+      Result { (try files.invoice(readBy: parser), InvoiceVisit(of: files.original)) }
+    }.get()
+  }
+
   /// The claims of this chain that name an invoice and have not ended, by its person's lists.
   package func claims(naming invoice: String) async throws -> [String] {
     guard let value = try await ledger.value(of: InvoiceRelease.asset(invoice)).fact else {

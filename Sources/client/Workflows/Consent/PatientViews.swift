@@ -59,6 +59,8 @@ package struct PatientClaim: Encodable, Sendable {
   /// `nil` until the last reviewer has approved it.
   let grantedFen: Int64?
   let steps: [Step]
+  /// The calculation of an approved claim for the patient's own treatment.
+  var visits: [ExplainedVisit]?
 }
 
 /// The names of organisations, by their ids and by those of their members.
@@ -157,6 +159,7 @@ extension Session {
   package func claims(of patient: Patient) async throws -> [PatientClaim] {
     let names = try await organisationNames()
     var claims: [PatientClaim] = []
+    let own = try await tags(of: patient.owner)
     for value in try await newest([ClaimContract.name], of: patient).prefix(Self.trailsMax) {
       let state = try ClaimState(strict: value.value, limit: Limits.valueBytes)
       guard state.status != .annulled else { continue }
@@ -169,8 +172,23 @@ extension Session {
           steps: try await events(of: value.asset).filter { $0.operation != "use" }.map {
             .init(operation: $0.operation, timeMs: $0.timeMs)
           }))
+      // A payee is shown the money, and nothing of the patient's visits.
+      guard isApproved, own.contains(where: { $0 == value.patient }),
+        claims.count <= Self.explainedMax,
+        let result = try? await explain(claim: value.asset.key),
+        result.coveredFen == state.coveredFen
+      else { continue }
+      claims[claims.count - 1].visits = result.visits
     }
     return claims
+  }
+
+  /// The newest claims, whose calculation is repeated for a patient.
+  private static let explainedMax: Int = 16
+
+  /// The patient's visits of a year, with the deductibles and caps that are left.
+  package func year(_ year: Int, of patient: Patient) async throws -> YearReport {
+    try await self.year(year, of: patient.owner, policies: [], opens: false)
   }
 
   private static let readableKinds = BuiltinContracts.all.map(\.name).filter {

@@ -131,9 +131,11 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     let versions = known.map { $0.flatMap { Records.head(of: $0.value) }?.version }
     let formers =
       index?.generation ?? 0 > 0 ? try await Kind.formerIndexes(for: records, with: self) : nil
+    let settings = try await ledger.standing().settings
     return try await Array(records.indices).mapOnAllCores { place in
       let (record, version, index) = (records[place], versions[place], formers?[place] ?? index)
       var call = record.call
+      Kind.fit(&call, to: settings)
       (call.draft.operator, call.draft.version) = (person, record.version ?? version ?? 0)
       if let subjects = index.map(record.subjects), version == nil, !Kind.isPublic {
         if Kind.isNamedByTag {

@@ -1,23 +1,47 @@
 package import BuiltinContracts
 package import Documents
-internal import LedgerClient
+package import LedgerClient
 internal import LedgerModel
 internal import Wording
 
 extension ClaimAssess: StepArguments {}
 
-/// An assessment with the figures that lead to it. Those of the policy are 0 without one.
-package struct ClaimCalculation: Sendable {
+/// An assessment with the figures that lead to it.
+package struct AssessedClaim: Sendable {
   package var assessment: ClaimAssessment = ClaimAssessment()
   package var lines: [DividedLine] = []
   /// Debts that the claim ends: it is granted so much less.
   package var setOffs: [ClaimSetOff] = []
-  package var policy: String = ""
-  package var deductibleFen: Int64 = 0
-  /// The policy's payment for the eligible part.
-  package var benefitFen: Int64 = 0
-  /// The pooled fund's payment at the hospital.
-  package var pooledFen: Int64 = 0
+  /// None without a policy.
+  package var visits: [ExplainedVisit] = []
+  /// The things that handler and reviewers should look at.
+  package var notes: [LedgerClientFault] = []
+  var calculation: ClaimCalculation = ClaimCalculation()
+  var shares: [Int64] = []
+  var regions: [ClaimRegion] = []
+  var isYearly: Bool = false
+  /// Whether a catalogue lists any of its codes.
+  var isListed: Bool = false
+  /// The patient's lists as they were read.
+  var lists: [ClaimCheckYear.List] = []
+  /// The policies' amount, also of a correction whose sign is not the claim's.
+  var calculatedFen: Int64 = 0
+
+  package var policy: String {
+    var seen: Set<String> = []
+    return calculation.policies.map(\.name).filter { seen.insert($0).inserted }.joined(
+      separator: " ")
+  }
+  /// The insurance that the papers state, if it is not the claim's.
+  package var otherInsurance: String? {
+    calculation.insurance.isEmpty ? nil : calculation.insurance
+  }
+  package var deductibleFen: Int64 { visits.compactMap(\.steps.first?.deductedFen).sum }
+  /// The policies' payment for the eligible part.
+  package var benefitFen: Int64 { visits.flatMap(\.steps).map(\.dueFen).sum }
+  /// The funds' payment at the hospital.
+  package var pooledFen: Int64 { visits.map(\.paidFen).sum }
+  var coveredFen: Int64 { assessment.grantedFen + setOffs.fen }
 }
 
 /// Says what the agency grants for a claim (核定).
@@ -25,144 +49,114 @@ package struct AssessClaim: Sendable {
   /// The source of the part of the costs that is eligible.
   package enum Costs: Sendable {
     /// The claim's invoices are opened and divided. `codes` translates the institution's own codes.
-    case catalogue(String, codes: String?, InvoiceParser)
+    case catalogues([String], codes: [String])
     case figures(overLimitFen: Int64, classBFen: Int64, uncoveredFen: Int64)
-    /// Nothing is deducted.
+    /// Nothing is deducted. A correction keeps the deductions of the claim that it corrects.
     case whole
   }
 
-  package enum Grant: Sendable {
-    /// The benefit, less what the pooled fund paid, and at most what is left of the invoices.
-    case policy(String)
-    case amount(fen: Int64)
-    /// Only for a claim without invoices.
-    case asRequested
-  }
-
   let claim: String
-  package var costs = Costs.whole
-  package var grant = Grant.asRequested
+  package var costs: Costs = .whole
+  package var parser: InvoiceParser = InvoiceParser()
+  /// Each as PLACE:NUMBER/CODE. Of several, each visit takes the one that fits it.
+  package var policies: [String] = []
+  /// An amount in the place of the policies'. A claim without invoices gets what it asks by default.
+  package var typedFen: Int64?
+  /// The handler's word on facts that the papers and the ledger lack.
+  package var care: RecordCare = .unstated
+  package var grade: String = ""
   /// Parts of the grant, by item of the budget.
   package var items: [(item: String, fen: Int64)] = []
-  package var decision = Decision()
+  package var decision: Decision = Decision()
+  /// The region of insurance, if catalogues and policies are all that may apply, and nobody's choice.
+  var choosingFor: String?
+  /// Whether the handler chose the policy nevertheless.
+  var namesPolicy: Bool = false
   /// The use under which the member has opened the invoices already.
   var use: AssetID?
+  /// The calculation that is repeated; it changes nothing on the ledger.
+  var stored: ClaimCalculation?
+  /// Whether invoices are opened.
+  var opens: Bool = true
 
   package init(_ claim: String) { self.claim = claim }
 
-  package func prepare(in session: Session) async throws -> (
-    plan: Plan, assessment: ClaimAssessment
-  ) {
+  package func prepare(in session: Session) async throws -> (plan: Plan, result: AssessedClaim) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
-    let result = try await calculate(state, in: session)
-    let assessment = result.assessment
+    let result = try await calculate(state.facts, in: session)
+    let keepsVisits = try await session.ledger.standing().settings.has(.benefits)
     session.show(result.setOffs)
+    session.show(result.notes)
     let plan = ClaimMethods.assess {
       decision.fill(&$0, claim, state.head)
-      $0.assessment = assessment
-      $0.setOffs = result.setOffs
+      ($0.assessment, $0.setOffs) = (result.assessment, result.setOffs)
+      // Earlier rules keep no calculation, so reviewers find the policy here.
+      if typedFen == nil, !result.policy.isEmpty, $0.reason.isEmpty || !keepsVisits {
+        $0.reason = result.reason(after: $0.reason)
+      }
+      guard keepsVisits else { return }
+      if !result.calculation.bills.isEmpty { $0.calculation = result.calculation }
+      ($0.shares, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
     }
-    return (plan, assessment)
+    return (plan, result)
   }
 
-  /// - Parameter state: Only its facts count, so the claim need not exist yet.
-  func calculate(_ state: ClaimState, in session: Session) async throws -> ClaimCalculation {
-    let recorded = try await session.ledger.invoices(of: state)
-    var invoices = try await session.countingFunds(
-      recorded, settledBy: state.facts.settlements, openingFor: "claim/\(claim)")
-    var result = ClaimCalculation()
-    var assessment = ClaimAssessment()
-    switch costs {
-    case .catalogue(let catalogue, let codes, let parser):
-      (assessment, result.lines) = try await divide(
-        &invoices, by: catalogue, codes, parser, in: session)
-    case .figures(let overLimit, let classB, let uncovered):
-      assessment.overLimitFen = overLimit
-      assessment.classBFen = classB
-      assessment.uncoveredFen = uncovered
-      assessment.eligibleFen = state.facts.totalFen - overLimit - classB - uncovered
-    case .whole: assessment.eligibleFen = invoices.isEmpty ? 0 : state.facts.totalFen
+  /// The claim need not exist yet.
+  func calculate(_ facts: ClaimFacts, in session: Session) async throws -> AssessedClaim {
+    var result: AssessedClaim
+    if !facts.invoices.isEmpty || !policies.isEmpty && facts.business == .recovery {
+      result = try await calculateVisits(facts, in: session)
+    } else {
+      result = try await withoutInvoices(facts, in: session)
     }
-    assessment.items = items.map { StatementLine($0, fen: $1) }
-    result.assessment = assessment
-    if assessment.catalogue.isEmpty {
-      try await session.countFundsInFiles(of: &invoices) { try await open($0, in: session) }
-    }
-    let fen = try await granted(state, &result, invoices, on: session.ledger)
-    try invoices.check(granted: fen, recorded: recorded)
-    result.setOffs = try await setOffs(of: state.facts, due: fen, in: session)
-    result.assessment.grantedFen = fen - result.setOffs.fen
+    result.assessment.items = items.map { StatementLine($0, fen: $1) }
     return result
   }
 
-  private func setOffs(of facts: ClaimFacts, due: Int64, in session: Session) async throws
-    -> [ClaimSetOff]
+  private func withoutInvoices(_ facts: ClaimFacts, in session: Session) async throws
+    -> AssessedClaim
   {
-    guard facts.business == .month else {
-      return try await session.debts(replacedBy: facts, named: claim, by: decision.person)
-        .within(due)
+    var result = AssessedClaim()
+    if case .catalogues = costs { throw Objection.usage("\(claim) names no invoices") }
+    guard policies.isEmpty else { throw Objection.usage("\(claim) names no invoices") }
+    if case .figures = costs { result.assessment = typedParts(of: facts.totalFen) }
+    let fen = typedFen ?? facts.askedFen
+    if facts.business == .month {
+      let entries = try await session.checkDebts(of: [facts.debtor], before: facts.period)
+      result.setOffs = entries[facts.debtor]?.setOffs(in: facts.period, due: fen) ?? []
     }
-    let entries = try await session.checkDebts(of: [facts.debtor], before: facts.period)
-    return entries[facts.debtor]?.setOffs(in: facts.period, due: due) ?? []
+    result.assessment.grantedFen = fen - result.setOffs.fen
+    guard try await session.ledger.standing().settings.has(.benefits) else { return result }
+    var state = ClaimState()
+    (state.facts, state.setOffs) = (facts, result.setOffs)
+    state.facts.assessment = result.assessment
+    result.regions = try await session.regions(of: state, named: claim) ?? []
+    return result
   }
 
-  private func open(_ invoices: [AssetID], in session: Session) async throws -> AssetID {
-    if let use { return use }
-    return try await session.open(invoices, for: "claim/\(claim)", by: decision.person)
-  }
-
-  /// Divides the sealed files, not copies that somebody brings.
-  private func divide(
-    _ invoices: inout [InvoiceState], by catalogue: String, _ codes: String?,
-    _ parser: InvoiceParser,
-    in session: Session
-  ) async throws -> (ClaimAssessment, [DividedLine]) {
-    guard !invoices.isEmpty else { throw Objection.usage("\(claim) names no invoices") }
-    let ledger = session.ledger
-    var assessment = ClaimAssessment()
-    assessment.catalogue = catalogue
-    // First: the contract refuses the assessment if the catalogue has changed since.
-    assessment.version = try await ledger.existingRecord(Publications.asset(catalogue)).record.head
-      .version
-    let use = try await open(invoices.map(\.asset), in: session)
-    var sum = Deduction()
-    var lines: [DividedLine] = []
-    for (place, invoice) in invoices.enumerated() {
-      let file = try await session.invoice(invoice.asset, under: use, readBy: parser)
-      invoices[place] = invoice.counting(fundsOf: file)
-      let divided = try await ledger.divide(file, by: catalogue, codes: codes)
-      sum = sum + divided.sum
-      lines += divided.lines
+  /// The parts of a total by the handler's figures.
+  func typedParts(of totalFen: Int64) -> ClaimAssessment {
+    var parts = ClaimAssessment()
+    if case .figures(let overLimit, let classB, let uncovered) = costs {
+      (parts.overLimitFen, parts.classBFen, parts.uncoveredFen) = (overLimit, classB, uncovered)
     }
-    assessment.overLimitFen = sum.overLimitFen
-    assessment.classBFen = sum.firstSelfPaidFen
-    assessment.uncoveredFen = sum.uncoveredFen
-    assessment.eligibleFen = sum.eligibleFen
-    return (assessment, lines)
+    parts.eligibleFen = totalFen - parts.overLimitFen - parts.classBFen - parts.uncoveredFen
+    return parts
   }
+}
 
-  private func granted(
-    _ state: ClaimState, _ result: inout ClaimCalculation, _ invoices: [InvoiceState],
-    on ledger: RemoteLedger
-  ) async throws -> Int64 {
-    let firstDay = invoices.map(\.facts.issueDate).min().flatMap(CalendarDate.init(number:))
-    switch grant {
-    case .amount(let fen): return fen
-    case .asRequested:
-      guard firstDay == nil else {
-        throw Objection.usage("give the granted amount with --policy or --granted")
-      }
-      return state.facts.askedFen
-    case .policy(let policy):
-      guard let firstDay else { throw Objection.usage("\(claim) names no invoices") }
-      let benefit = try await ledger.benefit(policy, on: firstDay)
-      let eligible = result.assessment.eligibleFen
-      result.policy = policy
-      result.deductibleFen = min(benefit.deductibleFen, eligible)
-      result.benefitFen = benefit.paid(of: eligible)
-      result.pooledFen = invoices.reduce(0) { $0 + $1.pooledFen }
-      let left = invoices.reduce(0) { $0 + $1.postableFen + $1.postedFen(for: claim) }
-      return max(0, min(result.benefitFen - result.pooledFen, left, invoices.unfundedFen))
-    }
+extension AssessedClaim {
+  static let reasonPrefix: String = "policy "
+
+  /// The policies' names after the handler's reason, as far as there is room.
+  fileprivate func reason(after own: String) -> String {
+    let whole = (own.isEmpty ? "" : own + "; ") + Self.reasonPrefix + policy
+    return whole.utf8.count <= Records.Limit.reasonBytes ? whole : own
+  }
+}
+
+extension Session {
+  func show(_ notes: [LedgerClientFault]) {
+    for note in notes { notify("warning: \("\(note)")") }
   }
 }

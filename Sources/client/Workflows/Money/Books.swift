@@ -48,9 +48,14 @@ extension Books {
   package func persons(ofUnpaired settlements: [AssetID]) async throws -> [[UInt8]?] { [] }
 
   /// Whether the chain's rules have invoices and settlements reserve each other.
-  package func hasReservations() async throws -> Bool {
+  package func hasReservations() async throws -> Bool { try await rulesVersion() > 1 }
+
+  /// Whether its months pay every fund.
+  func hasFunds() async throws -> Bool { try await rulesVersion() >= RuleChange.benefits.since }
+
+  private func rulesVersion() async throws -> UInt64 {
     let settings = try await bytes(of: [ChainSettings.asset]).first ?? nil
-    return try settings.map { try ChainSettings(decoding: $0).rulesVersion > 1 } ?? false
+    return try settings.map { try ChainSettings(decoding: $0).rulesVersion } ?? 1
   }
 
   /// The assets as messages, each under its key. Those that do not exist are left out.
@@ -79,63 +84,6 @@ extension Books {
     }
     return names
   }
-}
-
-/// An institution's settled and claimed sums of a month, from 33 values.
-package struct InstitutionMonth: Sendable {
-  /// The names of a list's sums, in their order.
-  static let sums = BuiltinContracts.assets(in: "settlement.institution")?.sums ?? []
-
-  let institution: String
-  let insurance: String
-  let period: UInt32
-  /// The lists of the days that have any.
-  let days: [(list: AssetID, totals: RecordTotals)]
-  /// What approved monthly claims have asked for.
-  var claimedFen: Int64
-  /// The list of the settlements that are held back; `nil` if none ever was.
-  let held: (list: AssetID, totals: RecordTotals)?
-
-  /// - Parameter period: As yyyymm.
-  package init(
-    _ institution: String, insurance: String, period: UInt32, in books: some Books
-  ) async throws {
-    (self.institution, self.insurance, self.period) = (institution, insurance, period)
-    let lists = SettlementContract.lists(of: institution, insurance: insurance, in: period)
-    let year = ClaimContract.year(period / 100, of: institution, insurance: insurance)
-    let heldLists =
-      try await books.hasReservations()
-      ? [SettlementContract.held(of: institution, insurance: insurance, in: period)] : []
-    let values = try await books.bytes(of: lists + [year] + heldLists)
-    held = try zip(heldLists, values.suffix(1)).compactMap { list, bytes in
-      try bytes.map { (list, try RecordTotals(strict: $0, limit: Limits.valueBytes)) }
-    }.first
-    days = try zip(lists, values).compactMap { list, bytes in
-      try bytes.map { (list, try RecordTotals(strict: $0, limit: Limits.valueBytes)) }
-    }
-    claimedFen = try ClaimYear(strict: values[lists.count] ?? [], limit: Limits.valueBytes)
-      .claimed(in: period)
-  }
-
-  /// Settlements in force.
-  var count: UInt64 { days.reduce(0) { $0 &+ $1.totals.records } }
-
-  /// One of the month's sums, by its name in JSON.
-  package func fen(_ sum: String) -> Int64 {
-    guard let place = Self.sums.firstIndex(of: sum) else { return 0 }
-    return days.reduce(0) { $0 &+ ($1.totals.fen.dropFirst(place).first ?? 0) }
-  }
-
-  /// The part of a sum that is held back.
-  func heldFen(_ sum: String) -> Int64 {
-    Self.sums.firstIndex(of: sum).flatMap { held?.totals.fen.dropFirst($0).first } ?? 0
-  }
-
-  /// A sum without the settlements that are held back.
-  func claimableFen(_ sum: String) -> Int64 { fen(sum) &- heldFen(sum) }
-
-  /// What a further monthly claim asks for; below zero after settlements were revoked.
-  package var unclaimedFen: Int64 { claimableFen("pooledFen") &- claimedFen }
 }
 
 extension InvoiceState {

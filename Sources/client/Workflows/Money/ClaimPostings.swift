@@ -33,6 +33,12 @@ extension Session {
     }
     let shares = try await unposted(claim, named: name)
     guard !shares.isEmpty else { return false }
+    let reservations = try await reservations(
+      ofPapers: shares.map(\.invoice), over: [crossing].compactMap(\.self), insists: true)
+    for plan in reservations ?? [] { try await self.submit(plan) }
+    guard reservations == nil else {
+      throw Objection("a paper's number is being reserved: repeat this once the answer has come")
+    }
     var chain: Data?
     if let crossing { chain = try await ledger.existingTerms(crossing.channel).remoteChain }
     var others: [String] = []
@@ -57,17 +63,24 @@ extension Session {
   package func approve(claim name: String, _ decision: Decision) async throws -> Plan {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     show(claim, named: name, decision)
-    try await check(claim, named: name, before: "approve", by: decision.person)
-    var plan = ClaimMethods.approve {
-      decision.fill(&$0, name, claim.head, isTaken: claim.status == .approved)
+    let year = try await check(claim, named: name, before: "approve", by: decision.person)
+    let isTaken = claim.status == .approved || claim.status == .paid && claim.payment.isEmpty
+    var plan = ClaimMethods.approve { decision.fill(&$0, name, claim.head, isTaken: isTaken) }
+    if claim.status == .reviewed, try await member().roles.contains(InvoiceContract.reimburser) {
+      for share in try await unposted(claim, named: name).reversed()
+      where !share.invoice.head.hasOrigin {
+        plan = try await post(share, of: name, over: nil) + plan
+      }
     }
-    guard claim.status == .reviewed, try await member().roles.contains(InvoiceContract.reimburser)
-    else { return plan }
-    for share in try await unposted(claim, named: name).reversed()
-    where !share.invoice.head.hasOrigin {
-      plan = try await post(share, of: name, over: nil) + plan
-    }
-    return plan
+    return plan.after(year) { try await approve(claim: name, decision) }
+  }
+
+  /// Completes the approval of a decided claim, if it still has the right amount.
+  func complete(_ claim: ClaimState, named name: String, _ decision: Decision) async throws -> Plan
+  {
+    let year = try await recalculate(claim, named: name, opensAs: nil)
+    return ClaimMethods.complete { decision.fill(&$0, name, claim.head) }
+      .after(year) { try await complete(claim, named: name, decision) }
   }
 
   /// Decides that a reviewed claim is approved once it is posted (终审决定). Repeating it after
@@ -76,7 +89,7 @@ extension Session {
     _ = try await standingOfSecondRules()
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     show(claim, named: name, decision)
-    try await check(claim, named: name, before: "decide", by: decision.person)
+    _ = try await check(claim, named: name, before: "decide", by: decision.person)
     return ClaimMethods.decide {
       decision.fill(&$0, name, claim.head)
       if claim.isGranted { $0.version = decision.basedOn ?? claim.decision.version }
@@ -109,6 +122,16 @@ extension Session {
   }
 }
 
+extension Plan {
+  /// The plan after the check of a patient's year, if there is one.
+  func after(_ year: Plan?, renew: @escaping @Sendable () async throws -> Plan) -> Plan {
+    guard let year else { return self }
+    var plan = year + self
+    plan.renew = renew
+    return plan
+  }
+}
+
 extension RemoteLedger {
   /// The invoices that a claim names, which must be there.
   func invoices(of claim: ClaimState) async throws -> [InvoiceState] {
@@ -131,16 +154,28 @@ extension Session {
 extension ClaimState {
   /// The same for invoices that were read before.
   func shares(named name: String, among invoices: [InvoiceState]) throws -> [ClaimShare] {
+    let needed = postedInvoices
+    let invoices = invoices.filter { needed.contains($0.asset.key) }
     guard !invoices.isEmpty else { return [] }
     let open = invoices.filter { $0.postedFen(for: name) == 0 }
+    let assessed = Dictionary(zip(facts.invoices, shares)) { first, _ in first }
+    // Postings by hand may divide the grant in another way than the assessment.
+    let isAsAssessed = invoices.allSatisfy { invoice in
+      assessed[invoice.asset.key].map { [0, $0].contains(invoice.postedFen(for: name)) } ?? false
+    }
+    let due =
+      isAsAssessed ? open.map { ClaimShare(invoice: $0, fen: assessed[$0.asset.key] ?? 0) } : []
     let posted = invoices.reduce(0) { $0 + $1.postedFen(for: name) }
     var (left, room) = (coveredFen - posted, open.reduce(0) { $0 + $1.postableFen })
-    guard Int64(open.count) <= left, left <= room, open.allSatisfy({ $0.postableFen > 0 }) else {
+    guard Int64(open.count) <= left, left <= room, open.allSatisfy({ $0.postableFen > 0 }),
+      due.allSatisfy({ $0.fen <= $0.invoice.postableFen })
+    else {
       throw Objection(
         "claim.not_posted: \(Fen(rawValue: coveredFen)) yuan are granted, "
           + "\(Fen(rawValue: posted)) posted and \(Fen(rawValue: room)) left, and each invoice "
           + "needs a share: assess the claim again, or revoke a posting with 'invoice unpost'")
     }
+    guard !isAsAssessed else { return due }
     return open.enumerated().map { place, invoice in
       // Rounding up leaves the others no more than they have room for; each keeps at least a fen.
       let part = (Int128(left) * Int128(invoice.postableFen) + Int128(room) - 1) / Int128(room)

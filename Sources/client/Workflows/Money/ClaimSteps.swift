@@ -1,4 +1,4 @@
-internal import BuiltinContracts
+package import BuiltinContracts
 internal import Documents
 internal import Foundation
 internal import LedgerClient
@@ -16,9 +16,10 @@ extension Session {
   ///   - reserves: First has the month's settlements compared, which submits calls.
   package func claimMonth(
     _ name: String, institution: String, insurance: String, period: UInt32, updates: Bool,
-    reserves: Bool = true
+    reserves: Bool = true, fund: RecordFund = .pooled
   ) async throws -> (plan: Plan, askedFen: Int64) {
-    let month = try await month(of: institution, insurance, period, reserving: reserves)
+    let month = try await month(
+      ClaimFacts(month: period, of: institution, insurance, fund), reserving: reserves)
     let known = try await ledger.record(Claims.asset(name)).record as? ClaimState
     guard month.unclaimedFen != 0 || known != nil else {
       throw Objection("\(institution) has nothing left to claim for \(period)")
@@ -38,11 +39,8 @@ extension Session {
     return method {
       $0.draft.name = name
       $0.draft.version = updates ? known?.head.version ?? 0 : 0
-      $0.facts.business = .month
+      $0.facts = month.facts
       $0.facts.agency = agency
-      $0.facts.insurance = month.insurance
-      $0.facts.institution = month.institution
-      $0.facts.period = month.period
       $0.facts.totalFen = month.claimableFen("totalFen")
       $0.facts.askedFen = month.unclaimedFen
       $0.facts.date = known?.facts.date ?? today.number
@@ -56,6 +54,7 @@ extension Session {
     refused: (_ claim: String, ReceiptOutcome) -> Void
   ) async throws -> Int {
     var refusals = 0
+    let keepsRegions = try await ledger.standing().settings.has(.benefits)
     for names in names.chunks(of: Self.claimsAtOnce) {
       let claims = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
       if ["review", "approve", "decide"].contains(step) {
@@ -63,32 +62,51 @@ extension Session {
         notify("\(names.count) claims are granted \(fen) yuan")
       }
       var ready: [(name: String, claim: ClaimState?)] = []
-      for (named, reason) in zip(zip(names, claims), try await objections(to: step, with: claims)) {
+      var alone = 0
+      for (named, reason) in zip(
+        zip(names, claims), try await objections(to: step, with: Array(zip(names, claims))))
+      {
         var reason = reason
         do {
           let claim = named.1 ?? ClaimState()
-          try await checkVisits(of: claim, named: named.0, before: step, by: decision.person)
+          var year = try await checkVisits(
+            of: claim, named: named.0, before: step, by: decision.person)
+          if step == "complete", claim.isDecided {
+            year = try await recalculate(claim, named: named.0, opensAs: nil)
+          }
+          // Two claims of one patient change each other's amount, so each is approved alone.
+          if let year, reason == nil, ["approve", "complete"].contains(step) {
+            try await submit(
+              year + self.step(step, with: Claims.asset(named.0), claim.head, decision))
+            alone += 1
+            continue
+          }
         } catch let fault as LedgerClientFault where fault.refusalCode != nil {
           reason = "\(fault)"
         }
         if let reason { notify("\(named.0) is left: \(reason)") } else { ready.append(named) }
       }
-      refusals += names.count - ready.count
+      refusals += names.count - ready.count - alone
       guard !ready.isEmpty else { continue }
       let months = ready.compactMap(\.claim?.facts).filter { $0.business == .month }
       let debts = try await checkDebts(
         of: step == "assess" ? months.map(\.debtor) : [], before: months.map(\.period).max())
-      let calls = ready.flatMap { name, claim in
-        let claim = claim ?? ClaimState()
+      var calls: [Transaction.Call] = []
+      for (name, known) in ready {
+        let claim = known ?? ClaimState()
         let isTaken = claim.statusName == Claims.contract.method(step)?.newStatus
         guard step == "assess" else {
-          return self.step(step, with: Claims.asset(name), claim.head, decision, isTaken: isTaken)
-            .calls
+          calls +=
+            self.step(step, with: Claims.asset(name), claim.head, decision, isTaken: isTaken).calls
+          continue
         }
-        return ClaimMethods.assess {
-          decision.fill(&$0, name, claim.head, isTaken: isTaken)
-          $0.grant(claim.facts, owing: debts[claim.facts.debtor])
-        }.calls
+        var call = ClaimAssess()
+        decision.fill(&call, name, claim.head, isTaken: isTaken)
+        call.grant(claim.facts, owing: debts[claim.facts.debtor])
+        if known != nil, keepsRegions {
+          call.regions = try await regions(of: claim.assessed(by: call), named: name) ?? []
+        }
+        calls += ClaimMethods.assess { $0 = call }.calls
       }
       let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
       for (name, outcome) in zip(ready.map(\.name), outcomes) where !outcome.done {

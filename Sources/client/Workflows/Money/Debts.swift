@@ -15,6 +15,8 @@ package struct Debt: Encodable, Sendable {
   /// Empty for a person's claim.
   package let institution: String
   package let insurance: String
+  /// `nil` for the pooled fund.
+  package let fund: String?
   package let period: UInt32
   package let fen: Int64
   /// A write-off that waits for a reviewer; 0 if there is none.
@@ -44,13 +46,15 @@ extension RemoteLedger {
     return claims.map { name, claim in
       Debt(
         claim: name, institution: claim.facts.institution, insurance: claim.facts.insurance,
-        period: claim.facts.period, fen: claim.owedFen, proposedFen: claim.waitingWriteOffFen,
+        fund: claim.facts.fund.furtherName, period: claim.facts.period, fen: claim.owedFen,
+        proposedFen: claim.waitingWriteOffFen,
         causes: claim.debt.causes + claim.overpaid.map { "\(Payments.asset($0))" })
     }
       + months.map { month, _ in
         Debt(
           claim: "", institution: month.institution, insurance: month.insurance,
-          period: month.period, fen: -month.unclaimedFen, proposedFen: 0, causes: [])
+          fund: month.facts.fund.furtherName, period: month.period, fen: -month.unclaimedFen,
+          proposedFen: 0, causes: [])
       }
   }
 
@@ -128,9 +132,7 @@ extension Session {
 
   private func needDebts() async throws {
     guard try await !ledger.standing().settings.has(.debts) else { return }
-    throw Objection(
-      "the ledger keeps debts from version 3 of the rules on: "
-        + "'yilian governance propose --rules-version 3'")
+    throw Objection.needsThirdRules("the ledger keeps debts")
   }
 }
 

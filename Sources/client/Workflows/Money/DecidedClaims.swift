@@ -22,8 +22,11 @@ package struct DecidedClaim: Sendable {
 
   private let session: Session
   private let name: String
+  /// The ways on which a paper's number can be reserved.
+  private let ways: [Crossing]
 
-  package init(_ name: String, in session: Session) {
+  package init(_ name: String, in session: Session, over ways: [Crossing] = []) {
+    self.ways = ways
     self.session = session
     self.name = name
   }
@@ -77,7 +80,7 @@ package struct DecidedClaim: Sendable {
     {
       // From version 3 of the rules on, the contract restores the postings.
       let isRestored = try await session.ledger.standing().settings.has(.lateFacts)
-      guard !isRestored, postings.count < claim.facts.invoices.count else { return [] }
+      guard !isRestored, postings.count < claim.postedInvoices.count else { return [] }
       return try await post(claim, refusedSince: refusedSince)
     }
     guard claim.isDecided, claim.keeps(postings) else {
@@ -87,7 +90,7 @@ package struct DecidedClaim: Sendable {
       }
       return plans
     }
-    if postings.count < claim.facts.invoices.count {
+    if postings.count < claim.postedInvoices.count {
       return try await post(claim, refusedSince: refusedSince)
     }
     for (invoice, posting) in postings where !invoice.isSettled(posting) {
@@ -98,7 +101,7 @@ package struct DecidedClaim: Sendable {
       guard posting.place.status == .refused || posting.transfer == .overpaid else { return [] }
       throw Self.stopped("claim.not_posted", invoice.asset.key)
     }
-    return [ClaimMethods.complete { Decision().fill(&$0, name, claim.head) }]
+    return [try await session.complete(claim, named: name, Decision())]
   }
 
   /// The claim whose posting a packet makes or revokes; `nil` for other packets.
@@ -118,6 +121,16 @@ package struct DecidedClaim: Sendable {
     return Claims.asset(ClaimContract.claim(ofPosting: id))
   }
 
+  /// The open claims on the paper whose number a packet reserves.
+  package static func claims(ofPaperIn sent: [UInt8], in session: Session) async throws -> [AssetID]
+  {
+    guard let packet = RelaySentPacket(stored: sent)?.packet, packet.held == nil,
+      packet.messageType == InvoiceContract.paperType,
+      let name = InvoicePaperReservation(stored: packet.body.octets)?.name
+    else { return [] }
+    return try await session.claims(naming: name).map(Claims.asset)
+  }
+
   private func state() async throws -> ClaimState? {
     let claim = try await session.ledger.message(ClaimState.self, of: Claims.asset(name)).message
     return claim?.head.hasOrigin == false ? claim : nil
@@ -125,7 +138,14 @@ package struct DecidedClaim: Sendable {
 
   private func post(_ claim: ClaimState, refusedSince: UInt64) async throws -> [Plan] {
     let invoices = try await session.ledger.invoices(of: claim)
-    let open = invoices.filter { $0.postings(for: name).isEmpty }
+    let open = invoices.filter {
+      $0.postings(for: name).isEmpty && claim.postedInvoices.contains($0.asset.key)
+    }
+    if let plans = try await session.reservations(
+      ofPapers: open, over: ways, insists: refusedSince == .max)
+    {
+      return plans
+    }
     if let flushed = open.first(where: { $0.status == .reversed }) {
       throw Self.stopped("invoice.red_flushed", flushed.asset.key)
     }
@@ -223,9 +243,9 @@ extension ClaimState {
   /// Whether these postings are the granted amount, or a part of it that this decision began.
   fileprivate func keeps(_ postings: [(invoice: InvoiceState, posting: InvoicePosting)]) -> Bool {
     let posted = Set(postings.map(\.invoice.asset.key))
-    guard posted.count == postings.count, posted.isSubset(of: facts.invoices) else { return false }
+    guard posted.count == postings.count, posted.isSubset(of: postedInvoices) else { return false }
     let left = coveredFen - postings.reduce(0) { $0 + $1.posting.amountFen }
-    let open = facts.invoices.count - posted.count
+    let open = postedInvoices.count - posted.count
     guard open > 0 else { return left == 0 || facts.invoices.isEmpty }
     return left >= open && postings.allSatisfy { $0.posting.timeMs >= decision.timeMs }
   }

@@ -19,6 +19,13 @@ extension Session {
     _ invoices: [InvoiceState], settledBy names: [String], openingFor purpose: String? = nil
   ) async throws -> [InvoiceState] {
     let paying = try await settlements(paying: invoices, among: names)
+    return await countingFunds(invoices, paidBy: paying, openingFor: purpose)
+  }
+
+  /// The same for the settlements that were found for each invoice.
+  func countingFunds(
+    _ invoices: [InvoiceState], paidBy paying: [Named<SettlementState>], openingFor purpose: String?
+  ) async -> [InvoiceState] {
     var listed = paying.flatMap(\.self).map { ListedSettlement(Settlements.asset($0), $1) }
     if let purpose {
       await readFunds(of: &listed, for: purpose) {
@@ -40,7 +47,8 @@ extension Session {
     }
   }
 
-  private func settlements(paying invoices: [InvoiceState], among names: [String]) async throws
+  /// For each invoice, the settlements in force that paid a part of it.
+  func settlements(paying invoices: [InvoiceState], among names: [String]) async throws
     -> [Named<SettlementState>]
   {
     let linked = invoices.flatMap { [$0.link.settlement, $0.copyLink.settlement] }

@@ -108,8 +108,7 @@ extension Session {
     var months: [InstitutionMonth] = []
     for part in names.chunks(of: WholeMonth.claimsAtOnce) {
       let facts = try await ledger.read(ClaimState.self, part.map(Claims.asset)).map(\.value.facts)
-      months += try await ledger.months(
-        facts.filter { $0.business == .month }.map { ($0.institution, $0.insurance, $0.period) })
+      months += try await ledger.months(facts.filter { $0.business == .month })
     }
     return months
   }
@@ -124,12 +123,7 @@ extension Session {
     }
     let months = try await months(paidBy: batch).filter { $0.unclaimedFen < 0 }
     return claims.map { Owing(record: "claim/\($0)", facts: $1.facts) }
-      + months.map { month in
-        var facts = ClaimFacts()
-        (facts.business, facts.period) = (.month, month.period)
-        (facts.institution, facts.insurance) = (month.institution, month.insurance)
-        return Owing(record: "\(month.debtor.asset)", facts: facts)
-      }
+      + months.map { Owing(record: "\($0.debtor.asset)", facts: $0.facts) }
   }
 }
 

@@ -38,9 +38,16 @@ package enum Claims: RecordDomain {
     guard let claim = record as? ClaimState else { return nil }
     if step == "accept" { try await share([name], on: session.ledger, by: session.identity) }
     if step == "decide" { return try await session.decide(claim: name, decision) }
-    try await session.check(claim, named: name, before: step, by: decision.person)
+    if step == "complete", claim.isDecided {
+      return try await session.complete(claim, named: name, decision)
+    }
+    let year = try await session.check(claim, named: name, before: step, by: decision.person)
     if ["review", "approve"].contains(step) { session.show(claim, named: name, decision) }
-    return nil
+    guard step == "approve", year != nil else { return nil }
+    return session.step(step, with: asset(name), claim.head, decision).after(year) {
+      try await plan(step, with: name, claim, decision, in: session)
+        ?? session.step(step, with: asset(name), claim.head, decision)
+    }
   }
 
   package static func share(

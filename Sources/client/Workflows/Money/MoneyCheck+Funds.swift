@@ -87,7 +87,7 @@ extension MoneyCheck {
     for (name, claim) in posted {
       let valid = claim.facts.invoices.compactMap { invoices[$0] }.filter { $0.status == .recorded }
       compare(
-        "claim/\(name)", "granted", claim.coveredFen, from: InvoiceContract.name,
+        "claim/\(name)", "granted", claim.postedFen, from: InvoiceContract.name,
         valid.reduce(0) { $0 + $1.postedFen(for: name) })
       checkTransfers(of: valid, for: name)
     }

@@ -121,7 +121,13 @@ extension MoneyCheck {
         words: "'\(institution)' has no settlement of insurance \(insurance) in this month")
     }
     try await checkInvoices(of: settlements, in: month)
-    let claims = try await checkClaims(of: month)
+    var months = [month]
+    if try await books.hasFunds() {
+      for fund in RecordFund.allCases where fund != .pooled {
+        months.append(try await InstitutionMonth(month.facts.month(of: fund), in: books))
+      }
+    }
+    let claims = try await checkClaims(of: months)
     try await checkStatements(of: month, today: today)
     try await check(paymentsOf: claims)
   }
@@ -152,7 +158,10 @@ extension MoneyCheck {
   }
 
   /// - Returns: The institution's granted claims of the month.
-  private mutating func checkClaims(of month: InstitutionMonth) async throws -> Named<ClaimState> {
+  /// - Parameter months: Those of all funds, the pooled one first.
+  private mutating func checkClaims(of months: [InstitutionMonth]) async throws -> Named<ClaimState>
+  {
+    guard let month = months.first else { return [] }
     let list = ClaimContract.list(period / 100, of: month.institution, insurance: insurance)
     let ofYear = try await books.read(ClaimState.self, books.listed(in: [list]).map(Claims.asset))
       .filter { _, claim in
@@ -164,17 +173,21 @@ extension MoneyCheck {
       "\(list)", "granted", FundTally(count: totals.records, fen: totals.fen.last ?? 0),
       from: Claims.name, ofYear.tally(\.grantedFen))
     let claims = ofYear.filter { $0.value.facts.period == period }
-    let monthly = claims.filter { $0.value.facts.business == .month }
-    let year = ClaimContract.year(period / 100, of: month.institution, insurance: insurance)
-    var asked = monthly.tally(\.facts.askedFen).fen
-    if asked != month.claimedFen { asked -= try await setOffFen(in: year) }
-    compare("\(year)", "claimed", month.claimedFen, from: Claims.name, asked)
-    if month.unclaimedFen != 0 { try await explainUnclaimed(month, monthly.map(\.name)) }
+    for own in months {
+      let monthly = claims.filter { $1.facts.business == .month && $1.facts.fund == own.facts.fund }
+      let year = own.facts.year
+      var asked = monthly.tally(\.facts.askedFen).fen
+      if asked != own.claimedFen { asked -= try await setOffFen(in: year) }
+      compare("\(year)", "claimed", own.claimedFen, from: Claims.name, asked)
+      // Such money may have been paid outside the ledger.
+      let isLeftOut = month.isClaimedWithoutFunds && own.facts.fund != .pooled && monthly.isEmpty
+      if own.unclaimedFen != 0, !isLeftOut { try await explainUnclaimed(own, monthly.map(\.name)) }
+    }
     guard !claims.isEmpty else { return [] }
     conclude(
       Claims.name,
       words: "\(claims.count) approved: the month's claims ask for "
-        + "\(Fen(rawValue: month.claimedFen)) yuan, and all are granted "
+        + "\(Fen(rawValue: months.map(\.claimedFen).sum)) yuan, and all are granted "
         + "\(Fen(rawValue: claims.tally(\.grantedFen).fen))")
     return claims
   }
@@ -182,6 +195,7 @@ extension MoneyCheck {
   /// A monthly claim equals the lists when it is approved. So what differs has changed since.
   private mutating func explainUnclaimed(_ month: InstitutionMonth, _ claims: [String]) async throws
   {
+    let fund = month.facts.fund
     var newest: (claim: String, height: UInt64, timeMs: UInt64)?
     for claim in claims {
       let events = try await books.events(of: Claims.asset(claim), since: 0)
@@ -192,18 +206,25 @@ extension MoneyCheck {
       }
     }
     guard let (claim, height, time) = newest else {
+      let yuan = Fen(rawValue: month.unclaimedFen)
       return note(
-        .open, Claims.name, words: "\(Fen(rawValue: month.unclaimedFen)) yuan are not claimed yet")
+        .open, Claims.name,
+        words: fund == .pooled
+          ? "\(yuan) yuan are not claimed yet"
+          : "\(yuan) yuan of the fund '\("\(fund)")' are not claimed yet")
     }
     let record = "claim/\(claim)"
-    let claimable = month.claimableFen("pooledFen")
-    compare(record, "claimed", month.claimedFen, from: Settlements.name, claimable)
+    compare(record, "claimed", month.claimedFen, from: Settlements.name, month.dueFen)
     let lists = month.days.map(\.list) + (month.held.map { [$0.list] } ?? [])
     let changed = try await books.listed(in: lists, since: height, fromMs: time)
     for (name, settlement) in try await books.read(
       SettlementState.self, changed.map(Settlements.asset))
     {
       let status: Words = settlement.isHeld ? "held back" : "\(settlement.statusName)"
+      guard fund == .pooled else {
+        note(.differ, "settlement/\(name)", words: "it is \(status) since \(record) was approved")
+        continue
+      }
       note(
         .differ, "settlement/\(name)",
         words: "it is \(status) since \(record) was approved; the pooled fund's "
@@ -229,11 +250,11 @@ extension MoneyCheck {
     guard let (name, statement) = newest else {
       return skip(Statements.name, words: "there is no ledger statement of this month")
     }
-    let unstated = InstitutionMonth.sums.filter { statement.tally(under: $0) == nil }
+    let unstated = SettlementContract.factSums.filter { statement.tally(under: $0) == nil }
     if !unstated.isEmpty {
       skip("statement/\(name)", words: "it does not state \(unstated.joined(separator: ", "))")
     }
-    guard unstated != InstitutionMonth.sums else { return }
+    guard unstated != SettlementContract.factSums else { return }
     for sum in InstitutionMonth.sums {
       guard let stated = statement.tally(under: sum) else { continue }
       compare(

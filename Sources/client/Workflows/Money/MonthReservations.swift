@@ -9,11 +9,10 @@ extension Session {
   /// An institution's month as a claim counts it.
   /// - Parameter reserving: First makes the reservations that version 1 of the rules did not, and
   ///   has the settlements compared again that are held back.
-  func month(
-    of institution: String, _ insurance: String, _ period: UInt32, reserving: Bool
-  ) async throws -> InstitutionMonth {
-    func read() async throws -> InstitutionMonth {
-      try await InstitutionMonth(institution, insurance: insurance, period: period, in: ledger)
+  func month(_ facts: ClaimFacts, reserving: Bool) async throws -> InstitutionMonth {
+    func read() async throws -> InstitutionMonth { try await InstitutionMonth(facts, in: ledger) }
+    guard try await ledger.standing().settings.has(.benefits) || facts.fund == .pooled else {
+      throw Objection.needsThirdRules("months pay the fund '\("\(facts.fund)")'")
     }
     var month = try await read()
     if reserving, try await ledger.hasReservations() {
@@ -21,8 +20,15 @@ extension Session {
       for list in lists ?? [] { try await reserve(settlementsIn: list) }
       if lists != nil { month = try await read() }
     }
+    if reserving, facts.fund != .pooled {
+      let names = try await ledger.listed(in: month.days.map(\.list))
+      for names in names.chunks(of: WholeMonth.settlementsAtOnce) {
+        try await supply(ledger.settlements(named: Array(names)).filter { !$0.knowsFunds })
+      }
+      month = try await read()
+    }
     if let count = month.held?.totals.records, count > 0 {
-      let yuan = Fen(rawValue: month.heldFen("pooledFen"))
+      let yuan = Fen(rawValue: facts.fund.sums.map(month.heldFen).sum)
       notify("\(count) settlements with \(yuan) yuan are held back: 'statement check' names them")
     }
     return month
@@ -86,5 +92,13 @@ extension SettlementPairing {
     let mayBeWaived = settlement.pair.olderOrigin || invoice?.originReserves == false
     return !settlement.hasPair || !isLinked && (settlement.isHeld || invoice != nil)
       || isUnknownAtOrigin && mayBeWaived || countsDespiteReversal
+  }
+}
+
+extension Objection {
+  /// - Parameter feature: A clause, such as "provinces clear".
+  static func needsThirdRules(_ feature: Words) -> Objection {
+    Objection(
+      "\(feature) from version 3 of the rules on: 'yilian governance propose --rules-version 3'")
   }
 }

@@ -83,8 +83,7 @@ extension Session {
     -> LedgerClientFault?
   {
     for period in months.map(\.period) {
-      let year = ClaimContract.year(
-        period / 100, of: debtor.institution, insurance: debtor.insurance)
+      let year = debtor.month(period).year
       let claims = try await ledger.message(ClaimYear.self, of: year).message?.claims(of: period)
       let paying = try await ledger.read(ClaimState.self, claims ?? []).first {
         $1.status == .paying

@@ -61,10 +61,11 @@ extension Session {
 }
 
 extension ClaimFacts {
-  /// Its institution's year before its period, and that of its period.
+  /// Its institution's year before its period, and that of its period. Those of its own fund come
+  /// before the pooled fund's, whose months are the most.
   fileprivate var years: [AssetID] {
-    [period / 100 &- 1, period / 100].map {
-      ClaimContract.year($0, of: institution, insurance: insurance)
+    (fund == .pooled ? [.pooled] : [fund, .pooled]).flatMap { fund in
+      [period &- 100, period].map { month(of: fund, in: $0).year }
     }
   }
 }

@@ -70,8 +70,8 @@ extension Session {
   /// that the bank gets only the balance.
   private static func netted(_ names: [String], _ claims: [String: ClaimState]) -> [[String]] {
     func month(_ name: String) -> [String]? {
-      guard let facts = claims[name]?.facts, facts.business == .month else { return nil }
-      return [facts.institution, facts.insurance, "\(facts.period)"]
+      guard let facts = claims[name]?.facts, facts.isMonthly else { return nil }
+      return [facts.year.key, "\(facts.period)"]
     }
     let months = Dictionary(grouping: names, by: month).filter { month, own in
       month != nil && own.contains { claims[$0]?.grantedFen ?? 0 < 0 }

@@ -110,6 +110,18 @@ struct PersonRecords {
     }
   }
 
+  /// An invoice that was granted nothing has no posting, and has used up deductible nevertheless.
+  func checkNotCounted(except family: [String]) throws {
+    for (other, claim) in claims where claim.isGranted && claim.status != .recovered {
+      guard !family.contains(other), !family.contains(claim.facts.corrects),
+        let invoice = own.map(\.asset.key).first(where: {
+          claim.facts.invoices.contains($0) && !claim.postedInvoices.contains($0)
+        })
+      else { continue }
+      throw LedgerClientFault.foreseen("claim.in_claim", invoice, other)
+    }
+  }
+
   private func visits(of invoices: [InvoiceState]) async throws -> [AssetID: InvoiceVisit] {
     let files = try await files(of: invoices)
     guard !files.isEmpty else { return [:] }
@@ -139,12 +151,22 @@ struct PersonRecords {
   }
 }
 
+/// The relation of a claim's invoices to the patient's other records.
+struct Replacements: Sendable {
+  var debts: [ClaimSetOff] = []
+  /// For each invoice, the reversed one of an earlier claim that it replaces.
+  var invoices: [String: String] = [:]
+  var otherTags: [Digest] = []
+  /// The record that may be of one visit with a typed invoice.
+  var likePaper: LedgerClientFault?
+}
+
 extension Session {
-  /// The debts of the treatments whose invoices a claim's invoices replace.
+  /// The treatments whose invoices a claim's invoices replace.
   /// - Throws: `claim.same_visit` if other money is granted for one of these treatments, and the
   ///   refusal of a patient who is barred under another index key.
-  func debts(replacedBy facts: ClaimFacts, named name: String, by person: String?) async throws
-    -> [ClaimSetOff]
+  func replacements(by facts: ClaimFacts, named name: String, by person: String?) async throws
+    -> Replacements
   {
     let records = try await PersonRecords(
       around: facts.invoices, for: "claim/\(name)", by: person, in: self)
@@ -157,6 +179,9 @@ extension Session {
     try await records.checkNotPaid(except: name)
     try await checkNotBarred(records.otherTags, inClaim: name)
     let family = [name, facts.corrects].filter { !$0.isEmpty }
+    try records.checkNotCounted(except: family)
+    var found = Replacements(otherTags: records.otherTags)
+    found.likePaper = try await likePaper(among: records)
     func rivals(on invoice: InvoiceState) -> Named<ClaimState> {
       records.claims.filter { other, claim in
         guard other != name, claim.facts.invoices.contains(invoice.asset.key) else { return false }
@@ -188,6 +213,10 @@ extension Session {
       guard !isUsedOtherwise(own, other) else { throw Self.sameVisit(own, as: other.asset) }
       guard seen.insert(other.asset).inserted else { continue }
       for (rival, claim) in rivals(on: other) {
+        if !other.counts {
+          found.invoices[own.asset.key] = found.invoices[own.asset.key] ?? other.asset.key
+          guard claim.postedInvoices.contains(other.asset.key) else { continue }
+        }
         let posted = other.postedFen(for: rival)
         if posted > 0, claim.recovery.paidFen >= max(posted, claim.debt.lapsedFen) { continue }
         guard !claim.awaitsRecovery else {
@@ -203,24 +232,31 @@ extension Session {
         debts[rival] = min(claim.openToSetOffFen, debts[rival, default: 0] + posted)
       }
     }
-    return order.map { claim in
+    found.debts = order.map { claim in
       var debt = ClaimSetOff()
       (debt.claim, debt.fen) = (claim, debts[claim] ?? 0)
       return debt
     }.filter { $0.fen > 0 }
+    return found
   }
 
-  /// Refuses a reviewer's step with a claim that would pay a treatment again.
+  /// Refuses a reviewer's step with a claim that would pay a treatment again, or a wrong amount.
+  /// - Returns: The call with which an approval begins, if the amount depends on the patient's year.
   func checkVisits(
     of claim: ClaimState, named name: String, before step: String, by person: String?
-  )
-    async throws
-  {
-    guard claim.status == ClaimState.Status(before: step), !claim.facts.invoices.isEmpty else {
-      return
+  ) async throws -> Plan? {
+    guard claim.status == ClaimState.Status(before: step) else { return nil }
+    var likePaper: LedgerClientFault?
+    if !claim.facts.invoices.isEmpty {
+      if step == "review" { try await checkFunds(of: claim, named: name, by: person) }
+      let found = try await replacements(by: claim.facts, named: name, by: person)
+      try checkSetOffs(of: claim, found.debts)
+      likePaper = found.likePaper
     }
-    if step == "review" { try await checkFunds(of: claim, named: name, by: person) }
-    let debts = try await debts(replacedBy: claim.facts, named: name, by: person)
+    return try await recalculate(claim, named: name, opensAs: .some(person), doubt: likePaper)
+  }
+
+  private func checkSetOffs(of claim: ClaimState, _ debts: [ClaimSetOff]) throws {
     for debt in debts.within(claim.coveredFen)
     where claim.setOffs.filter({ $0.claim == debt.claim }).fen < debt.fen {
       throw LedgerClientFault.refused(

@@ -2,7 +2,7 @@ internal import BuiltinContracts
 internal import Documents
 package import Wording
 
-/// One institution's month in one insurance: its sums, its claims, and its pairs (票实核对).
+/// One institution's month in one insurance and fund: its sums, its claims, and its pairs (票实核对).
 package struct MonthRow: Sendable {
   /// A settlement that a reviewer should look at.
   package struct Finding: Encodable, Sendable {
@@ -48,7 +48,35 @@ package struct MonthRow: Sendable {
   /// The balance of the claims that the command has put into a batch.
   var batchedFen: Int64?
 
+  /// Whether another fund's row counts its settlements and pairs.
+  package private(set) var isFurther: Bool = false
+  /// The funds' shares of its settlements, by the region of the insured.
+  var settled: [RecordFund: RegionSums] = [:]
+  /// The lines that its open claim is due; `nil` if they are not known.
+  var regions: [ClaimRegion]?
+  /// Money of settlements whose messages do not say which funds paid it. No month pays it.
+  package internal(set) var undividedFen: Int64 = 0
+  /// Between provinces: what the other side's claims ask; `nil` if none has arrived.
+  package internal(set) var otherSideFen: Int64?
+  /// Between provinces: the first settlements of this side.
+  package internal(set) var listed: [String] = []
+
   init(_ month: InstitutionMonth) { self.month = month }
+
+  /// The row of another fund, which the same pairs hold up.
+  func of(_ other: InstitutionMonth, isFurther: Bool) -> MonthRow {
+    var row = self
+    (row.month, row.isFurther) = (other, isFurther)
+    return row
+  }
+
+  /// `nil` for the pooled fund.
+  package var fund: String? { month.facts.fund == .pooled ? nil : "\(month.facts.fund)" }
+  package var isBetween: Bool { month.facts.business == .between }
+  /// Between provinces: what this side's claims ask, the open one too.
+  package var ownSideFen: Int64 { month.claimedFen &+ (open?.value.facts.askedFen ?? 0) }
+  /// Whether the two provinces' claims do not add up to zero.
+  package var differsFromOtherSide: Bool { otherSideFen.map { $0 &+ ownSideFen != 0 } ?? false }
 
   package var institution: String { month.institution }
   package var insurance: String { month.insurance }
@@ -70,7 +98,14 @@ package struct MonthRow: Sendable {
     guard let claim = open?.value else { return false }
     let due = debts?.setOffs(in: month.period, due: claim.coveredFen) ?? []
     return claim.facts.askedFen != month.unclaimedFen
-      || [.assessed, .reviewed].contains(claim.status) && claim.setOffs != due
+      || [.assessed, .reviewed].contains(claim.status) && claim.setOffs != due || hasOtherRegions
+  }
+
+  /// Whether the open claim divides its grant among other regions than its settlements do.
+  var hasOtherRegions: Bool {
+    guard let claim = open?.value, [.assessed, .reviewed].contains(claim.status), let regions
+    else { return false }
+    return !claim.regions.isEmpty && claim.regions != regions
   }
 
   /// Why the claim waits for an earlier month; `nil` if it does not.
@@ -153,15 +188,27 @@ extension MonthRow: Encodable {
   private enum Key: String, CodingKey {
     case institution, insurance, settlements, pooledFen, heldFen, unclaimedFen, claim, status
     case askedFen, grantedFen, approved, stale, pairs, unknownAtOrigin, findings, changed, refusal
+    case fund, dueFen, undividedFen, careRegion, homeRegion, otherSideFen, listed
   }
 
   package func encode(to encoder: any Encoder) throws {
     var fields = encoder.container(keyedBy: Key.self)
     try fields.encode(institution, forKey: .institution)
     try fields.encode(insurance, forKey: .insurance)
-    try fields.encode(month.count, forKey: .settlements)
-    try fields.encode(month.fen("pooledFen"), forKey: .pooledFen)
-    try fields.encode(month.heldFen("pooledFen"), forKey: .heldFen)
+    // A sum over all rows counts each settlement once, and only in its institution's month.
+    let counts = !isFurther && !isBetween
+    try fields.encode(counts ? month.count : 0, forKey: .settlements)
+    try fields.encode(counts ? month.fen("pooledFen") : 0, forKey: .pooledFen)
+    try fields.encode(counts ? month.heldFen("pooledFen") : 0, forKey: .heldFen)
+    try fields.encode(Schema.name(ofStatus: "\(month.facts.fund)"), forKey: .fund)
+    try fields.encode(month.dueFen, forKey: .dueFen)
+    try fields.encode(isFurther ? 0 : undividedFen, forKey: .undividedFen)
+    if isBetween {
+      try fields.encode(month.facts.careRegion, forKey: .careRegion)
+      try fields.encode(month.facts.homeRegion, forKey: .homeRegion)
+      try fields.encodeIfPresent(otherSideFen, forKey: .otherSideFen)
+      try fields.encode(isFurther ? [] : listed, forKey: .listed)
+    }
     try fields.encode(unclaimedFen, forKey: .unclaimedFen)
     if let (name, claim) = claim {
       try fields.encode(name, forKey: .claim)
@@ -171,9 +218,9 @@ extension MonthRow: Encodable {
     }
     try fields.encode(claims.filter { $1.status == .approved }.map(\.name), forKey: .approved)
     try fields.encode(isStale, forKey: .stale)
-    try fields.encode(pairs, forKey: .pairs)
-    try fields.encode(unknownAtOrigin, forKey: .unknownAtOrigin)
-    try fields.encode(findings, forKey: .findings)
+    try fields.encode(isFurther ? ComparisonCounts() : pairs, forKey: .pairs)
+    try fields.encode(isFurther ? 0 : unknownAtOrigin, forKey: .unknownAtOrigin)
+    try fields.encode(isFurther ? [] : findings, forKey: .findings)
     try fields.encode(isChanged, forKey: .changed)
     try fields.encodeIfPresent(refusal, forKey: .refusal)
   }
@@ -196,11 +243,12 @@ package struct MonthReport: Encodable, Sendable {
     changed = rows.count(where: \.isChanged)
     changedFen = rows.filter(\.isChanged).reduce(0) { $0 &+ $1.fen }
     refused = rows.count { $0.refusal != nil }
+    let first = rows.filter { !$0.isFurther }
     pairs = ComparisonCounts(
-      agree: rows.reduce(0) { $0 + $1.pairs.agree },
-      differ: rows.reduce(0) { $0 + $1.pairs.differ },
-      notCompared: rows.reduce(0) { $0 + $1.pairs.notCompared })
-    unknownAtOrigin = rows.reduce(0) { $0 + $1.unknownAtOrigin }
+      agree: first.reduce(0) { $0 + $1.pairs.agree },
+      differ: first.reduce(0) { $0 + $1.pairs.differ },
+      notCompared: first.reduce(0) { $0 + $1.pairs.notCompared })
+    unknownAtOrigin = first.reduce(0) { $0 + $1.unknownAtOrigin }
   }
 
   /// The rows' claims by their status, in the order of the steps.

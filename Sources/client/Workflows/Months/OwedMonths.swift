@@ -6,28 +6,37 @@ internal import Wire
 // A settlement that ends after its month was approved leaves a debt, which the institution's next
 // month sets off.
 
-/// An institution, as it owes one insurance.
+/// An institution, as it owes one fund of an insurance.
 struct Debtor: Hashable, Sendable {
   let institution: String
   let insurance: String
+  var fund: RecordFund = .pooled
 
-  var asset: AssetID { ClaimContract.debtor(institution, insurance: insurance) }
+  var asset: AssetID { ClaimContract.debtor(institution, insurance: insurance, fund: fund) }
+
+  func month(_ period: UInt32) -> ClaimFacts {
+    ClaimFacts(month: period, of: institution, insurance, fund)
+  }
 }
 
 extension Debtor {
   init?(_ asset: AssetID) {
     let parts = asset.key.split(separator: ":").map(String.init)
-    guard asset.namespace == ClaimContract.debtors, parts.count == 2 else { return nil }
-    self.init(institution: parts[0], insurance: parts[1])
+    guard parts.count > 1 else { return nil }
+    let all = RecordFund.allCases.map {
+      Debtor(institution: parts[0], insurance: parts[1], fund: $0)
+    }
+    guard let debtor = all.first(where: { $0.asset == asset }) else { return nil }
+    self = debtor
   }
 }
 
 extension ClaimFacts {
-  var debtor: Debtor { Debtor(institution: institution, insurance: insurance) }
+  var debtor: Debtor { Debtor(institution: institution, insurance: insurance, fund: fund) }
 }
 
 extension InstitutionMonth {
-  var debtor: Debtor { Debtor(institution: institution, insurance: insurance) }
+  var debtor: Debtor { facts.debtor }
 }
 
 extension RemoteLedger {
@@ -53,7 +62,7 @@ extension RemoteLedger {
     }
     let wanted = debtors.flatMap { debtor in
       Set((entries[debtor]?.months.map(\.period) ?? []) + earlier[debtor, default: []]).sorted()
-        .map { (debtor.institution, debtor.insurance, $0) }
+        .map(debtor.month)
     }
     var all: [InstitutionMonth] = []
     for part in wanted.chunks(of: WholeMonth.claimsAtOnce) { all += try await months(part) }
@@ -82,8 +91,7 @@ extension RemoteLedger {
 
   /// Whether settlements ended after a month's approval, also if their money is back already.
   func wasOverclaimed(_ facts: ClaimFacts) async throws -> Bool {
-    let month = try await InstitutionMonth(
-      facts.institution, insurance: facts.insurance, period: facts.period, in: self)
+    let month = try await InstitutionMonth(facts, in: self)
     let asked = try await grantedClaims(of: facts.debtor, in: [facts.period])
       .reduce(0) { $0 + max(0, $1.value.facts.askedFen) }
     return month.unclaimedFen < 0 || month.claimedFen < asked
@@ -92,12 +100,18 @@ extension RemoteLedger {
   private func grantedClaims(of debtor: Debtor, in periods: [UInt32]) async throws
     -> Named<ClaimState>
   {
-    guard !periods.isEmpty else { return [] }
-    let lists = Set(periods.map { $0 / 100 }).sorted().map {
+    try await grantedClaims(of: debtor, inYears: Set(periods.map { $0 / 100 }).sorted()).filter {
+      $1.facts.business == .month && periods.contains($1.facts.period)
+    }
+  }
+
+  func grantedClaims(of debtor: Debtor, inYears years: [UInt32]) async throws -> Named<ClaimState> {
+    guard !years.isEmpty else { return [] }
+    let lists = years.map {
       ClaimContract.list($0, of: debtor.institution, insurance: debtor.insurance)
     }
     return try await read(ClaimState.self, listed(in: lists).map(Claims.asset)).filter {
-      $1.isGranted && $1.facts.business == .month && periods.contains($1.facts.period)
+      $1.isGranted && $1.facts.debtor == debtor
     }
   }
 
@@ -106,10 +120,9 @@ extension RemoteLedger {
   {
     var found: [Debtor: [UInt32]] = [:]
     for year in [max(1, period / 100) - 1, period / 100] {
-      let assets = debtors.map {
-        ClaimContract.year(year, of: $0.institution, insurance: $0.insurance)
-      }
-      for (debtor, value) in zip(debtors, try await bytes(of: assets)) {
+      let pooled = debtors.filter { $0.fund == .pooled }
+      let assets = pooled.map { $0.month(year * 100 + 1).year }
+      for (debtor, value) in zip(pooled, try await bytes(of: assets)) {
         guard let claims = ClaimYear(stored: value), claims.clearings.isEmpty else { continue }
         found[debtor, default: []] += (year * 100 + 1...year * 100 + 12).filter {
           $0 < period && claims.claimed(in: $0) != 0
@@ -143,7 +156,7 @@ extension Session {
       let calls = part.flatMap { month in
         ClaimMethods.checkDebt {
           ($0.institution, $0.insurance) = (month.institution, month.insurance)
-          $0.period = month.period
+          ($0.period, $0.fund) = (month.period, month.facts.fund)
         }.calls
       }
       _ = try await ledger.submit(calls, by: identity)

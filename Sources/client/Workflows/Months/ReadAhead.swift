@@ -24,22 +24,14 @@ struct ReadAhead: Books {
 
 extension RemoteLedger {
   /// The sums of many months, read in few requests.
-  func months(_ wanted: [(institution: String, insurance: String, period: UInt32)]) async throws
-    -> [InstitutionMonth]
-  {
+  func months(_ wanted: [ClaimFacts]) async throws -> [InstitutionMonth] {
     let reserves = try await hasReservations()
-    let assets = wanted.flatMap { code, insurance, period -> [AssetID] in
-      let year = ClaimContract.year(period / 100, of: code, insurance: insurance)
-      let held = SettlementContract.held(of: code, insurance: insurance, in: period)
-      return SettlementContract.lists(of: code, insurance: insurance, in: period)
-        + (reserves ? [year, held] : [year])
-    }
-    let books = try await ReadAhead(assets + [ChainSettings.asset], on: self)
+    var seen: Set<AssetID> = []
+    let assets = wanted.flatMap { $0.days + [$0.year] + (reserves ? $0.heldBack : []) }
+    let books = try await ReadAhead(
+      assets.filter { seen.insert($0).inserted } + [ChainSettings.asset], on: self)
     var months: [InstitutionMonth] = []
-    for (code, insurance, period) in wanted {
-      months.append(
-        try await InstitutionMonth(code, insurance: insurance, period: period, in: books))
-    }
+    for facts in wanted { months.append(try await InstitutionMonth(facts, in: books)) }
     return months
   }
 
@@ -50,8 +42,7 @@ extension RemoteLedger {
     var names: Set<String> = []
     do {
       for part in Array(monthly).chunks(of: WholeMonth.claimsAtOnce) {
-        let facts = part.map(\.value.facts)
-        let months = try await months(facts.map { ($0.institution, $0.insurance, $0.period) })
+        let months = try await months(part.map(\.value.facts))
         names.formUnion(zip(part, months).filter { $1.unclaimedFen < 0 }.map(\.0.key))
       }
     } catch let fault as LedgerClientFault where fault.isNotPermitted {}

@@ -11,20 +11,38 @@ extension WholeMonth {
   /// A refused row holds up no other.
   /// - Parameter place: The region code of the claims' names.
   package func claim(in place: String, _ decision: Decision) async throws -> MonthReport {
+    var month = self
+    month.isOfInstitutions = true
+    let report = try await month.makeClaims(in: place, decision)
+    let left = report.rows.map {
+      $0.month.claimableFen("accountFen") &+ $0.month.claimableFen("otherFen")
+    }
+    if left.sum != 0, try await !ledger.standing().settings.has(.benefits) {
+      session.notify(
+        "warning: accounts and other funds paid up to \(Fen(rawValue: left.sum)) yuan, which months "
+          + "claim from version 3 of the rules on")
+    }
+    return report
+  }
+
+  func makeClaims(in place: String, _ decision: Decision) async throws -> MonthReport {
     let agency = try await handler(of: place)
     return try await report(comparingAgain: true) { rows in
-      let debts = try await session.checkDebts(of: rows.map(\.month.debtor), before: period)
+      let debtors = rows.filter { !$0.isBetween }.map(\.month.debtor)
+      let debts = try await session.checkDebts(of: debtors, before: period)
       for place in rows.indices { rows[place].debts = debts[rows[place].month.debtor] }
       try await submit(&rows) { try draft(for: $0, in: place, of: agency) }
       try await submit(&rows) { row in
         guard let (name, claim) = row.open, claim.status == .submitted else { return nil }
         return (name, session.step("accept", with: Claims.asset(name), claim.head, decision))
       }
+      try await readRegions(into: &rows)
       try await submit(&rows) { row in
         guard let (name, claim) = row.open, claim.status == .accepted else { return nil }
         let plan = ClaimMethods.assess {
           decision.fill(&$0, name, claim.head)
           $0.grant(claim.facts, owing: row.debts)
+          $0.regions = row.regions ?? []
         }
         return (name, plan)
       }
@@ -45,8 +63,12 @@ extension WholeMonth {
       }
     }
     guard !steps.isEmpty else { return }
-    let receipts = try await ledger.submit(steps.flatMap(\.plan.calls), by: session.identity)
-    for (step, outcome) in zip(steps, receipts.map(ReceiptOutcome.init)) {
+    var outcomes: [ReceiptOutcome] = []
+    for part in steps.chunks(of: Self.claimsAtOnce) {
+      let receipts = try await ledger.submit(part.flatMap(\.plan.calls), by: session.identity)
+      outcomes += receipts.map(ReceiptOutcome.init)
+    }
+    for (step, outcome) in zip(steps, outcomes) {
       if !outcome.done { rows[step.place].refusal = outcome.sentence }
       if outcome.done, !outcome.already { rows[step.place].isChanged = true }
     }
@@ -93,18 +115,34 @@ extension WholeMonth {
     return (name, session.plan(claiming: row.month, as: name, of: agency, claim, updates: true))
   }
 
-  /// `PLACE:YJ-PERIOD-INSURANCE-INSTITUTION-N`. Two runs choose the same name, so the ledger
-  /// takes only one of their claims.
   private func newName(for row: MonthRow, in place: String) -> String {
-    var party = "\(row.insurance)-\(row.institution)"
-    // Long codes would not fit, and a hyphen in an insurance could make two rows' names equal.
-    if party.utf8.count > 32 || row.insurance.contains("-") {
-      let key = Array("\(row.insurance):\(row.institution)".utf8)
-      party = String(ledger.suite.hash(key.span).hex.prefix(32))
+    let (taken, facts) = (Set(row.claims.map(\.name)), row.month.facts)
+    let names = (1...taken.count + 1).map {
+      row.isBetween
+        ? facts.clearingName($0, ledger.suite) : facts.name(in: place, "YJ", $0, ledger.suite)
     }
-    let taken = Set(row.claims.map(\.name))
-    let names = (1...taken.count + 1).map { "\(place):YJ-\(period)-\(party)-\($0)" }
     return names.first { !taken.contains($0) } ?? ""
+  }
+}
+
+extension ClaimFacts {
+  /// `PLACE:YJ-PERIOD-INSURANCE-INSTITUTION-N`, with a further fund's name after `YJ`. Two runs
+  /// choose the same name, so the ledger takes only one of their claims.
+  fileprivate func name(in place: String, _ sort: String, _ number: Int, _ suite: some CryptoSuite)
+    -> String
+  {
+    var party = "\(insurance)-\(institution)"
+    // Long codes would not fit, and a hyphen in an insurance could make two rows' names equal.
+    if party.utf8.count > 32 || insurance.contains("-") {
+      let key = Array("\(insurance):\(institution)".utf8)
+      party = String(suite.hash(key.span).hex.prefix(32))
+    }
+    return "\(place):\(sort)\(fund == .pooled ? "" : ".\(fund)")-\(period)-\(party)-\(number)"
+  }
+
+  /// The name of a claim between provinces: `QF` pays (清算付款), and `QS` collects (清算收款).
+  func clearingName(_ number: Int, _ suite: some CryptoSuite) -> String {
+    name(in: ownRegion, isAtHome ? "QF" : "QS", number, suite)
   }
 }
 
@@ -112,6 +150,11 @@ extension MonthRow {
   /// Why a claim whose settlements have changed cannot go on.
   var staleness: Objection {
     guard open?.value.facts.askedFen != unclaimedFen else {
+      if hasOtherRegions {
+        return Objection(
+          "claim.other_regions: its settlements are of other regions now: a reviewer returns it, "
+            + "then claim the month again")
+      }
       return Objection(
         "the institution's debts have changed: a reviewer returns it, then claim the month again")
     }

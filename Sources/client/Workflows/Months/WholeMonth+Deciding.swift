@@ -69,7 +69,7 @@ extension MonthRow {
     if withShares, let reason = unknownShares { throw Objection(reason) }
     guard step == .approve else { return }
     if let reason = unclaimedDebt { throw Objection(reason) }
-    if !despiteDifferences, let reason = repeatedRecovery { throw Objection(reason) }
+    if !despiteDifferences, let reason = repeatedRecovery ?? otherSum { throw Objection(reason) }
     guard pairs.differ == 0 || despiteDifferences else {
       throw Objection(
         "\(pairs.differ) settlements differ from their invoices: settle that, or approve despite "
@@ -85,42 +85,75 @@ extension MonthRow {
 extension Session {
   /// Warns a reviewer of the pairs that differ in a claim's month.
   /// - Throws: Before an approval, if an invoice's own chain does not know a fund's share in it.
-  ///   Before any review, if the claim would pay a treatment again.
+  ///   Before any review, if the claim would pay a treatment again, or a wrong amount.
+  /// - Returns: The call with which an approval begins, if the amount depends on the patient's year.
+  @discardableResult
   func check(_ claim: ClaimState, named name: String, before step: String, by person: String?)
-    async throws
+    async throws -> Plan?
   {
-    try await checkVisits(of: claim, named: name, before: step, by: person)
-    if let reason = try await objections(to: step, with: [claim]).first ?? nil {
+    let year = try await checkVisits(of: claim, named: name, before: step, by: person)
+    if let reason = try await objections(to: step, with: [(name, claim)]).first ?? nil {
       throw Objection(reason)
     }
+    return year
   }
 
   /// The same for the months of many claims.
   /// - Returns: For each claim, why the step must wait; `nil` if it need not.
-  func objections(to step: String, with claims: [ClaimState?]) async throws -> [Words?] {
+  func objections(to step: String, with named: [(String, ClaimState?)]) async throws -> [Words?] {
     let status = ClaimState.Status(before: step)
-    let due = claims.map { $0?.facts.business == .month && $0?.status == status ? $0?.facts : nil }
-    var reasons: [[String]: Words] = [:]
+    let claims = named.map { $1?.status == status ? $1 : nil }
+    let due = claims.map {
+      $0.flatMap { $0.facts.isMonthly ? $0.facts.month(of: $0.facts.fund) : nil }
+    }
+    var reasons: [ClaimFacts: Words] = [:]
     for (period, months) in Dictionary(grouping: due.compactMap(\.self), by: \.period) {
       guard let first = CalendarDate(number: period * 100 + 1) else { continue }
-      let parties = Set(months.map { [$0.institution, $0.insurance] }).map {
-        WholeMonth.Party(institution: $0[0], insurance: $0[1])
+      let own = Dictionary(grouping: zip(due, named.map(\.0))) { $0.0?.month(of: .pooled) }
+      let parties = Set(months.map { $0.month(of: .pooled) }).map {
+        WholeMonth.Party(month: $0, claims: own[$0]?.map(\.1) ?? [])
       }
       let isChecked = try await checksShares(before: step)
       for row in try await rows(of: parties, first, isNeeded: isChecked) {
-        for finding in row.findings where finding.verdict != .notCompared {
+        for finding in row.findings where finding.verdict != .notCompared && !row.isFurther {
           notify("warning: settlement \(finding.settlement): \(finding.reason)")
         }
         guard isChecked else { continue }
-        reasons[[row.institution, row.insurance, "\(period)"]] =
-          row.unknownShares ?? row.unclaimedDebt ?? (step == "review" ? nil : row.repeatedRecovery)
+        let last = step == "review" ? nil : row.repeatedRecovery ?? row.otherSum
+        reasons[row.month.facts] = row.unknownShares ?? row.unclaimedDebt ?? last
       }
     }
-    var found = due.map { $0.flatMap { reasons[[$0.institution, $0.insurance, "\($0.period)"]] } }
-    for case (let place, let claim?) in claims.enumerated() where claim.status == status {
+    var found = due.map { $0.flatMap { reasons[$0] } }
+    for case (let place, let claim?) in claims.enumerated() {
       if let reason = try await objection(toRecovery: claim.facts) { found[place] = reason }
+      guard found[place] == nil else { continue }
+      found[place] = try await objection(toRegionsOf: claim, named: named[place].0)
     }
     return found
+  }
+
+  /// A month's lines decide what a year's clearing leaves out as visitors' money. CL9
+  private func objection(toRegionsOf claim: ClaimState, named name: String) async throws -> Words? {
+    let (facts, province) = (claim.facts, name.placeOfRecord.province)
+    if facts.isMonthly, !claim.regions.isEmpty {
+      // A claim with another amount is the contract's to refuse.
+      guard let lines = try await regions(of: claim, named: name), lines != claim.regions,
+        try await InstitutionMonth(facts, in: ledger).unclaimedFen == facts.askedFen
+      else { return nil }
+      return "\("\(LedgerClientFault(BenefitCause.otherRegions, "regions", "\(lines.count)"))")"
+    }
+    guard facts.business == .clearing, try await ledger.standing().settings.has(.benefits),
+      try await !member().wrappedIndexKey.isEmpty
+    else { return nil }
+    for (month, _) in try await ledger.months(owedBy: [facts.debtor])
+    where month.unclaimedFen < 0 && month.period / 100 == facts.period / 100 {
+      guard try await ledger.unclaimed(in: month.facts, province).hasVisitors(of: province) else {
+        continue
+      }
+      return "claim.month_owed: visitors' settlements of \(month.period) have ended, and a year's "
+        + "clearing takes none of their money back: claim that month again first"
+    }
+    return nil
   }
 
   /// Only monthly claims take a month's debt back, so a RECOVERY would repeat them. One with a

@@ -1,8 +1,9 @@
-internal import BuiltinContracts
+package import BuiltinContracts
 internal import Clocks
 package import Documents
 internal import LedgerClient
 internal import LedgerModel
+internal import SwiftProtobuf
 internal import Wire
 package import Wording
 
@@ -10,10 +11,10 @@ package import Wording
 ///
 /// Each operation finds its next steps on the ledger, so repeating it resumes it.
 package struct WholeMonth: Sendable {
-  /// An institution and an insurance, with the records that the log names for them.
+  /// An institution or another province and an insurance, with the records that the log names.
   struct Party: Sendable {
-    let institution: String
-    let insurance: String
+    /// Its month of the pooled fund.
+    let month: ClaimFacts
     var settlements: [String] = []
     var claims: [String] = []
   }
@@ -21,7 +22,7 @@ package struct WholeMonth: Sendable {
   /// Claims under one signature: their derived assets fit an organisation's share of a block.
   static let claimsAtOnce: Int = 256
   /// Settlements that are held in memory with their invoices.
-  private static let settlementsAtOnce: Int = 4_096
+  static let settlementsAtOnce: Int = 4_096
   /// Settlements are looked for in the log from so many days before their month on.
   private static let daysEarly: UInt64 = 32
   private static let dayMs: UInt64 = 86_400_000
@@ -30,11 +31,19 @@ package struct WholeMonth: Sendable {
   package var institutions: Set<String> = []
   /// Only this insurance.
   package var insurance: String?
+  /// Only this fund. A month that was claimed for the pooled fund alone needs it for any other.
+  package var fund: RecordFund?
   /// Told how far the work has come.
   package var progress: @Sendable (Words) -> Void = { _ in }
 
   let session: Session
   let first: CalendarDate
+  /// The province whose claims with other provinces are made, in the place of the institutions'.
+  var clearedProvince: String?
+  /// Gives the log's events of some namespaces, in the place of a node's stream.
+  var log: (@Sendable (Set<String>) throws -> [AssetEvent])?
+  /// Whether the months between provinces are left out.
+  var isOfInstitutions: Bool = false
 
   /// - Parameter first: The month's first day.
   package init(_ first: CalendarDate, in session: Session) {
@@ -65,57 +74,123 @@ package struct WholeMonth: Sendable {
     return MonthReport(period, all)
   }
 
-  /// The institutions and insurances that have settlements in the month, in the order of codes.
+  /// The institutions and insurances that have settlements in the month, in the order of codes,
+  /// and then the provinces.
   func parties() async throws -> [Party] {
     let agency = try await session.keeper().organisation
-    let registers = try await ledger.standing().registers
+    let standing = try await ledger.standing()
+    guard standing.settings.has(.benefits) || fund ?? .pooled == .pooled else {
+      throw Objection.needsThirdRules("months pay the fund '\("\(fund ?? .pooled)")'")
+    }
     let settled = Settlements.list(of: "institution").namespace
     let claimed = Claims.list(of: "institution").namespace
-    let beginMs = min(UInt64(max(0, first.daysSince1970)) * Self.dayMs, session.clock.nowMs())
-    var found: [[String]: Party] = [:]
-    try await ledger.scan(
-      [settled, claimed], sinceMs: beginMs - min(beginMs, Self.daysEarly * Self.dayMs),
-      progress: { progress("\($0) of \($1) entries of the log") },
+    let between =
+      standing.settings.has(.benefits) && !isOfInstitutions ? [SettlementContract.betweenLists] : []
+    var (found, claims) = ([ClaimFacts: Party](), [[String]: [String]]())
+    try await scan(
+      Set([settled, claimed] + between),
       each: { event in
         let parts = event.asset.key.split(separator: ":").map(String.init)
         let isClaim = event.asset.namespace == claimed
-        guard parts.count == 3, parts[2].hasPrefix("\(isClaim ? period / 100 : period)"),
-          institutions.isEmpty || institutions.contains(parts[0]),
-          insurance ?? parts[1] == parts[1],
+        guard parts.count > 2, parts.last?.hasPrefix("\(isClaim ? period / 100 : period)") == true,
+          insurance ?? parts[parts.count - 2] == parts[parts.count - 2],
           let name = try? RecordListed(strict: event.details, limit: Limits.valueBytes).record
         else { return }
-        let new = Party(institution: parts[0], insurance: parts[1])
-        if isClaim {
-          found[[parts[0], parts[1]], default: new].claims.append(name)
-        } else {
-          found[[parts[0], parts[1]], default: new].settlements.append(name)
+        guard !isClaim else { return claims[[parts[0], parts[1]], default: []].append(name) }
+        let months =
+          event.asset.namespace == settled
+          ? [ClaimFacts(month: period, of: parts[0], parts[1], .pooled)]
+          : ClaimFacts.sides(care: parts[0], home: parts[1], parts[2], in: period)
+        for month in months where institutions.isEmpty || institutions.contains(month.institution) {
+          found[month, default: Party(month: month)].settlements.append(name)
         }
       })
-    let parties = found.values.filter { party in
-      // An institution that nobody pays stays in, so that its refusal is seen.
-      let payer = registers.register("agency", for: party.institution)
-      let isOwn = payer.map { $0.chain.isEmpty && registers.speaks(agency, for: $0.organisation) }
-      return !party.settlements.isEmpty && isOwn ?? true
+    let parties = found.values.filter { isOwn($0.month, of: agency, standing.registers) }.map {
+      party in
+      var party = party
+      party.claims = claims[[party.month.institution, party.month.insurance]] ?? []
+      return party
     }
-    if let missing = institutions.subtracting(parties.map(\.institution)).min() {
+    if let missing = institutions.subtracting(parties.map(\.month.institution)).min() {
       throw Objection("\(agency) pays no settlement of '\(missing)' in \(period): check the code")
     }
-    return parties.sorted { ($0.institution, $0.insurance) < ($1.institution, $1.insurance) }
+    return parties.sorted { $0.month.order < $1.month.order }
   }
 
+  private func scan(_ namespaces: Set<String>, each: (AssetEvent) -> Void) async throws {
+    if let log { return try log(namespaces).forEach(each) }
+    let beginMs = min(UInt64(max(0, first.daysSince1970)) * Self.dayMs, session.clock.nowMs())
+    try await ledger.scan(
+      namespaces, sinceMs: beginMs - min(beginMs, Self.daysEarly * Self.dayMs),
+      progress: { progress("\($0) of \($1) entries of the log") }, each: each)
+  }
+
+  private func isOwn(_ month: ClaimFacts, of agency: String, _ registers: Registers) -> Bool {
+    let isBetween = month.business == .between
+    if let clearedProvince { return isBetween && month.ownRegion == clearedProvince }
+    let payer =
+      isBetween
+      ? registers.register(Claims.name, for: "\(month.ownRegion):")
+      : registers.register("agency", for: month.institution)
+    // An institution that nobody pays stays in, so that its refusal is seen.
+    return payer.map { $0.chain.isEmpty && registers.speaks(agency, for: $0.organisation) }
+      ?? !isBetween
+  }
+
+  /// One row for each party and fund that has money or claims.
   /// - Parameter comparingAgain: First does for all what `claim month` does for one institution.
   func rows(of parties: [Party], comparingAgain: Bool) async throws -> [MonthRow] {
-    let reserves = try await ledger.hasReservations()
-    var rows = try await ledger.months(parties.map { ($0.institution, $0.insurance, period) })
-      .map(MonthRow.init)
-    try await read(claims: parties.flatMap(\.claims), into: &rows)
+    let settings = try await ledger.standing().settings
+    var (months, pooled, moved) = try await paired(
+      parties, settings, comparingAgain: comparingAgain)
+    if !moved.isEmpty {
+      let again = try await paired(moved.map { parties[$0] }, settings, comparingAgain: false)
+      for (new, place) in moved.enumerated() {
+        (months[place], pooled[place]) = (again.months[new], again.rows[new])
+      }
+    }
+    var all = zip(pooled, months).flatMap { row, months in
+      months.filter { fund ?? $0.facts.fund == $0.facts.fund }.map { row.of($0, isFurther: true) }
+    }
+    try await read(claims: parties.flatMap(\.claims), into: &all)
+    try await readOtherSides(into: &all)
+    let closed = Set(
+      pooled.filter { $0.month.isClaimedWithoutFunds && fund == nil }.map(\.month.facts))
+    var (rows, seen) = ([MonthRow](), Set<ClaimFacts>())
+    for row in all {
+      let party = row.month.facts.month(of: .pooled)
+      guard isShown(row, isClosed: closed.contains(party)) else { continue }
+      rows.append(row.of(row.month, isFurther: !seen.insert(party).inserted))
+    }
     try await readDebts(into: &rows)
-    var moved: Set<Int> = []
-    try await readPairs(of: parties, into: &rows, reserves: reserves) { pairs, places, likely in
-      guard comparingAgain, reserves else { return }
+    try await readRegions(into: &rows)
+    return rows
+  }
+
+  /// - Parameter isClosed: Its other funds may have been paid outside the ledger.
+  private func isShown(_ row: MonthRow, isClosed: Bool) -> Bool {
+    let isClaimed = row.open != nil || row.claims.contains(where: \.value.isGranted)
+    guard !row.isBetween else {
+      return isClaimed || row.otherSideFen != nil || clearedProvince != nil && row.unclaimedFen != 0
+    }
+    return row.fund == nil || isClaimed || row.unclaimedFen != 0 && !isClosed
+  }
+
+  /// - Returns: Each party's months, its pooled row, and the parties whose sums may have changed.
+  private func paired(_ parties: [Party], _ settings: ChainSettings, comparingAgain: Bool)
+    async throws -> (months: [[InstitutionMonth]], rows: [MonthRow], moved: [Int])
+  {
+    let reserves = try await ledger.hasReservations()
+    let wanted = parties.map { $0.month.months(under: settings) }
+    let months = try await ledger.months(wanted.flatMap(\.self)).chunks(
+      of: wanted.first?.count ?? 1
+    ).map(Array.init)
+    var rows = months.compactMap(\.first).map(MonthRow.init)
+    let moved = try await readSettlements(of: parties, into: &rows, supplies: comparingAgain) {
+      (pairs, places, likely) in
+      guard comparingAgain, reserves else { return [] }
       let due = zip(pairs, places).filter { $0.0.isComparedAgain }
       let unnamed = Set(likely.map(\.name))
-      moved.formUnion((due + zip(pairs, places).filter { unnamed.contains($0.0.name) }).map(\.1))
       do {
         try await session.linkCertain(likely)
         try await session.compareAgain(due.map(\.0))
@@ -124,12 +199,29 @@ package struct WholeMonth: Sendable {
         guard case .refused = fault else { throw fault }
         session.notify("\(fault)")
       }
+      return (due + zip(pairs, places).filter { unnamed.contains($0.0.name) }).map(\.1)
     }
-    guard !moved.isEmpty else { return rows }
-    let places = moved.sorted()
-    let again = try await self.rows(of: places.map { parties[$0] }, comparingAgain: false)
-    for (place, row) in zip(places, again) { rows[place] = row }
-    return rows
+    return (months, rows, moved.sorted())
+  }
+
+  /// Gives each row the lines that its open claim is due, as it is or will be assessed.
+  func readRegions(into rows: inout [MonthRow]) async throws {
+    guard try await ledger.standing().settings.has(.benefits) else { return }
+    for (place, row) in rows.enumerated() {
+      guard case (let name, var claim)? = row.open, claim.status != .submitted else { continue }
+      if claim.status == .accepted {
+        claim = claim.assessed(by: .with { $0.grant(claim.facts, owing: row.debts) })
+      }
+      // The usual month has one claim, and needs no further request.
+      let isFirst = row.month.claimedFen == 0 && !row.claims.contains(where: \.value.isGranted)
+      let isPlain = isFirst && claim.setOffs.isEmpty && !row.isBetween
+      let settled = row.settled[claim.facts.fund]?.seen(from: name.placeOfRecord.province)
+      if isPlain, let lines = settled?.dividing(claim.grantedFen) {
+        rows[place].regions = lines.bounded
+      } else {
+        rows[place].regions = try await session.regions(of: claim, named: name)
+      }
+    }
   }
 
   private func readDebts(into rows: inout [MonthRow]) async throws {
@@ -150,8 +242,7 @@ package struct WholeMonth: Sendable {
     let places = Self.places(of: rows)
     for (name, claim) in try await ledger.read(ClaimState.self, names.map(Claims.asset)) {
       let facts = claim.facts
-      guard facts.business == .month, facts.period == period,
-        let place = places[[facts.institution, facts.insurance]]
+      guard facts.isMonthly, !claim.head.hasOrigin, let place = places[facts.month(of: facts.fund)]
       else { continue }
       if let known = rows[place].claims.firstIndex(where: { $0.name == name }) {
         rows[place].claims[known].value = claim
@@ -161,44 +252,13 @@ package struct WholeMonth: Sendable {
     }
   }
 
-  /// Counts each row's settlements by their invoices.
-  /// - Parameter seen: Told each batch of pairs, with the places of their rows.
-  private func readPairs(
-    of parties: [Party], into rows: inout [MonthRow], reserves: Bool,
-    seen: ([SettlementPairing], [Int], [LikelyPair]) async throws -> Void
-  ) async throws {
-    let places = Self.places(of: rows)
-    let releasesAny = try await ledger.standing().settings.has(.originReservations)
-    var known: Set<String> = []
-    func read(_ names: [String]) async throws {
-      for names in names.filter({ known.insert($0).inserted }).chunks(of: Self.settlementsAtOnce) {
-        let settlements = try await ledger.read(SettlementState.self, names.map(Settlements.asset))
-          .filter { $1.isInForce && !$1.head.hasOrigin && $1.facts.date / 100 == period }
-          .filter { places[[$1.facts.institution, $1.facts.insurance]] != nil }
-        let pairs = try await ledger.pairs(of: settlements)
-        let own = settlements.compactMap { places[[$1.facts.institution, $1.facts.insurance]] }
-        let alone = pairs.filter { reserves && $0.invoice == nil }
-        let likely = try await ledger.likelyPairs(
-          of: alone.map { ($0.name, $0.settlement) }, doubtsNames: releasesAny)
-        var doubts = try await ledger.recordedTwice(among: reserves ? pairs : [])
-        try await doubts.merge(session.reimbursedBefore(among: pairs)) { $1 }
-        for pair in likely { doubts[pair.name] = pair.words }
-        for (pair, place) in zip(pairs, own) {
-          rows[place].add(pair, reserves: reserves)
-          if let doubt = doubts[pair.name] ?? pair.reversal { rows[place].doubt = doubt }
-        }
-        try await seen(pairs, own, likely)
-      }
-    }
-    try await read(parties.flatMap(\.settlements))
-    // The proven lists count the settlements, and name those that the log did not.
-    let short = rows.filter {
-      $0.pairs.agree + $0.pairs.differ + $0.pairs.notCompared < $0.month.count
-    }
-    try await read(ledger.listed(in: short.flatMap { $0.month.days.map(\.list) }))
+  static func places(of rows: [MonthRow]) -> [ClaimFacts: Int] {
+    Dictionary(zip(rows.map(\.month.facts), 0...)) { first, _ in first }
   }
+}
 
-  private static func places(of rows: [MonthRow]) -> [[String]: Int] {
-    Dictionary(zip(rows.map { [$0.institution, $0.insurance] }, 0...)) { first, _ in first }
+extension ClaimFacts {
+  fileprivate var order: (Int, String, String, String) {
+    (business == .between ? 1 : 0, institution, insurance, careRegion)
   }
 }

@@ -1,7 +1,9 @@
 internal import BuiltinContracts
 package import Documents
 package import LedgerClient
+internal import LedgerModel
 internal import SwiftProtobuf
+internal import Wire
 package import Wording
 
 /// Sets what the codes of a publication mean, from catalogues of any size. Repeating is safe.
@@ -39,13 +41,16 @@ package struct CatalogueImport {
     (self.ledger, self.identity) = (ledger, identity)
   }
 
-  /// Reads national catalogues (1301 to 1319), and lines of JSON in files named `.jsonl`.
+  /// Reads national catalogues (1301 to 1319), a policy's table, and lines of JSON in files named `.jsonl`.
   /// - Returns: The number of entries.
   /// - Throws: At the first file or batch that is refused; batches before it stay on the ledger.
   package mutating func run(_ list: FileList) async throws -> Int {
     if let grade, ChargeClass(grade) == nil {
       throw Objection.usage("the class '\(grade)' is unknown: use A, B or C")
     }
+    let isPolicy =
+      try await ledger.message(PublicationState.self, of: Publications.asset(publication)).message?
+      .facts.sort == .policy
     for file in list.files where file.name.hasSuffix(".jsonl") {
       var lines = try TextLines(list.source(of: file))
       var number = 0
@@ -56,7 +61,11 @@ package struct CatalogueImport {
       try await send()
     }
     for file in list.files where !file.name.hasSuffix(".jsonl") {
-      let reading = try FileReader().read(list.source(of: file))
+      if isPolicy, let table = try PolicyTable(list.source(of: file), from: first) {
+        try await set(table)
+        continue
+      }
+      let reading = try Self.read(list.source(of: file), named: file.name, isPolicy: isPolicy)
       switch reading.content {
       case .catalogue(let catalogue):
         try await add(catalogue, of: file.name, notes: reading.headings + reading.notes)
@@ -68,6 +77,34 @@ package struct CatalogueImport {
     }
     for batch in sent { try await batch.done.value }
     return count
+  }
+
+  /// A faulty file for a policy was meant to be its table, and no catalogue.
+  private static func read(_ source: ByteSource, named name: String, isPolicy: Bool) throws
+    -> FileReading
+  {
+    do { return try FileReader().read(source) } catch {
+      guard isPolicy else { throw error }
+      throw Objection(
+        "\(name) is no policy's table: it needs the headings 基金, 险种, 累计方式, 起付线 and 支付比例, and a cell "
+          + "under each heading in every row. 'yilian publication template policy' writes one")
+    }
+  }
+
+  /// All of a policy's table takes effect, or none of it.
+  private mutating func set(_ table: PolicyTable) async throws {
+    guard table.count > 0 else { throw Objection("the policy's table has no row: fill it in") }
+    let staff = try await ledger.lateOperator(person)
+    let calls = try await table.plan(for: publication, on: ledger).map { $0.naming(staff) }
+    count += table.count
+    guard !calls.isEmpty else { return }
+    let height = min(try await ledger.status().height, .max / 2)
+    let transaction = try ledger.sign(
+      calls, attachments: [], allOrNothing: true, validUntil: height + RemoteLedger.validBlocks,
+      by: identity)
+    if let refused = try await ledger.submit(transaction).refusal {
+      throw LedgerClientFault(refused)
+    }
   }
 
   private func item(_ line: [UInt8], at place: String) throws -> PublicationItem {

@@ -10,6 +10,7 @@ package struct HospitalCharge: Sendable {
   let amount: Fen
   /// Without it no price limit applies.
   let quantity: DecimalNumber?
+  var name: String = ""
 
   package init(code: String, amount: Fen, quantity: DecimalNumber?) {
     self.code = code
@@ -26,6 +27,8 @@ package struct DividedCharges: Sendable {
     /// `nil` if the catalogue is proven to lack the code on that day.
     package let meaning: PublicationCharge?
     package let parts: Deduction
+    /// The publication that has the meaning; empty if none has.
+    let catalogue: String
   }
 
   package let lines: [Line]
@@ -55,21 +58,62 @@ extension RemoteLedger {
   package func divide(
     _ charges: [HospitalCharge], by catalogue: String, codes: String?, on day: CalendarDate
   ) async throws -> DividedCharges {
+    try await divide(charges, by: [catalogue], codes: codes.map { [$0] } ?? [], on: day)
+  }
+
+  /// Looks each code up in all catalogues. That of the smallest region counts.
+  func divide(
+    _ charges: [HospitalCharge], by catalogues: [String], codes: [String], on day: CalendarDate
+  ) async throws -> DividedCharges {
     var meant = charges.map(\.code)
-    if let codes {
-      let meanings = try await publishedTerms(of: meant, in: codes, on: day).terms
+    for publication in codes {
+      let meanings = try await publishedTerms(of: meant, in: publication, on: day).terms
       meant = zip(meant, meanings).map { code, term in
         (term?.mapping.code).flatMap { $0.isEmpty ? nil : $0 } ?? code
       }
     }
-    let (terms, header) = try await publishedTerms(of: meant, in: catalogue, on: day)
-    let lines = zip(charges, zip(meant, terms)).map { charge, found in
-      let meaning = found.1.flatMap { $0.what == nil ? nil : $0.charge }
+    var found = meant.map { _ in (catalogue: String, meaning: PublicationCharge)?.none }
+    var header: BlockHeader?
+    for catalogue in catalogues.sorted(by: { ($1.regionDepth, $0) < ($0.regionDepth, $1) }) {
+      let answer = try await publishedTerms(of: meant, in: catalogue, on: day)
+      header = answer.header
+      for (place, term) in answer.terms.enumerated() {
+        guard case .charge(let meaning) = term?.what else { continue }
+        guard let known = found[place] else {
+          found[place] = (catalogue, meaning)
+          continue
+        }
+        if known.catalogue.regionDepth == catalogue.regionDepth,
+          !known.meaning.agrees(with: meaning)
+        {
+          throw LedgerClientFault(
+            ApplicationCause.ambiguous, "catalogue", "\(known.catalogue), \(catalogue)")
+        }
+      }
+    }
+    let lines = zip(charges, zip(meant, found)).map { charge, found in
       let quantity = charge.quantity.map { Int64(clamping: $0.millionths / 100) }
       return DividedCharges.Line(
-        code: found.0, meaning: meaning,
-        parts: Deduction(of: charge.amount.rawValue, quantity: quantity, by: meaning))
+        code: found.0, meaning: found.1?.meaning,
+        parts: Deduction(of: charge.amount.rawValue, quantity: quantity, by: found.1?.meaning),
+        catalogue: found.1?.catalogue ?? "")
     }
     return DividedCharges(lines: lines, header: header)
   }
+}
+
+extension PublicationCharge {
+  fileprivate func agrees(with other: PublicationCharge) -> Bool {
+    (grade, firstSelfPaidBp, limit) == (other.grade, other.firstSelfPaidBp, other.limit)
+  }
+}
+
+extension String {
+  /// Of a region code, or a name that begins with one: 1 for a province, 3 for a county.
+  var regionDepth: Int {
+    (0..<3).last { dropFirst(2 * $0).prefix(2) != "00" }.map { $0 + 1 } ?? 0
+  }
+
+  /// Whether the region with whose code it begins contains another.
+  func regionContains(_ other: String) -> Bool { other.hasPrefix(prefix(2 * regionDepth)) }
 }

@@ -13,6 +13,15 @@ package struct DividedLine: Encodable, Sendable {
   package var eligibleYuan: String
 }
 
+extension DividedLine {
+  init(_ charge: HospitalCharge, _ line: DividedCharges.Line) {
+    self.init(
+      code: line.code, name: charge.name, yuan: "\(charge.amount)",
+      grade: line.meaning.map { "\($0.grade)" } ?? "none",
+      eligibleYuan: "\(Fen(rawValue: line.parts.eligibleFen))")
+  }
+}
+
 /// An invoice as a catalogue divides it, and what a policy pays of it.
 package struct DividedInvoice: Encodable {
   package var lines: [DividedLine]
@@ -21,61 +30,39 @@ package struct DividedInvoice: Encodable {
   package var uncoveredYuan: String
   package var eligibleYuan: String
   package var paidYuan: String?
+  package var steps: [ExplainedStep]?
   package var proven: ProvenState
 }
 
 extension RemoteLedger {
-  /// Divides an invoice by a catalogue, and applies a policy if one is named.
+  /// Divides an invoice by a catalogue as of its day of care, and applies a policy if one is named.
   package func assess(
-    _ invoice: Invoice, by catalogue: String, codes: String?, policy: String?
+    _ invoice: Invoice, _ visit: InvoiceVisit, by catalogue: String, codes: String?,
+    policy: PolicyQuestion?
   ) async throws -> DividedInvoice? {
-    let (lines, sum, header) = try await divide(invoice, by: catalogue, codes: codes)
-    guard let header else { return nil }
-    var paid: Fen?
-    if let policy {
-      paid = Fen(
-        rawValue: try await benefit(policy, on: invoice.issueDate).paid(of: sum.eligibleFen))
-    }
-    return DividedInvoice(
-      lines: lines, overLimitYuan: "\(Fen(rawValue: sum.overLimitFen))",
-      firstSelfPaidYuan: "\(Fen(rawValue: sum.firstSelfPaidFen))",
-      uncoveredYuan: "\(Fen(rawValue: sum.uncoveredFen))",
-      eligibleYuan: "\(Fen(rawValue: sum.eligibleFen))", paidYuan: paid?.description,
-      proven: ProvenState(header))
-  }
-
-  /// Divides the lines of an invoice by a catalogue, as it was on the invoice's day.
-  /// - Parameter codes: The publication that says what the institution's own codes mean.
-  func divide(
-    _ invoice: Invoice, by catalogue: String, codes: String?
-  ) async throws -> (lines: [DividedLine], sum: Deduction, header: BlockHeader?) {
-    let items = invoice.auxiliaryItems
-    guard !items.isEmpty else {
+    guard !invoice.auxiliaryItems.isEmpty else {
       throw Objection("the invoice has no breakdown (收费明细)")
     }
-    let charges = items.map { item in
-      HospitalCharge(
-        code: item.code ?? item.name, amount: item.amount.nearestFen ?? .zero,
-        quantity: item.quantity)
+    let day =
+      (visit.discharged ?? visit.day).flatMap(CalendarDate.init(number:)) ?? invoice.issueDate
+    let unlisted = invoice.itemsWithoutLines.map { $0.amount.nearestFen?.rawValue ?? 0 }.sum
+    let charges = try BillLine.charges(
+      of: invoice.billLines, making: invoice.totalAmount.rawValue - unlisted, in: "invoice")
+    let divided = try await divide(charges, by: catalogue, codes: codes, on: day)
+    guard let header = divided.header, case let sum = divided.sum else { return nil }
+    var question = policy
+    if policy?.conditions.care == .unstated {
+      question?.conditions.care = RecordCare(written: invoice.medicalType)
     }
-    let divided = try await divide(charges, by: catalogue, codes: codes, on: invoice.issueDate)
-    let lines = zip(items, divided.lines).map { item, line in
-      DividedLine(
-        code: line.code, name: item.name, yuan: item.amount.yuan,
-        grade: line.meaning.map { "\($0.grade)" } ?? "none",
-        eligibleYuan: "\(Fen(rawValue: line.parts.eligibleFen))")
-    }
-    return (lines, divided.sum, divided.header)
-  }
-
-  /// - Parameter policy: PLACE:NUMBER/CODE
-  package func benefit(_ policy: String, on day: CalendarDate) async throws -> PublicationBenefit {
-    let parts = policy.split(separator: "/").map(String.init)
-    guard parts.count == 2,
-      let term = try await publishedTerms(of: [parts[1]], in: parts[0], on: day).terms.first ?? nil,
-      case .benefit(let benefit) = term.what
-    else { throw Objection("there is no benefit \(policy) on \(day)") }
-    return benefit
+    let steps = try await question?.steps(eligibleFen: sum.eligibleFen, on: day, self)
+    return DividedInvoice(
+      lines: zip(charges, divided.lines).map(DividedLine.init),
+      overLimitYuan: "\(Fen(rawValue: sum.overLimitFen))",
+      firstSelfPaidYuan: "\(Fen(rawValue: sum.firstSelfPaidFen))",
+      uncoveredYuan: "\(Fen(rawValue: sum.uncoveredFen))",
+      eligibleYuan: "\(Fen(rawValue: sum.eligibleFen))",
+      paidYuan: steps.map { "\(Fen(rawValue: $0.map(\.dueFen).sum))" }, steps: steps,
+      proven: ProvenState(header))
   }
 
   /// The terms of codes. The publication must be there: a misspelt one would have no codes.

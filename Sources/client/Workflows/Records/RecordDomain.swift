@@ -36,6 +36,9 @@ package protocol RecordDomain: Sendable {
   /// - Parameter content: The line's own content, which is the record's first.
   static func complete(_ record: inout NewRecord, content: [UInt8]?) throws
 
+  /// Leaves out of a call what the chain's rules do not know.
+  static func fit(_ call: inout any Recording, to settings: ChainSettings)
+
   /// Whether a file is one more message about a record that is there, and agrees with it.
   static func agrees(_ call: any Recording, with record: any Recorded) -> Bool
 
@@ -102,6 +105,8 @@ extension RecordDomain {
   ) async throws -> [BlindIndex?] { records.map { _ in nil } }
 
   package static func complete(_ record: inout NewRecord, content: [UInt8]?) throws {}
+
+  package static func fit(_ call: inout any Recording, to settings: ChainSettings) {}
 
   package static func agrees(_ call: any Recording, with record: any Recorded) -> Bool { false }
 

@@ -27,13 +27,8 @@ struct ListedSettlement {
 
   /// Takes the funds' sum of a message that has the facts of the record.
   fileprivate mutating func take(_ file: [UInt8]) {
-    let message: Settlement? =
-      switch (try? FileReader().read(ByteSource(file)))?.content {
-      case .settlement(let settlement): settlement
-      case .settlementList(let list): list.settlement
-      default: nil
-      }
-    guard let shares = message?.shares, shares.total?.rawValue == state.facts.totalFen,
+    guard let shares = Settlement(file: file)?.shares,
+      shares.total?.rawValue == state.facts.totalFen,
       let sum = shares.fund?.rawValue
     else { return }
     fund = sum...sum

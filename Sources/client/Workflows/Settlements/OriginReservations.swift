@@ -96,9 +96,8 @@ extension Session {
         ($0.facts.period == period || $0.facts.business == .clearing) && $0.grantedFen < 0
           && [.approved, .paying].contains($0.status)
       }
-      let month = try await InstitutionMonth(
-        institution, insurance: facts.insurance, period: period, in: ledger)
-      return isUncollected || month.unclaimedFen < 0
+      let months = try await ledger.months(facts.month.months(under: ledger.standing().settings))
+      return isUncollected || months.contains { $0.unclaimedFen < 0 }
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
       return false
     }

@@ -41,16 +41,18 @@ extension Session {
   package func checkDebts(after records: [ProvenValue]) async throws {
     let own = records.ownSettlements.map(\.value)
     guard !own.isEmpty, try await member().roles.contains(AccountContract.handler) else { return }
-    let held = own.filter(\.isHeld).map(\.facts)
+    let settings = try await ledger.standing().settings
+    func months(of settlements: [SettlementState]) -> [ClaimFacts] {
+      var seen: Set<ClaimFacts> = []
+      return settlements.map(\.facts.month).filter { seen.insert($0).inserted }
+        .flatMap { $0.months(under: settings) }
+    }
     do {
-      let months = try await ledger.months(
-        held.map { ($0.institution, $0.insurance, $0.date / 100) })
-      try await checkDebts(in: months.filter { $0.unclaimedFen < 0 })
+      let held = try await ledger.months(months(of: own.filter(\.isHeld)))
+      try await checkDebts(in: held.filter { $0.unclaimedFen < 0 })
     } catch let fault as LedgerClientFault where fault.isNotPermitted {}
     var seen = Set<Debtor>()
-    let debtors = own.map {
-      Debtor(institution: $0.facts.institution, insurance: $0.facts.insurance)
-    }
+    let debtors = months(of: own).map(\.debtor)
     _ = try await checkDebts(of: debtors.filter { seen.insert($0).inserted })
   }
 }

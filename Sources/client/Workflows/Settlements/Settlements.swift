@@ -1,7 +1,7 @@
 package import BuiltinContracts
 package import Documents
 package import LedgerClient
-internal import LedgerModel
+package import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
@@ -76,6 +76,8 @@ package enum Settlements: RecordDomain {
       }
       let name = "\(put.facts.carePlace):\(RecordNumber.of(number))"
       put.draft.name = name
+      let particulars = SettlementParticulars(settlement, put.facts)
+      if particulars.fits(put.facts) { put.particulars = particulars }
       var record = NewRecord(call: put)
       record.notes += settlement.feeNotes
       record.clues = PersonClues(settlement.person, put.facts)
@@ -87,14 +89,6 @@ package enum Settlements: RecordDomain {
         record.further = [
           Transaction.Call(contract: Settlements.name, method: "link", arguments: link.encoded)
         ]
-      }
-      if let fen = settlement.otherFunds?.rawValue, fen != max(0, put.facts.otherFen) {
-        var funds = SettlementStateFunds()
-        (funds.record, funds.otherFen, funds.otherFundsFen) = (name, put.facts.otherFen, fen)
-        // Versions 1 and 2 of the rules refuse it, which leaves the settlement as it is.
-        record.further.append(
-          Transaction.Call(
-            contract: Settlements.name, method: "stateFunds", arguments: funds.encoded))
       }
       return record
     }
@@ -110,6 +104,12 @@ package enum Settlements: RecordDomain {
         + "the settlement of treatment \(reversal.visit ?? "-"); that is \(name) only if your "
         + "platform gives a reversal the same number"
     }
+  }
+
+  package static func fit(_ call: inout any Recording, to settings: ChainSettings) {
+    guard !settings.has(.benefits), var put = call as? SettlementPut else { return }
+    put.clearParticulars()
+    call = put
   }
 
   /// The list (4101), the answer (2207, 2304) and the voucher of one settlement each leave out

@@ -2,6 +2,7 @@ internal import BuiltinContracts
 package import Documents
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import Wording
 
 /// A year's gap between a fund's revenue and its expenditure, and its shares (缺口分担).
@@ -37,7 +38,7 @@ package struct Gap: Sendable {
   /// Claims that are held in memory.
   private static let claimsAtOnce: Int = 4_096
 
-  /// Counts only the claims whose region code begins so.
+  /// Counts only the insured whose region code begins so.
   package var region: String = ""
   package var sharing: Sharing?
 
@@ -75,29 +76,34 @@ package struct Gap: Sendable {
     _ name: String, to recipient: String, due: CalendarDate, updates: Bool, rehearses: Bool,
     by person: String, in session: Session
   ) async throws -> [StatedFigures] {
-    let statements = try await statements(named: name, to: recipient, due: due, in: session)
+    guard region.utf8.count <= 6, region.allSatisfy({ "0123456789".contains($0) }) else {
+      throw Objection.usage("the region is '\(region)': give up to six digits of its code")
+    }
+    let claims = try await claimed(in: session)
+    let statements = try await statements(
+      named: name, claims.lines, to: recipient, due: due, in: session)
     let plan = try await session.issue(statements, updates: updates, by: person)
     if !rehearses {
       try await session.submit(plan)
     } else if let refused = try await session.rehearse(plan), !refused.isDoneAlready {
       throw LedgerClientFault(refused)
     }
-    return statements.map { StatedFigures($0, $1) }
+    var figures = statements.map { StatedFigures($0, $1) }
+    (figures[0].unassignedFen, figures[0].advancedFen) = (claims.unassignedFen, claims.advancedFen)
+    return figures
   }
 
   private func statements(
-    named name: String, to recipient: String, due: CalendarDate, in session: Session
+    named name: String, _ claims: [StatementLine], to recipient: String, due: CalendarDate,
+    in session: Session
   ) async throws -> [(name: String, facts: StatementFacts)] {
-    guard region.utf8.count <= 6, region.allSatisfy({ "0123456789".contains($0) }) else {
-      throw Objection.usage("the region is '\(region)': give up to six digits of its code")
-    }
     var facts = StatementFacts()
     facts.sort = .gap
     facts.recipient = recipient
     facts.period = last.number / 100
     facts.insurance = insurance
     facts.dueMs = due.endMs
-    facts.lines = try await reported(on: session.ledger) + claimed(in: session)
+    facts.lines = try await reported(on: session.ledger) + claims
     facts.lines = Self.merged(facts.lines)
     let spent = facts.lines.filter { $0.isUnder("expenditure") }.fen
     let own = facts.lines.filter { ["revenue.premium", "revenue.interest"].contains($0.item) }.fen
@@ -169,38 +175,64 @@ package struct Gap: Sendable {
     return lines
   }
 
-  /// One line for each business of the claims that the member's agency granted.
-  private func claimed(in session: Session) async throws -> [StatementLine] {
-    guard basis != .reported else { return [] }
+  /// The expenditure of the claims that the member's agency granted.
+  private struct Claimed {
+    /// One for each business.
+    var lines: [StatementLine] = []
+    var unassignedFen: Int64 = 0
+    var advancedFen: Int64 = 0
+  }
+
+  private func claimed(in session: Session) async throws -> Claimed {
+    var claimed = Claimed()
+    guard basis != .reported else { return claimed }
     let ledger = session.ledger
     let lists = Claims.dailyLists(
       of: "agency", try await session.member().organisation, insurance: insurance, from: first,
       to: max(last, session.today), atMost: .max)
-    var lines: [StatementLine] = []
-    let names = try await ledger.listed(in: lists).filter { $0.hasPrefix(region) }
+    let names = try await ledger.listed(in: lists).filter { $0.hasPrefix(region.prefix(2)) }
     for names in names.chunks(of: Self.claimsAtOnce) {
-      let claims = try await ledger.read(ClaimState.self, names.map(Claims.asset)).map(\.value)
-        .filter { $0.isGranted && !$0.head.hasOrigin && $0.facts.insurance == insurance }
-      let counted = try await ofYear(claims, on: ledger).map {
-        StatementLine($0.facts.business.expenditure, fen: $0.grantedFen, count: 1)
+      let values = try await ledger.allValues(of: names.map(Claims.asset)).compactMap(\.self)
+      let claims = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
+        .filter { $1.isGranted && $1.facts.insurance == insurance && $1.facts.fund.isOfInsurance }
+      for (value, claim) in try await ofYear(claims, on: ledger) {
+        let lines = try await session.insuranceLines(of: claim, value)
+        count(lines, of: claim, in: value.asset.key.placeOfRecord.province, into: &claimed)
       }
-      lines = Self.merged(lines + counted)
+      claimed.lines = Self.merged(claimed.lines)
     }
-    return lines
+    return claimed
   }
 
-  private func ofYear(_ claims: [ClaimState], on ledger: RemoteLedger) async throws -> [ClaimState]
+  private func count(
+    _ lines: [ClaimRegion], of claim: ClaimState, in province: String, into claimed: inout Claimed
+  ) {
+    let own = lines.filter { $0.code.province == province }
+    claimed.advancedFen &+= lines.map(\.fen).sum &- own.map(\.fen).sum
+    claimed.unassignedFen &+=
+      own.filter { line in
+        region.utf8.count > 2
+          ? !line.code.hasPrefix(region) && line.code.regionContains(region) : line.code == province
+      }.map(\.fen).sum
+    let counted = own.filter { $0.code.hasPrefix(region) }
+    guard !counted.isEmpty else { return }
+    claimed.lines.append(
+      StatementLine(claim.facts.business.expenditure, fen: counted.map(\.fen).sum, count: 1))
+  }
+
+  private func ofYear(_ claims: [(ProvenValue, ClaimState)], on ledger: RemoteLedger) async throws
+    -> [(ProvenValue, ClaimState)]
   {
     guard basis == .cash else {
       return claims.filter {
-        ($0.facts.period > 0 ? $0.facts.period : $0.facts.date / 100) / 100 == year
+        ($1.facts.period > 0 ? $1.facts.period : $1.facts.date / 100) / 100 == year
       }
     }
-    let paid = claims.filter { [.paid, .recovered].contains($0.status) }
+    let paid = claims.filter { [.paid, .recovered].contains($1.status) && !$1.payment.isEmpty }
     let payments = try await ledger.read(
-      FundPaymentState.self, paid.map { Payments.asset($0.payment) })
+      FundPaymentState.self, paid.map { Payments.asset($1.payment) })
     let ofYear = Set(payments.filter { $1.facts.date / 10_000 == year }.map(\.name))
-    return paid.filter { ofYear.contains($0.payment) }
+    return paid.filter { ofYear.contains($1.payment) }
   }
 
   /// One line for each item: the revenue first, and each part in the order of its items.
@@ -209,6 +241,26 @@ package struct Gap: Sendable {
       StatementLine($0, fen: $1.fen, count: $1.counted)
     }.sorted { $0.item < $1.item }
     return all.filter { $0.isUnder("revenue") } + all.filter { !$0.isUnder("revenue") }
+  }
+}
+
+extension RecordFund {
+  /// Whether the insurance's own fund pays it. Employers and the budget pay the others.
+  fileprivate var isOfInsurance: Bool { [.pooled, .serious, .account].contains(self) }
+}
+
+extension Session {
+  /// A granted claim's money by region, without medical aid.
+  fileprivate func insuranceLines(of claim: ClaimState, _ value: ProvenValue) async throws
+    -> [ClaimRegion]
+  {
+    let name = value.asset.key
+    let lines =
+      claim.regions.isEmpty ? try await regions(of: claim, named: name) ?? [] : claim.regions
+    let aid = value.calculation.bills.map(\.granted.aidFen).sum
+    guard aid != 0 || lines.isEmpty else { return lines }
+    let fen = claim.grantedFen &- aid
+    return RegionSums(lines).dividing(fen) ?? [ClaimRegion(name.placeOfRecord, fen: fen)]
   }
 }
 
@@ -239,6 +291,10 @@ package struct StatedFigures: Encodable, Sendable {
   package let key: String
   package let sort: String
   package let lines: [Line]
+  /// Of a gap: expenditure that has no smaller region yet. Only the province's gap counts it.
+  package var unassignedFen: Int64?
+  /// Of a gap: money for visitors that their provinces have not paid back. It is no expenditure.
+  package var advancedFen: Int64?
 
   init(_ name: String, _ facts: StatementFacts) {
     key = name

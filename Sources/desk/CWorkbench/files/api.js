@@ -146,6 +146,12 @@ function forClerks({ code, field, value, remedy }) {
         `The approved months of ${field} are ${value} yuan too high.`), remedy];
     case 'claim.owed': case 'claim.paid_twice':
       return [t(`多付了 ${value} 元。`, `${value} yuan were paid too much.`), remedy];
+    case 'claim.differs':
+      return [t(`按现在的情况应差 ${value} 元。`, `It is due a difference of ${value} yuan today.`),
+        t('重算差额会生成一张补差或追回单。', 'Correcting it makes one make-up or recovery.')];
+    case 'claim.year_changed':
+      return [t(`本年累计或政策有变，金额变了：${value}。`, `The year or the policy changed the amount: ${value}.`),
+        t('请审核岗退回，由受理岗重新核定。', 'A reviewer returns it, and a handler assesses it again.')];
     case 'claim.listed':
       return [t('此人或此机构在黑名单上，不能办理。', 'The person or institution is on the blacklist.'),
         t('依据在其账户页。', 'Their account has the ground.')];

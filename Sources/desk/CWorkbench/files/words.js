@@ -41,6 +41,7 @@ const PURPOSES = new Map([
   ['fund recheck', '复核拨付批次'], ['fund approve', '审批拨付批次'], ['fund order', '下达拨付指令'],
   ['fund receive', '银行接收拨付指令'], ['fund report', '登记银行回盘'], ['packet open', '查看跨链报文'],
   ['settlement reconcile', '结算对账'], ['account listed', '查询名单'], ['invoice refuse', '拒收票据'],
+  ['settlement supply', '补记基金明细'], ['account year', '查询个人累计'],
   ['invoice attribute', '补归属'], ['invoice authenticate', '查验票据'],
 ]);
 

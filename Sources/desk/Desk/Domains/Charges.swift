@@ -14,12 +14,14 @@ extension Desk {
       "Classifies charges by this catalogue, and computes what a policy pays. Records nothing.",
     roles: [["clerk", "handler"]],
     body: .fields([
-      "date": .whole, "codes": .string, "policy": .string,
+      "date": .whole, "codes": .string, "policy": .string, "care": .string, "grade": .string,
+      "groups": .array(.string), "place": .string, "earlierEligibleFen": .whole,
+      "earlierPaidFen": .array(.whole),
       "charges": .array(.shape(["code": .string, "amountFen": .whole, "quantity": quantity])),
     ]),
     answer: .shape(
       partFields + [
-        "paidFen": .whole, "height": .whole,
+        "paidFen": .whole, "steps": .array(stepFields), "height": .whole,
         "charges": .array(
           .shape(
             partFields + ["code": .string, "name": .string, "grade": .string, "listed": .boolean])),
@@ -64,10 +66,33 @@ extension Desk {
     answer["charges"] = .list(lines)
     answer["height"] = divided.header.map { .number($0.height) }
     if let policy {
-      let benefit = try await ledger.benefit(policy, on: day)
-      answer["paidFen"] = .number(benefit.paid(of: divided.sum.eligibleFen))
+      let steps = try await Self.question(to: policy, call.fields)
+        .steps(eligibleFen: divided.sum.eligibleFen, on: day, ledger)
+      answer["paidFen"] = .number(steps.reduce(0) { $0 + $1.dueFen })
+      answer["steps"] = try JSON(encoding: steps)
     }
     return WebResponse(answer)
+  }
+
+  private static func question(to policy: String, _ fields: JSON) throws -> PolicyQuestion {
+    func fen(_ json: JSON, _ field: String) throws -> Int64 {
+      guard case .integer(let fen) = json, 0...Records.Limit.amountFen ~= fen else {
+        throw Problem.invalid(
+          field, json, remedy: "give a whole number from \(0) to \(Records.Limit.amountFen)")
+      }
+      return fen
+    }
+    var question = PolicyQuestion(policy)
+    try question.state(
+      care: fields.word("care"), grade: fields.word("grade"), groups: fields.words("groups"),
+      place: fields.word("place"))
+    question.earlierEligibleFen = try fen(
+      fields["earlierEligibleFen"] ?? .integer(0), "earlierEligibleFen")
+    guard case .list(let paid) = fields["earlierPaidFen"] ?? [], paid.count <= 3 else {
+      throw Problem.invalid("earlierPaidFen", "", remedy: "give up to three amounts: 统筹, 大病 and 救助")
+    }
+    question.earlierPaid = try paid.map { try fen($0, "earlierPaidFen") }
+    return question
   }
 
   /// A price limit is that of one unit, so no quantity is assumed.

@@ -16,7 +16,7 @@ extension Desk {
       method: "POST", path: "/v1/claim/{key}/calculate", name: "claimCalculate",
       summary:
         "Fetches and opens an applicant's invoices, and calculates a claim without making it.",
-      roles: handlers, body: .fields(applicationFields),
+      roles: handlers, body: .fields(applicationFields + statedFields),
       answer: .shape(papersFields + ["check": .shape([:])]), bodyBytes: evidenceBytes
     ) { try await $0.calculateClaim($1) },
     Route(
@@ -29,7 +29,7 @@ extension Desk {
       method: "POST", path: "/v1/claim/{key}/papers", name: "claimPapers",
       summary: "Opens a claim's papers: a checked application's payee, and today's calculation.",
       roles: [["handler", AccountContract.reviewer]] + .only(.opener),
-      body: .fields([:]), answer: .shape(papersFields)
+      body: .fields(statedFields), answer: .shape(papersFields)
     ) { desk, call in
       try await desk.readers.use(by: call.user) {
         WebResponse(try await desk.counter(call, on: desk.session(for: call).ledger).inspect().json)
@@ -71,7 +71,8 @@ extension Desk {
       let (_, receipts) = try await desk.recording(call) { ledger in
         var session = desk.session
         session.ledger = ledger
-        try await DecidedClaim(call.key, in: session).advance(insists: true)
+        try await DecidedClaim(call.key, in: session, over: desk.flows.waysToPartners).advance(
+          insists: true)
       }
       return WebResponse(["receipts": .list(receipts)])
     },
@@ -94,7 +95,8 @@ extension Desk {
   /// The invoices of the claims that are being made right now, at any post of this desk.
   private static let atCounter: Mutex<Set<String>> = Mutex([])
   private static let handlers: [[String]] = [["handler"]] + .only(.opener)
-  private static let grantFields: JSON = ["grantedFen": .whole, "reason": .string]
+  private static let statedFields: JSON = ["care": .string, "grade": .string, "policy": .string]
+  private static let grantFields: JSON = statedFields + ["grantedFen": .whole, "reason": .string]
   private static let changeFields: JSON = .shape(["receipts": .array(.shape(receiptFields))])
   private static let papersFields: JSON = [
     "payers": .array(.string), "payee": .shape(["name": .string, "account": .string]),
@@ -106,21 +108,28 @@ extension Desk {
         .shape([
           "code": .string, "name": .string, "grade": .string, "yuan": .string,
           "eligibleYuan": .string,
-        ])),
-    ]), "problem": .problem, "withoutPatient": .boolean,
+        ])), "visits": visitsField, "notes": .array(.problem),
+    ]), "problem": .problem, "withoutPatient": .boolean, "insurance": .string,
   ]
 
-  private func counter(_ call: Call, on ledger: RemoteLedger) -> Counter {
+  private func counter(_ call: Call, on ledger: RemoteLedger) throws -> Counter {
     var session = session
     session.ledger = ledger
     // The last record that is known to be there; the projection is waited for up to it.
     let position = max(1, ledger.provenLogSize) - 1
-    return Counter(flows.intake(at: position, in: session), claim: call.key, by: call.user.person)
+    var stated = StatedFacts()
+    stated.care = try call.fields.word("care").map(RecordCare.init(typed:)) ?? .unstated
+    (stated.grade, stated.policy) = try (
+      call.fields.word("grade") ?? "", call.fields.word("policy")
+    )
+    return Counter(
+      flows.intake(at: position, in: session), claim: call.key, by: call.user.person,
+      stating: stated)
   }
 
   private func calculateClaim(_ call: Call) async throws -> WebResponse {
     let order = try await Self.asRequest { try call.order() }
-    let counter = counter(call, on: session(for: call).ledger)
+    let counter = try counter(call, on: session(for: call).ledger)
     var application = order.application
     if order.evidence != nil {
       application.check = try await counter.check(order, at: identityProvider())
@@ -209,6 +218,7 @@ extension Counter.Papers {
     var json: JSON = ["payers": .texts(payers)]
     json["payee"] = payee.map { ["name": .text($0.name), "account": .text($0.account)] }
     if isWithoutPatient { json["withoutPatient"] = true }
+    json["insurance"] = insurance.map { .text($0) }
     json["problem"] = obstacle.map { Problem(fault: $0).json }
     json["calculation"] = calculation.map { result in
       let parts = result.assessment
@@ -220,6 +230,8 @@ extension Counter.Papers {
         "pooledFen": .number(result.pooledFen), "catalogue": .text(parts.catalogue),
         "setOffFen": .number(result.setOffs.fen),
         "policy": .text(result.policy), "lines": (try? JSON(encoding: result.lines)) ?? [],
+        "visits": (try? JSON(encoding: result.visits)) ?? [],
+        "notes": .list(result.notes.map { Problem(fault: $0).json }),
       ]
     }
     return json

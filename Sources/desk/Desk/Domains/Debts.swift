@@ -12,7 +12,8 @@ extension Desk {
   }
 
   private static let debt: JSON = .shape([
-    "claim": .string, "institution": .string, "insurance": .string, "period": .whole, "fen": .whole,
+    "claim": .string, "institution": .string, "insurance": .string, "fund": .string,
+    "period": .whole, "fen": .whole,
     "proposedFen": .whole, "causes": .array(.string),
   ])
 }

@@ -20,17 +20,19 @@ extension Kind {
     case Archives.name: (kind.importer, kind.hasLayout) = (.archives, true)
     case Publications.name:
       kind.importer = Importer(Publications.self)
-      kind.furtherRoutes = [Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute]
+      kind.furtherRoutes = [
+        Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute, Desk.policyTableRoute,
+      ]
     case Settlements.name:
       (kind.importer, kind.hasLayout) = (.settlements, true)
       // Imports and flows make these calls.
-      kind.steps = steps.filter { !["stateFunds", "route"].contains($0.method.name) }
+      kind.steps = steps.filter { !["supply", "route"].contains($0.method.name) }
         .map(\.revokingUpload)
       kind.furtherRoutes += [Desk.uploadRoute]
     case Claims.name:
       (kind.importer, kind.roles) = (Importer(withTables: Claims.self), Self.money)
-      kind.steps = steps.map(\.ofClaim)
-      kind.furtherRoutes = Desk.counterRoutes
+      kind.steps = steps.filter { $0.method.name != "checkYear" }.map(\.ofClaim)
+      kind.furtherRoutes = Desk.counterRoutes + Desk.correctionRoutes
     case Funds.name:
       (kind.importer, kind.roles) = (Importer(Funds.self), Self.money)
       kind.steps = steps.compactMap(\.ofBatch)
@@ -44,7 +46,9 @@ extension Kind {
       // These are about questions to a keeper, not about an invoice.
       // Only opening an invoice checks its evidence, so only that confirms it. The fund's share
       // comes from the sealed file, and is never typed.
-      let withoutRoute = ["ask", "reply", "confirmEvidence", "supply", "stateFunds"]
+      let withoutRoute = [
+        "ask", "reply", "confirmEvidence", "supply", "stateFunds", "enterPaper", "putPaper",
+      ]
       kind.steps = steps.filter { !withoutRoute.contains($0.method.name) }.map(\.crossing)
         .map(\.tellingGrants)
       kind.furtherRoutes = [Desk.invoiceClaimsRoute]
@@ -61,7 +65,7 @@ extension Kind {
 extension Desk {
   static let domainRoutes =
     identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute, debtsRoute] + monthRoutes
-    + applicationRoutes
+    + applicationRoutes + benefitRoutes
 
   /// Texts for examples, by the name of a field that means different things in the stories.
   static let examples: JSON = [

@@ -27,6 +27,16 @@ extension Desk {
         }
       },
       Route(
+        method: "POST", path: "/v1/months/{key}/clear", name: "monthClear",
+        summary: "Makes and assesses the month's claims with other provinces.",
+        roles: [[AccountContract.handler]], body: .fields(monthFields + ["place": .string]),
+        answer: monthAnswer, once: .answer
+      ) { desk, call in
+        try await desk.month(call, in: call.fields) {
+          try await $0.clear(in: call.text("place"), call.reasoned())
+        }
+      },
+      Route(
         method: "POST", path: "/v1/months/{key}/payees", name: "monthPayees",
         summary: "Enters or confirms the payees of a month's claims, from a table of institutions.",
         roles: [[AccountContract.handler, AccountContract.reviewer]],
@@ -61,9 +71,11 @@ extension Desk {
     }
   }
 
-  private static let monthParameters: JSON = ["institution": .string, "insurance": .string]
+  private static let monthParameters: JSON = [
+    "institution": .string, "insurance": .string, "fund": .string,
+  ]
   private static let monthFields: JSON = [
-    "institutions": .array(.string), "insurance": .string, "reason": .string,
+    "institutions": .array(.string), "insurance": .string, "fund": .string, "reason": .string,
   ]
   private static let pairCounts: JSON = .shape([
     "agree": .whole, "differ": .whole, "notCompared": .whole,
@@ -77,7 +89,9 @@ extension Desk {
     "heldFen": .whole, "unclaimedFen": .whole, "claim": .string, "status": .string,
     "askedFen": .whole, "grantedFen": .whole, "approved": .array(.string), "stale": .boolean,
     "pairs": pairCounts, "unknownAtOrigin": .whole, "findings": .array(monthFinding),
-    "changed": .boolean, "refusal": .string,
+    "changed": .boolean, "refusal": .string, "fund": .string, "dueFen": .whole,
+    "undividedFen": .whole,
+    "careRegion": .string, "homeRegion": .string, "otherSideFen": .whole, "listed": .array(.string),
   ])
   private static let monthAnswer: JSON = .shape([
     "period": .whole, "rows": .array(monthRow), "changed": .whole, "changedFen": .whole,
@@ -96,6 +110,7 @@ extension Desk {
     month.institutions = Set(
       try given.words("institutions") + [given.word("institution")].compactMap(\.self))
     month.insurance = try given.word("insurance")
+    month.fund = try given.word("fund").map(RecordFund.init(typed:))
     month.progress = { [logger] in
       logger.info("works on a month", metadata: ["period": "\(call.key)", "at": "\($0)"])
     }
@@ -107,7 +122,7 @@ extension Desk {
 
 extension Call {
   /// The request's reason, with its user.
-  fileprivate func reasoned() throws(Problem) -> Decision {
+  func reasoned() throws(Problem) -> Decision {
     Decision(reason: try fields.word("reason"), by: user.person)
   }
 }

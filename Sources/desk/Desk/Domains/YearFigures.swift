@@ -21,6 +21,7 @@ extension Desk {
         .shape([
           "key": .string, "sort": .string,
           "lines": .array(.shape(["item": .string, "count": .whole, "fen": .whole])),
+          "unassignedFen": .whole, "advancedFen": .whole,
         ])), "receipts": .array(.shape(receiptFields)),
     ]), once: .answer
   ) { try await $0.issueGap($1) }
@@ -96,7 +97,7 @@ extension Desk {
 
 extension Call {
   /// A whole number of the body that must be there.
-  fileprivate func needed(_ name: String) throws(Problem) -> Int64 {
+  func needed(_ name: String) throws(Problem) -> Int64 {
     guard let number = try fields.wholeNumber(name) else {
       throw .invalid(name, "", remedy: "give a whole number")
     }

@@ -76,7 +76,10 @@ extension Tally.Reader {
   fileprivate func details(_ scope: Tally.Scope, atMs now: Int64) throws(ProjectionFault) -> JSON {
     var groups: JSON = [:]
     for (index, name) in Measure.groups.enumerated() {
-      let found = try sums(scope, by: .group(index), limit: Self.groupsMax)
+      let found = try sums(
+        name == "region" ? scope.byRegion : scope, by: .group(index), limit: Self.groupsMax
+      )
+      .filter { $0.value != Measure.divided }
       groups[name] = .list(found.map { $0.json + ["value": .text($0.value)] })
     }
     var stages: [JSON] = []

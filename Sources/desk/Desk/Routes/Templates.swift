@@ -1,6 +1,5 @@
 internal import Documents
 internal import HTTPServer
-internal import Layout
 internal import Workflows
 
 extension Importer {
@@ -20,11 +19,6 @@ extension Importer {
     return Route(
       method: "GET", path: "/v1/templates/\(kind.name)", name: "\(kind.name)Template",
       summary: "An empty workbook with the columns that the import reads."
-    ) { _, _ in
-      let file = try await blocking {
-        try WorkbookWriter.template(table.title, columns: table.columns)
-      }
-      return WebResponse(contentType: WorkbookWriter.contentType, file)
-    }
+    ) { _, _ in try await Desk.workbook(table.title, table.columns) }
   }
 }

@@ -4,8 +4,10 @@ package struct InvoiceVisit: Sendable {
   private let number: String?
   /// The days of admission and discharge, and the day of an outpatient visit, as yyyymmdd.
   private let admitted: UInt32?
-  private let discharged: UInt32?
-  private let day: UInt32?
+  package let discharged: UInt32?
+  package let day: UInt32?
+  /// 医保类型: the national code of the basic insurance, if the file names one.
+  package let insurance: String?
 
   package init(of file: [UInt8]) {
     let entries = (try? InvoiceParser().trace(file))?.others ?? []
@@ -22,6 +24,12 @@ package struct InvoiceVisit: Sendable {
     number = text("businessnumber") ?? text("bizcode")
     (admitted, discharged) = (date("inhospitaldate"), date("outhospitaldate"))
     day = date("medicaldate")
+    let words: KeyValuePairs<String, String> = [
+      "310": "310", "390": "390", "居民": "390", "新农合": "390", "职工": "310",
+    ]
+    insurance = text("medicalinsurancetype").flatMap { type in
+      words.first { type.contains($0.key) }?.value
+    }
   }
 
   /// No invoice of the visit was issued before this day.

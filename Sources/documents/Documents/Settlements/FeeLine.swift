@@ -4,17 +4,17 @@ package struct FeeLine: Hashable, Sendable {
   var settlement: String?
   var visit: String?
   var time: WrittenDate?
-  var code: String?
-  var listCode: String?
-  var name: String?
-  var ownCode: String?
+  package internal(set) var code: String?
+  package internal(set) var listCode: String?
+  package internal(set) var name: String?
+  package internal(set) var ownCode: String?
   var ownName: String?
   var specification: String?
   var charge: String?
   var grade: String?
-  var quantity: DecimalNumber?
-  var price: DecimalNumber?
-  var amount: Fen?
+  package internal(set) var quantity: DecimalNumber?
+  package internal(set) var price: DecimalNumber?
+  package internal(set) var amount: Fen?
   var priceLimit: DecimalNumber?
   var selfPaidShare: DecimalNumber?
   var uncovered: Fen?

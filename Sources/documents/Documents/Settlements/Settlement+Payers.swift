@@ -46,6 +46,28 @@ extension Settlement {
     return Fen(rawValue: Int64(clamping: max(0, Int128(all.rawValue) - Int128(pooled.rawValue))))
   }
 
+  /// The shares beside the pooled fund and the person's own account; `nil` if the message leaves
+  /// them open, or contradicts itself.
+  package var furtherShares: [Fund: Fen]? {
+    guard let all = otherFunds?.rawValue else { return nil }
+    let stated: [Fund: [Fen?]] = [
+      .serious: [shares.serious, shares.large], .civil: [shares.civil], .aid: [shares.aid],
+    ]
+    var found: [Fund: Fen] = [:]
+    for (fund, fields) in stated {
+      let lines = funds.filter { Fund(code: $0.fund ?? "") == fund }.compactMap(\.amount)
+      found[fund] = (lines.isEmpty ? fields.compactMap(\.self) : lines).sum.fen
+    }
+    guard let named = Array(found.values).sum.fen?.rawValue, 0...all ~= named else { return nil }
+    found[.other] = Fen(rawValue: all - named)
+    // Most platforms count these in `account`.
+    let known = [shares.fund, shares.account, shares.cash, shares.institution].compactMap(\.self)
+    found[.account] =
+      [shares.familyAccount, shares.wallet].compactMap(\.self).subsets
+      .first { (known + $0).sum.fen == shares.total }?.sum.fen
+    return found
+  }
+
   /// The label of a share that the message leaves out, and that need not be zero.
   package var unstatedShare: String? {
     if pooledFund == nil { return "统筹基金支付" }

@@ -134,6 +134,11 @@ public struct SettlementShares: Hashable, Sendable {
   /// The institution's share of the uncovered part (自费中医院负担部分). Platforms count it in
   /// `cash`, in `institution`, or beside both.
   var institutionOfUncovered: Fen?
+  // Parts of `fund`, which most messages repeat in their list of funds.
+  var serious: Fen?
+  var large: Fen?
+  var civil: Fen?
+  var aid: Fen?
 
   init() {}
 }

@@ -92,6 +92,20 @@ package struct HeadedRow {
     return fen
   }
 
+  /// A share in 0.01 %.
+  /// - Parameter written: How the table's earlier shares were written.
+  package func share(_ column: TableColumn, like written: inout WrittenShares)
+    throws(DocumentFault) -> UInt32?
+  {
+    guard let text = try text(column) else { return nil }
+    let share = try written.share(of: text, isInPercent: false, at: place(of: column)).millionths
+    // A bare 1 may be 1 % or all.
+    guard share % 100 == 0, DecimalNumber(text)?.millionths != 1_000_000 else {
+      throw unknown(text, in: column, accepted: "a percentage with its sign, such as 85.5%")
+    }
+    return UInt32(clamping: share / 100)
+  }
+
   package func date(_ column: TableColumn) throws(DocumentFault) -> CalendarDate? {
     guard let text = try text(column) else { return nil }
     guard let date = WrittenDate(SerialDate.text(ofUnformatted: text) ?? text)?.date else {

@@ -1,5 +1,5 @@
 /// Reads a column's shares as people write them: `10%`, `0.1`, or `10` beside other percents.
-struct WrittenShares: Hashable, Sendable {
+package struct WrittenShares: Hashable, Sendable {
   private struct Cell: Hashable, Sendable {
     let place: String
     let text: String
@@ -11,6 +11,8 @@ struct WrittenShares: Hashable, Sendable {
   // The first number without a sign that was read each way.
   private var fraction: Cell?
   private var percent: Cell?
+
+  package init() {}
 
   /// The share from 0 to 1 in a text with a percent sign; `nil` for any other text.
   static func share(ofPercent text: String) -> DecimalNumber? {

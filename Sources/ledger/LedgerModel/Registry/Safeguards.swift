@@ -18,12 +18,14 @@ public enum Safeguard: String, CaseIterable, Sendable {
   case patients
   /// Each step that needs two people names its person by a staff number.
   case staff
+  /// A claim on invoices needs an enrolment that the ledger knows.
+  case enrolments
 
   /// The first version of the rules that has it.
   package var since: UInt64 {
     switch self {
     case .payees, .custodians, .registrars, .grounds, .listing: 2
-    case .patients, .staff: 3
+    case .patients, .staff, .enrolments: 3
     }
   }
 

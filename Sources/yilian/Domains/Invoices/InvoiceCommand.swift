@@ -16,6 +16,7 @@ struct InvoiceCommand: ParsableCommand {
       PrintInvoice.self, ExchangePaper.self, AnnulInvoice.self, AuthoriseInvoice.self,
       RevokeInvoice.self, AttributeInvoice.self, ConfirmPayer.self, SupplyShares.self,
       ShareInvoices.self, RefuseInvoice.self, RequestInvoices.self, DialectCommand.self,
+      EnterPapers.self,
     ])
 }
 

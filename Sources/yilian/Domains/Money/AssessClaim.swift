@@ -11,7 +11,7 @@ struct ClaimMonth: RecordCommand {
     abstract: "Submits an institution's monthly claim (月结), as its proven lists make it.",
     discussion:
       """
-      It requests the pooled fund's share, less the amounts that approved claims requested. \
+      It requests one fund's share, less the amounts that approved claims requested. \
       Settlements that differ from their invoices are held back. 'yilian month claim' does \
       this for all institutions.
       """)
@@ -24,6 +24,8 @@ struct ClaimMonth: RecordCommand {
   var insurance: String
   @Option(help: "The month, yyyymm.")
   var period: Month
+  @Option(help: "The fund: pooled, serious, account, civil, aid or other.")
+  var fund: String = "pooled"
   @Flag(help: "Replace the figures of this claim, after it was returned.")
   var update = false
   @OptionGroup var options: CallOptions
@@ -31,7 +33,7 @@ struct ClaimMonth: RecordCommand {
   func run(in session: Session) async throws {
     let (plan, asked) = try await session.claimMonth(
       name.record, institution: institution, insurance: insurance, period: period.number,
-      updates: update, reserves: !options.rehearse)
+      updates: update, reserves: !options.rehearse, fund: RecordFund(typed: fund))
     try await options.run(
       plan, in: session, done: "\(name.record) asks for \(Fen(rawValue: asked)) yuan")
   }
@@ -44,19 +46,14 @@ struct AssessClaimCommand: AsyncParsableCommand {
     abstract: "Sets the granted amount (核定): from figures, or from fee details and a catalogue.",
     discussion: """
       With --catalogue the claim's invoices are opened and divided as 'publication assess' does. \
-      With --policy the benefit is granted, less the pooled fund's share, and at most the \
-      invoices' remaining amount. A claim without invoices is granted the requested amount, unless \
-      --granted says otherwise.
+      With --policy each visit is calculated at its place in the patient's year, less the funds' \
+      earlier payments. With --granted as well, reviewers see both amounts. A claim without \
+      invoices is granted the requested amount, unless --granted says otherwise.
       """)
 
   @OptionGroup var name: RecordName<Claims>
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The catalogue of the enrolment region, as PLACE:NUMBER.")
-  var catalogue: String?
-  @Option(help: "The publication with the meanings of the institution's own codes: PLACE:NUMBER.")
-  var codes: String?
-  @Option(help: "The policy: PLACE:NUMBER and the code of its benefit, separated by a slash.")
-  var policy: String?
+  @OptionGroup var terms: CalculationOptions
   @Option(parsing: .unconditional, help: "The granted amount (核定支付), in yuan.")
   var granted: Yuan?
   @Option(help: "Yuan above price limits (超限价).")
@@ -67,36 +64,35 @@ struct AssessClaimCommand: AsyncParsableCommand {
   var uncovered: Yuan?
   @Option(help: "A part of the granted amount, by item of the budget: ITEM=YUAN.")
   var item: [String] = []
-  @OptionGroup var dialects: DialectOptions
   @OptionGroup var decision: StepOptions
   @OptionGroup var options: CallOptions
 
   private var hasFigures: Bool { (overLimit ?? classB ?? uncovered) != nil }
 
   func validate() throws {
-    guard catalogue == nil || !hasFigures, policy == nil || granted == nil else {
-      throw ValidationError("Give either --catalogue or figures, and either --policy or --granted.")
+    guard terms.catalogue.isEmpty || !hasFigures else {
+      throw ValidationError("Give either --catalogue or figures.")
     }
   }
 
   func run() async throws {
-    var claim = AssessClaim(name.record)
-    if let catalogue {
-      claim.costs = .catalogue(catalogue, codes: codes, try dialects.parser())
-    } else if hasFigures {
+    var claim = try terms.assessing(name.record)
+    if hasFigures {
       claim.costs = .figures(
         overLimitFen: overLimit?.fen ?? 0, classBFen: classB?.fen ?? 0,
         uncoveredFen: uncovered?.fen ?? 0)
     }
-    claim.grant = granted.map { .amount(fen: $0.fen) } ?? policy.map { .policy($0) } ?? .asRequested
+    claim.typedFen = granted?.fen
     claim.items = try item.map(Self.line)
     claim.decision = decision.value
     try await connection.act(as: Claims.recorder) { session in
-      let (plan, assessment) = try await claim.prepare(in: session)
+      let (plan, result) = try await claim.prepare(in: session)
+      let assessment = result.assessment
       for line in OutlineText.lines(try Outline(assessment, .people), indent: 0) where !options.json
       {
         Terminal.print("\(line)")
       }
+      if !options.json { Terminal.print(result.visits) }
       try await options.run(
         plan, in: session,
         done: "granted \(Fen(rawValue: assessment.grantedFen)) yuan for \(name.record)")

@@ -24,7 +24,9 @@ struct ListDebts: SessionCommand {
       table: debts.map { debt in
         let name = debt.claim.isEmpty ? "\(debt.institution) \(debt.period)" : debt.claim
         let causes = debt.causes.joined(separator: " ")
-        return ["\(name)", "\(debt.insurance)", "\(Fen(rawValue: debt.fen)) yuan", "\(causes)"]
+        let fund = [debt.insurance, debt.fund?.lowercased()].compactMap(\.self).joined(
+          separator: " ")
+        return ["\(name)", "\(fund)", "\(Fen(rawValue: debt.fen)) yuan", "\(causes)"]
       })
     for debt in debts where debt.proposedFen > 0 {
       Terminal.print("the write-off of \(debt.claim) waits for a reviewer")

@@ -11,7 +11,7 @@ struct ClaimCommand: ParsableCommand {
     subcommands: Claims.commands + [
       ClaimMonth.self, AssessClaimCommand.self, PostClaim.self, ApproveClaim.self,
       DecideClaim.self, FeedBackClaim.self, ListDebts.self, WriteOffDebt.self,
-      StepClaims.self, NamePayee.self, NamePayees.self, ConfirmBasis.self,
+      StepClaims.self, NamePayee.self, NamePayees.self, ConfirmBasis.self, CorrectClaim.self,
     ], defaultSubcommand: StepRecord<Claims>.self)
 }
 

@@ -8,14 +8,15 @@ internal import Workflows
 struct MonthCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "month",
-    abstract: "Claims, reviews and pays a month of all institutions and insurances (统一审核结算).",
+    abstract:
+      "Claims, reviews and pays a month of all institutions, insurances and funds (统一审核结算).",
     discussion: """
       In this order: claim, payees (by two members), review, approve, pay. A refused claim holds \
       up no other, and repeating a command resumes it.
       """,
     subcommands: [
       ClaimWholeMonth.self, ShowWholeMonth.self, NameMonthPayees.self, DecideWholeMonth.self,
-      PayWholeMonth.self,
+      PayWholeMonth.self, ClearWholeMonth.self,
     ], defaultSubcommand: DecideWholeMonth.self)
 }
 
@@ -38,6 +39,25 @@ struct ClaimWholeMonth: AsyncParsableCommand {
   }
 }
 
+struct ClearWholeMonth: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "clear", abstract: "Makes the month's claims with other provinces (跨省清算).",
+    discussion: """
+      A claim is positive for this province's insured who were treated elsewhere, and negative for \
+      visitors. The other steps of the month take these claims too: their institution is the other \
+      province's region code.
+      """)
+
+  @OptionGroup var month: MonthOptions
+  @Option(help: "This province's region code: six digits.")
+  var place: String
+  @OptionGroup var why: ReasonOptions
+
+  func run() async throws {
+    try await month.run { try await $0.clear(in: place, why.value) }
+  }
+}
+
 struct ShowWholeMonth: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "show", abstract: "Lists a month's claims, and the settlements that differ.",
@@ -47,7 +67,9 @@ struct ShowWholeMonth: AsyncParsableCommand {
 
   func run() async throws {
     let report = try await month.run(listsAll: true) { try await $0.report() }
-    guard report.pairs.differ == 0, !report.rows.contains(where: \.isStale) else {
+    guard report.pairs.differ == 0,
+      !report.rows.contains(where: { $0.isStale || $0.differsFromOtherSide })
+    else {
       throw Failure.refused("the sums do not agree")
     }
   }
@@ -66,7 +88,10 @@ struct DecideWholeMonth: AsyncParsableCommand {
   @Argument(help: "The step: review, approve, return or refuse.")
   var step: String
   @OptionGroup var month: MonthOptions
-  @Flag(help: "Approve also the claims of institutions with settlements that differ.")
+  @Flag(
+    help:
+      "Approve also the claims of institutions with settlements that differ, and of provinces with another sum."
+  )
   var despiteDifferences: Bool = false
   @Option(
     parsing: .unconditional, help: "Decide only if the waiting claims make this amount, in yuan.")

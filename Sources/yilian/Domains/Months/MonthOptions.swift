@@ -13,6 +13,8 @@ struct MonthOptions: ParsableArguments {
   var institution: [String] = []
   @Option(help: "Only this kind of insurance (险种), such as 310.")
   var insurance: String?
+  @Option(help: "Only this fund: pooled, serious, account, civil, aid or other.")
+  var fund: String?
   @Flag(help: .json) var json: Bool = false
 
   /// Runs a workflow on the month, and prints its report.
@@ -28,6 +30,7 @@ struct MonthOptions: ParsableArguments {
       var month = WholeMonth(period.first, in: session)
       month.institutions = Set(institution)
       month.insurance = insurance
+      month.fund = try fund.map(RecordFund.init(typed:))
       month.progress = Terminal.report(progress:)
       made = try await work(month)
     }
@@ -48,13 +51,21 @@ struct MonthOptions: ParsableArguments {
       table: listed.map { row in
         let yuan = Fen(rawValue: row.claimName == nil ? row.unclaimedFen : row.fen)
         return [
-          "\(row.institution)", "\(row.insurance)", "\(row.claimName ?? "-")",
+          "\(row.institution)", "\(row.fundWords)", "\(row.claimName ?? "-")",
           row.status.map { "\(ClaimState.inWords($0))" } ?? "not claimed", "\(yuan)",
         ]
       })
     for row in report.rows {
-      let party = "\(row.institution) \(row.insurance)"
-      for finding in row.findings {
+      let party = "\(row.institution) \(row.fundWords)"
+      if row.isBetween, listsAll { showSides(of: row, party) }
+      if !row.isFurther, row.undividedFen != 0 {
+        let yuan = Fen(rawValue: row.undividedFen)
+        Terminal.print(
+          "to do",
+          "\(party): no fund is known for \(yuan) yuan: the settlements' owner claims the month, or imports messages with the funds' shares"
+        )
+      }
+      for finding in row.findings where !row.isFurther {
         let records = [party, finding.settlement, finding.invoice].filter { !$0.isEmpty }
         Terminal.print(
           finding.verdict.words, "\(records.joined(separator: " ")): \(finding.reason)")
@@ -62,7 +73,7 @@ struct MonthOptions: ParsableArguments {
       if row.setOffFen > 0 {
         Terminal.print("\(party): \(Fen(rawValue: row.setOffFen)) yuan are set off against debts")
       }
-      if row.unlisted > 0 {
+      if row.unlisted > 0, !row.isFurther {
         Terminal.print("more", "\(party): 'statement check --records' names \(row.unlisted) more")
       }
       if let refusal = row.refusal {
@@ -85,6 +96,21 @@ struct MonthOptions: ParsableArguments {
       "\(report.changed) done for \(Fen(rawValue: report.changedFen)) yuan, \(others) unchanged, "
         + "\(report.refused) refused")
   }
+
+  private func showSides(of row: MonthRow, _ party: String) {
+    let own = Fen(rawValue: row.ownSideFen)
+    let other: Words = row.otherSideFen.map { "\(Fen(rawValue: $0))" } ?? "nothing yet"
+    Terminal.print(
+      row.differsFromOtherSide ? "differ" : "sides",
+      "\(party): this side asks \(own), the other \(other)")
+    if !row.isFurther {
+      Terminal.print("settlements", "\(party): \(row.listed.joined(separator: " "))")
+    }
+  }
+}
+
+extension MonthRow {
+  fileprivate var fundWords: String { fund.map { "\(insurance) \($0)" } ?? insurance }
 }
 
 extension Terminal {

@@ -60,11 +60,29 @@ struct DivideInvoice: LedgerCommand {
   var codes: String?
   @Option(help: "The policy: PLACE:NUMBER and the code of its benefit, separated by a slash.")
   var policy: String?
+  @Option(help: "The kind of care (医疗类别). (default: the invoice's)")
+  var care: String?
+  @Option(help: "The institution's grade (医院等级).")
+  var grade: String?
+  @Option(help: "A group of the person (人员类别); repeat it for several.")
+  var group: [String] = []
+  @Option(help: "The region of care (就医地): local, filed or unfiled.")
+  var place: String?
+  @Option(help: "The eligible yuan of the year's earlier visits of this kind of care.")
+  var earlier: Yuan?
+  @Option(help: "The yuan that the pooled fund paid for them; repeat it for 大病, and then for 救助.")
+  var paid: [Yuan] = []
   @Flag(help: .json) var json = false
 
   func run(on ledger: RemoteLedger) async throws {
-    let invoice = try dialects.parser().parse(try OriginalFiles().read(single()))
-    let answer = try await ledger.assess(invoice, by: name.record, codes: codes, policy: policy)
+    let bytes = try OriginalFiles().read(single())
+    var question = policy.map(PolicyQuestion.init)
+    try question?.state(care: care, grade: grade, groups: group, place: place)
+    question?.earlierEligibleFen = earlier?.fen ?? 0
+    question?.earlierPaid = paid.map(\.fen)
+    let answer = try await ledger.assess(
+      dialects.parser().parse(bytes), InvoiceVisit(of: bytes), by: name.record, codes: codes,
+      policy: question)
     guard let answer else { return }
     if json { try Terminal.json(answer) } else { show(answer) }
   }
@@ -93,6 +111,7 @@ struct DivideInvoice: LedgerCommand {
     ]
     if let paid = answer.paidYuan { sums.append(["the policy pays", "\(paid) yuan"]) }
     Terminal.print(table: sums)
+    Terminal.print(answer.steps ?? [])
     Terminal.print("proven", answer.proven.words)
   }
 }

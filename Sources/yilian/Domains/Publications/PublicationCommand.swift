@@ -12,7 +12,7 @@ struct PublicationCommand: ParsableCommand {
     commandName: "publication",
     abstract: "Publishes and looks up policies, catalogues, codes and rules (公布件).",
     subcommands: [Publish.self, SetPublicationItems.self, LookUpCode.self, DivideInvoice.self]
-      + [SetThreshold.self, SetBenefit.self, PublishShares.self, PrintStyle.self]
+      + [SetThreshold.self, SetBenefit.self, PublishShares.self, PrintStyle.self, WritePolicy.self]
       + Publications.commands,
     defaultSubcommand: StepRecord<Publications>.self)
 }
@@ -60,10 +60,12 @@ struct Publish: AsyncParsableCommand {
 struct SetPublicationItems: LedgerCommand {
   static let configuration = CommandConfiguration(
     commandName: "items",
-    abstract: "Sets the codes of a publication from catalogues (1301 to 1319).",
+    abstract:
+      "Sets the codes of a publication from catalogues (1301 to 1319), or a policy's table.",
     discussion: """
       If a code repeats, its newest version counts. A code has one meaning on each day: a new one \
-      ends the one before it. Repeating is safe.
+      ends the one before it. Repeating is safe. 'publication template policy' writes a policy's \
+      table.
       Benefits, mappings and thresholds are lines of JSON in a file FILE.jsonl, such as \
       {"code": "310", "term": {"fromDate": 20260101, "benefit": {"tiers": [{"ratioBp": 8000}]}}}.
       """)

@@ -64,6 +64,11 @@ struct IssueGap: RecordCommand {
     guard !json else { return try Terminal.json(["statements": figures]) }
     for statement in figures {
       Terminal.print(table: statement.lines.map { ["\($0.item)", "\(Fen(rawValue: $0.fen))"] })
+      for (item, fen) in [
+        ("unassigned", statement.unassignedFen), ("advanced", statement.advancedFen),
+      ] {
+        if let fen, fen != 0 { Terminal.print("\(item)", "\(Fen(rawValue: fen))") }
+      }
       if !rehearse { Terminal.print("issued \(statement.key)") }
     }
     if rehearse { Terminal.print("the contract would accept it; nothing was submitted") }

@@ -165,7 +165,7 @@ extension History {
           if let invoice {
             let left = invoice.postableFen + (claim.hasDecision ? invoice.postedFen(for: name) : 0)
             guard left > 1 else { throw Objection("nothing is left") }
-            assessment.grant = .amount(fen: left / (random.chance(60) ? 1 : 2))
+            assessment.typedFen = left / (random.chance(60) ? 1 : 2)
           }
           try await session.submit(assessment.prepare(in: session).plan)
         }

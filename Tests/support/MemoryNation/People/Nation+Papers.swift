@@ -46,13 +46,16 @@ extension Nation {
     if let fault = faults.first { throw LedgerClientFault.foreseen(fault.code, fault.place, "") }
   }
 
-  func record(settlement text: String, in province: String = "hainan") async throws {
+  func record(
+    settlement text: String, in province: String = "hainan",
+    reading: Settlements.Reading = Settlements.Reading()
+  ) async throws {
     let settler = self[province]["insurance"]
     var records = RecordImport(
       try await RecordSubmitter<Settlements>(
         settler.ledger, as: settler.identity, owner: nil, person: "", updates: false))
     try await withFile(text, "json") { list in
-      let outcome = try await records.run(list, reading: Settlements.Reading())
+      let outcome = try await records.run(list, reading: reading)
       guard outcome.recorded == 1 else { throw Objection("\("\(outcome.refused)")") }
     }
   }
@@ -115,16 +118,19 @@ extension Nation {
       in: self["national"]["insurance"], over: desk("national/insurance").context.rules.neighbours)
   }
 
-  private func publish(
-    _ sort: PublicationFacts.Sort, _ number: String, in province: String, _ items: String
+  func publish(
+    _ sort: PublicationFacts.Sort, _ number: String, in province: String, _ items: String,
+    from first: UInt32 = 20_250_101
   ) async throws {
     let (publisher, name) = (self[province]["insurance"], self[province].recordName(number))
-    guard let day = CalendarDate(number: 20_250_101) else { return }
+    guard let day = CalendarDate(number: first) else { return }
     let facts = PublicationFacts(sort, title: number, document: "", from: day.number, until: 0)
     try await publisher.submit(publisher.publish(name, facts, documents: []))
     var entries = CatalogueImport(
       into: name, from: day, classBPercent: 0, on: publisher.ledger, by: publisher.identity)
-    try await withFile(items, sort == .policy ? "jsonl" : "csv") { _ = try await entries.run($0) }
+    try await withFile(items, items.hasPrefix("{") ? "jsonl" : "csv") {
+      _ = try await entries.run($0)
+    }
   }
 
   private func withFile(_ text: String, _ ending: String, _ use: (FileList) async throws -> Void)

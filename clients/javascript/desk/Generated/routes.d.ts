@@ -362,12 +362,17 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt.
    */
-  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'reason'?: string; 'setOffs'?: Array<ClaimsSetOff>; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'reason'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'shares'?: Array<number>; 'version'?: number; 'yearly'?: boolean }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
    * claim without making it.
    */
-  claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number }; 'check'?: Record<string, any>; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'withoutPatient'?: boolean }>;
+  claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'grade'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'policy'?: string; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }; 'check'?: Record<string, any>; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'withoutPatient'?: boolean }>;
+  /**
+   * GET /v1/claim/{key}/calculation. Each step of a calculated claim, by today's ledger. Opens
+   * nothing.
+   */
+  claimCalculation(key: string): Promise<{ 'notes'?: Array<Problem>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }>;
   /**
    * GET /v1/claim/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -382,7 +387,7 @@ export class Routes {
    * POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
    * receipt.
    */
-  claimCheckDebt(key: string, fields: { 'institution'?: string; 'insurance'?: string; 'period'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimCheckDebt(key: string, fields: { 'fund'?: RecordsFund; 'institution'?: string; 'insurance'?: string; 'period'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
    */
@@ -393,19 +398,29 @@ export class Routes {
    */
   claimConfirmBasis(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * POST /v1/claim/{key}/correct. Calculates a paid claim again, and makes the claim that moves
+   * the difference.
+   */
+  claimCorrect(key: string, fields: { 'catalogues'?: Array<string>; 'invoice'?: string; 'policies'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'claim'?: string; 'correction'?: string; 'differenceFen'?: number; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }>;
+  /**
    * POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt.
    */
   claimDecide(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * POST /v1/differences. The calculated claims of a year of care that are due another amount
+   * today.
+   */
+  claimDifferences(fields: { 'catalogues'?: Array<string>; 'policies'?: Array<string>; 'year'?: number }): Promise<{ 'differences'?: Array<{ 'claim'?: string; 'differenceFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }> }>;
+  /**
    * GET /v1/exports/claim. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  claimExport(parameters?: { 'agency'?: string; 'amounts'?: 'fen' | 'yuan'; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  claimExport(parameters?: { 'agency'?: string; 'amounts'?: 'fen' | 'yuan'; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'careRegion'?: string; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
    * and policy.
    */
-  claimGrant(key: string, fields: { 'grantedFen'?: number; 'reason'?: string; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimGrant(key: string, fields: { 'care'?: string; 'grade'?: string; 'grantedFen'?: number; 'policy'?: string; 'reason'?: string; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -429,7 +444,7 @@ export class Routes {
    * POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
    * assesses it.
    */
-  claimMake(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'reason'?: string; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimMake(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
    * receipt.
@@ -444,7 +459,7 @@ export class Routes {
    * POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
    * today's calculation.
    */
-  claimPapers(key: string, fields: Record<string, any>): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number }; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'withoutPatient'?: boolean }>;
+  claimPapers(key: string, fields: { 'care'?: string; 'grade'?: string; 'policy'?: string }): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'withoutPatient'?: boolean }>;
   /**
    * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
    * reviews the claim.
@@ -476,7 +491,7 @@ export class Routes {
    * GET /v1/claim. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }> }>;
+  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'careRegion'?: string; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }> }>;
   /**
    * GET /v1/claim/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -489,7 +504,7 @@ export class Routes {
    * GET /v1/totals/claim. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  claimTotals(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'askedFen'?: number; 'assessmentClassBFen'?: number; 'assessmentEligibleFen'?: number; 'assessmentGrantedFen'?: number; 'assessmentOverLimitFen'?: number; 'assessmentUncoveredFen'?: number; 'totalFen'?: number } }>;
+  claimTotals(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'careRegion'?: string; 'corrects'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'askedFen'?: number; 'assessmentClassBFen'?: number; 'assessmentEligibleFen'?: number; 'assessmentGrantedFen'?: number; 'assessmentOverLimitFen'?: number; 'assessmentUncoveredFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -511,7 +526,7 @@ export class Routes {
   /**
    * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
    */
-  debts(): Promise<{ 'debts'?: Array<{ 'causes'?: Array<string>; 'claim'?: string; 'fen'?: number; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'proposedFen'?: number }> }>;
+  debts(): Promise<{ 'debts'?: Array<{ 'causes'?: Array<string>; 'claim'?: string; 'fen'?: number; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'proposedFen'?: number }> }>;
   /**
    * GET /v1/decisions. The newest proposals that are no longer open, and how each ended.
    */
@@ -860,34 +875,38 @@ export class Routes {
    * POST /v1/months/{key}/approve. Approves each reviewed claim of a month, but for those with
    * differences.
    */
-  monthApprove(key: string, fields: { 'despiteDifferences'?: boolean; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthApprove(key: string, fields: { 'despiteDifferences'?: boolean; 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions and
    * insurances.
    */
-  monthClaim(key: string, fields: { 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthClaim(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces.
+   */
+  monthClear(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
    * table of institutions.
    */
-  monthPayees(key: string, file: Uint8Array, parameters?: { 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthPayees(key: string, file: Uint8Array, parameters?: { 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month.
    */
-  monthRefuse(key: string, fields: { 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthRefuse(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
    * settlements changed.
    */
-  monthReturn(key: string, fields: { 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthReturn(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/review. Reviews each assessed claim of a month.
    */
-  monthReview(key: string, fields: { 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthReview(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
   /**
    * GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ.
    */
-  monthShow(key: string, parameters?: { 'institution'?: string; 'insurance'?: string }): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'changed'?: boolean; 'claim'?: string; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'grantedFen'?: number; 'heldFen'?: number; 'institution'?: string; 'insurance'?: string; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthShow(key: string, parameters?: { 'fund'?: string; 'institution'?: string; 'insurance'?: string }): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
   /**
    * GET /v1/network. The status that the nodes report, now and each minute of the last day. Not
    * proven.
@@ -912,6 +931,15 @@ export class Routes {
    * proven.
    */
   packets(): Promise<{ 'chains'?: Record<string, any>; 'proofs'?: Array<string>; 'received'?: Array<{ 'key'?: string; 'value'?: RelayReceivedPacket }>; 'sent'?: Array<{ 'key'?: string; 'value'?: RelaySentPacket }> }>;
+  /**
+   * GET /v1/templates/paper. An empty workbook with the columns of paper invoices.
+   */
+  paperTemplate(): Promise<Uint8Array>;
+  /**
+   * POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
+   * records them.
+   */
+  papersEnter(fields: { 'scan'?: string; 'table'?: string }, idempotencyKey?: string): Promise<{ 'invoices'?: Array<{ 'entry'?: 'entered' | 'recorded' | 'known'; 'invoice'?: string; 'refusal'?: string }>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * GET /v1/patientPage. The address of the page for insured persons; empty if the desk knows
    * none.
@@ -976,6 +1004,14 @@ export class Routes {
    */
   performTodo(key: string): Promise<{ 'already'?: boolean }>;
   /**
+   * POST /v1/years. A person's visits of a year, and the deductibles and caps that are left.
+   */
+  personYear(fields: { 'person'?: string; 'policies'?: Array<string>; 'year'?: number }): Promise<{ 'limits'?: Array<{ 'capFen'?: number; 'capLeftFen'?: number; 'conditions'?: string; 'deductibleFen'?: number; 'deductibleLeftFen'?: number; 'policy'?: string; 'usedFen'?: number }>; 'pending'?: Array<string>; 'proofs'?: Array<string>; 'visits'?: Array<{ 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'eligibleFen'?: number; 'institution'?: string; 'insurance'?: string; 'pooledFen'?: number; 'records'?: Array<string>; 'reversed'?: boolean; 'seriousFen'?: number }>; 'year'?: number }>;
+  /**
+   * GET /v1/templates/policy. An empty workbook with the columns of a policy's table.
+   */
+  policyTemplate(): Promise<Uint8Array>;
+  /**
    * POST /v1/proposals/{key}. Proposes changes, in the JSON of `yilian governance propose
    * --changes`.
    */
@@ -989,7 +1025,7 @@ export class Routes {
    * POST /v1/publication/{key}/assess. Classifies charges by this catalogue, and computes what
    * a policy pays. Records nothing.
    */
-  publicationAssess(key: string, fields: { 'charges'?: Array<{ 'amountFen'?: number; 'code'?: string; 'quantity'?: number | string }>; 'codes'?: string; 'date'?: number; 'policy'?: string }): Promise<{ 'charges'?: Array<{ 'code'?: string; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'grade'?: string; 'listed'?: boolean; 'name'?: string; 'overLimitFen'?: number; 'uncoveredFen'?: number }>; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'height'?: number; 'overLimitFen'?: number; 'paidFen'?: number; 'uncoveredFen'?: number }>;
+  publicationAssess(key: string, fields: { 'care'?: string; 'charges'?: Array<{ 'amountFen'?: number; 'code'?: string; 'quantity'?: number | string }>; 'codes'?: string; 'date'?: number; 'earlierEligibleFen'?: number; 'earlierPaidFen'?: Array<number>; 'grade'?: string; 'groups'?: Array<string>; 'place'?: string; 'policy'?: string }): Promise<{ 'charges'?: Array<{ 'code'?: string; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'grade'?: string; 'listed'?: boolean; 'name'?: string; 'overLimitFen'?: number; 'uncoveredFen'?: number }>; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'height'?: number; 'overLimitFen'?: number; 'paidFen'?: number; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }>; 'uncoveredFen'?: number }>;
   /**
    * GET /v1/publication/{key}/certificate. The record's facts and trail as PDF, with their
    * proof attached.
@@ -1007,7 +1043,7 @@ export class Routes {
   publicationImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
   /**
    * POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301 to
-   * 1319). Repeating is safe.
+   * 1319), or a policy's table. Repeating is safe.
    */
   publicationItems(key: string, file: Uint8Array, parameters?: { 'class'?: string; 'classBPercent'?: number; 'fromDate'?: number; 'name'?: string }, idempotencyKey?: string): Promise<{ 'entries'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
@@ -1034,6 +1070,11 @@ export class Routes {
    * GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence.
    */
   publicationShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: PublicationsState }>;
+  /**
+   * GET /v1/publication/{key}/table. A policy's table as the workbook that the import of items
+   * reads.
+   */
+  publicationTable(key: string): Promise<Uint8Array>;
   /**
    * GET /v1/totals/publication. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
@@ -1138,20 +1179,25 @@ export class Routes {
    */
   settlementLink(key: string, fields: { 'invoice'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * GET /v1/lists/settlement.between/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  settlementListBetween(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
+  /**
    * GET /v1/lists/settlement.held/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  settlementListHeld(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
+  settlementListHeld(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/lists/settlement.institution/{key}. A list of the ledger with its sums, proven to
    * be complete.
    */
-  settlementListInstitution(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
+  settlementListInstitution(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/lists/settlement.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  settlementListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
+  settlementListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
   /**
    * POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
@@ -1255,7 +1301,7 @@ export class Routes {
    * POST /v1/statement/{key}/gap. Computes a year's gap and its shares, and issues them as
    * statements.
    */
-  statementGap(key: string, fields: { 'baseFen'?: number; 'basis'?: 'accrual' | 'cash' | 'reported'; 'dueDate'?: number; 'governmentFen'?: number; 'insurance'?: string; 'own'?: boolean; 'recipient'?: string; 'region'?: string; 'reports'?: Array<string>; 'shares'?: string; 'update'?: boolean; 'year'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'statements'?: Array<{ 'key'?: string; 'lines'?: Array<{ 'count'?: number; 'fen'?: number; 'item'?: string }>; 'sort'?: string }> }>;
+  statementGap(key: string, fields: { 'baseFen'?: number; 'basis'?: 'accrual' | 'cash' | 'reported'; 'dueDate'?: number; 'governmentFen'?: number; 'insurance'?: string; 'own'?: boolean; 'recipient'?: string; 'region'?: string; 'reports'?: Array<string>; 'shares'?: string; 'update'?: boolean; 'year'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'statements'?: Array<{ 'advancedFen'?: number; 'key'?: string; 'lines'?: Array<{ 'count'?: number; 'fen'?: number; 'item'?: string }>; 'sort'?: string; 'unassignedFen'?: number }> }>;
   /**
    * POST /v1/statement. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -1312,7 +1358,7 @@ export class Routes {
   /**
    * GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven.
    */
-  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'recordRed' | 'attribute' | 'compare' | 'reserveShare' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
+  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'recordRed' | 'attribute' | 'compare' | 'reserveShare' | 'correctClaim' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
   /**
    * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
    * records, proven.
@@ -1380,28 +1426,36 @@ export type AuthorisationsStateStatus = 'REQUESTED' | 'GRANTED' | 'REFUSED' | 'R
 export type AuthorisationsUse = { 'authorisation'?: string; 'name'?: string; 'reason'?: AuthorisationsReason; 'records'?: Array<string> };
 export type AuthorisationsUseState = { 'contents'?: Array<string>; 'keys'?: Array<AuthorisationsKey>; 'member'?: string; 'owners'?: Array<string>; 'registrar'?: string; 'status'?: AuthorisationsUseStateStatus; 'timeMs'?: number; 'use'?: AuthorisationsUse };
 export type AuthorisationsUseStateStatus = 'ASKED' | 'ANSWERED' | 'DENIED';
-export type ClaimsAssess = { 'assessment'?: ClaimsAssessment; 'operator'?: string; 'reason'?: string; 'record'?: string; 'setOffs'?: Array<ClaimsSetOff>; 'version'?: number };
+export type ClaimsAmounts = { 'aidFen'?: number; 'pooledFen'?: number; 'seriousFen'?: number };
+export type ClaimsAssess = { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'operator'?: string; 'reason'?: string; 'record'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'shares'?: Array<number>; 'version'?: number; 'yearly'?: boolean };
 export type ClaimsAssessment = { 'catalogue'?: string; 'classBFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'items'?: Array<StatementsLine>; 'overLimitFen'?: number; 'uncoveredFen'?: number; 'version'?: number };
 export type ClaimsBasis = { 'claim'?: string };
-export type ClaimsCheckDebt = { 'institution'?: string; 'insurance'?: string; 'period'?: number; 'record'?: string };
+export type ClaimsBill = { 'care'?: RecordsCare; 'careDate'?: number; 'eligibleFen'?: number; 'granted'?: ClaimsAmounts; 'invoice'?: string; 'limited'?: boolean; 'policy'?: number; 'region'?: string; 'replaces'?: string; 'rows'?: Array<number>; 'settlement'?: string; 'source'?: ClaimsBillSource; 'stated'?: ClaimsAmounts; 'visit'?: string };
+export type ClaimsBillSource = 'ISSUE' | 'DISCHARGE' | 'VISIT' | 'SETTLEMENT';
+export type ClaimsCalculation = { 'bills'?: Array<ClaimsBill>; 'care'?: RecordsCare; 'catalogues'?: Array<string>; 'codes'?: Array<string>; 'grade'?: string; 'insurance'?: string; 'policies'?: Array<ClaimsCalculationPolicy>; 'tags'?: Array<string>; 'typed'?: boolean };
+export type ClaimsCalculationPolicy = { 'name'?: string; 'version'?: number };
+export type ClaimsCheckDebt = { 'fund'?: RecordsFund; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'record'?: string };
+export type ClaimsCheckYear = { 'lists'?: Array<ClaimsCheckYearList> };
+export type ClaimsCheckYearList = { 'kind'?: string; 'tag'?: string; 'totals'?: RecordsTotals; 'year'?: number };
 export type ClaimsConfirmBasis = { 'operator'?: string; 'reason'?: string; 'record'?: string; 'version'?: number };
 export type ClaimsDebt = { 'causes'?: Array<string>; 'lapsedFen'?: number; 'proposedFen'?: number; 'proposer'?: ClaimsWorker; 'repaidFen'?: number; 'setOffFen'?: number; 'writtenOffFen'?: number };
 export type ClaimsDebtor = { 'months'?: Array<ClaimsSetOff> };
 export type ClaimsDecision = { 'invoices'?: Array<string>; 'operator'?: string; 'reviewer'?: string; 'timeMs'?: number; 'version'?: number };
-export type ClaimsFacts = { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'assessment'?: ClaimsAssessment; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'institution'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'period'?: number; 'settlements'?: Array<string>; 'totalFen'?: number };
-export type ClaimsFactsBusiness = 'REMOTE' | 'SCATTERED' | 'MATERNITY' | 'ALLOWANCE' | 'SPECIAL' | 'MAKE_UP' | 'MONTH' | 'CLEARING' | 'PREPAYMENT' | 'REFUND' | 'TRANSFER' | 'ALLOCATION' | 'MANUAL' | 'RECOVERY';
+export type ClaimsFacts = { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'assessment'?: ClaimsAssessment; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'careRegion'?: string; 'corrects'?: string; 'date'?: number; 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'period'?: number; 'settlements'?: Array<string>; 'totalFen'?: number };
+export type ClaimsFactsBusiness = 'REMOTE' | 'SCATTERED' | 'MATERNITY' | 'ALLOWANCE' | 'SPECIAL' | 'MAKE_UP' | 'MONTH' | 'CLEARING' | 'PREPAYMENT' | 'REFUND' | 'TRANSFER' | 'ALLOCATION' | 'MANUAL' | 'RECOVERY' | 'BETWEEN';
 export type ClaimsNamePayee = { 'commitment'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string; 'sealed'?: RecordsContent; 'treasurers'?: Array<RecordsWrappedKey>; 'version'?: number };
 export type ClaimsPayee = { 'commitment'?: string; 'confirmedBy'?: string; 'enteredBy'?: string; 'late'?: boolean };
 export type ClaimsPayeeState = { 'facts'?: ClaimsPayee; 'head'?: RecordsHead; 'status'?: ClaimsPayeeStateStatus };
 export type ClaimsPayeeStateStatus = 'ENTERED' | 'ANNULLED';
-export type ClaimsRecovery = { 'approvedFen'?: number; 'orderedFen'?: number; 'paidFen'?: number };
+export type ClaimsRecovery = { 'approvedFen'?: number; 'freed'?: Array<number>; 'orderedFen'?: number; 'paidFen'?: number; 'returned'?: Array<number> };
+export type ClaimsRegion = { 'code'?: string; 'fen'?: number; 'period'?: number };
 export type ClaimsSetOff = { 'claim'?: string; 'fen'?: number; 'period'?: number };
-export type ClaimsState = { 'basisConfirmedBy'?: string; 'debt'?: ClaimsDebt; 'decision'?: ClaimsDecision; 'facts'?: ClaimsFacts; 'head'?: RecordsHead; 'overpaid'?: Array<string>; 'payee'?: ClaimsPayee; 'payment'?: string; 'recovery'?: ClaimsRecovery; 'setOffs'?: Array<ClaimsSetOff>; 'shared'?: Array<string>; 'status'?: ClaimsStateStatus; 'workers'?: Array<ClaimsWorker> };
+export type ClaimsState = { 'basisConfirmedBy'?: string; 'debt'?: ClaimsDebt; 'decision'?: ClaimsDecision; 'facts'?: ClaimsFacts; 'head'?: RecordsHead; 'overpaid'?: Array<string>; 'payee'?: ClaimsPayee; 'payment'?: string; 'recovery'?: ClaimsRecovery; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'shared'?: Array<string>; 'shares'?: Array<number>; 'status'?: ClaimsStateStatus; 'workers'?: Array<ClaimsWorker>; 'yearly'?: boolean };
 export type ClaimsStateStatus = 'SUBMITTED' | 'ACCEPTED' | 'ASSESSED' | 'REVIEWED' | 'APPROVED' | 'PAYING' | 'PAID' | 'RECOVERED' | 'REFUSED' | 'WITHDRAWN' | 'ANNULLED';
 export type ClaimsSubmit = { 'draft'?: RecordsDraft; 'facts'?: ClaimsFacts };
 export type ClaimsWorker = { 'member'?: string; 'reviews'?: boolean; 'staff'?: string };
 export type ClaimsWriteOff = { 'amountFen'?: number; 'operator'?: string; 'reason'?: string; 'record'?: string };
-export type ClaimsYear = { 'approved'?: Array<ClaimsSetOff>; 'claimedFen'?: Array<number>; 'cleared'?: Array<ClaimsSetOff>; 'clearings'?: Array<string>; 'setOffFen'?: number };
+export type ClaimsYear = { 'approved'?: Array<ClaimsSetOff>; 'claimedFen'?: Array<number>; 'cleared'?: Array<ClaimsSetOff>; 'clearings'?: Array<string>; 'outsideFen'?: number; 'setOffFen'?: number; 'withFunds'?: Array<number> };
 export type FundsAdd = { 'payments'?: Array<FundsAddEntry>; 'record'?: string };
 export type FundsAddEntry = { 'amountFen'?: number; 'claims'?: Array<string>; 'name'?: string; 'replaces'?: string };
 export type FundsBudget = { 'leastFen'?: number; 'mostFen'?: number; 'quarterFen'?: Array<number>; 'totalFen'?: number };
@@ -1436,6 +1490,7 @@ export type FundsWarnings = { 'corrections'?: number; 'outOfRange'?: number; 'ov
 export type InvoicesAsk = { 'checkCode'?: string; 'keeper'?: string; 'name'?: string; 'record'?: string };
 export type InvoicesConfirmEvidence = { 'code'?: string; 'number'?: string; 'sequence'?: number };
 export type InvoicesConfirmPayer = { 'operator'?: string; 'record'?: string };
+export type InvoicesEnterPaper = { 'digest'?: string; 'name'?: string; 'operator'?: string };
 export type InvoicesEvidence = { 'sequence'?: number; 'verifiedBy'?: Array<string> };
 export type InvoicesExchangePaper = { 'code'?: string; 'number'?: string; 'paperCode'?: string; 'paperNumber'?: string };
 export type InvoicesFacts = { 'amountFen'?: number; 'code'?: string; 'institution'?: string; 'institutionName'?: string; 'issueDate'?: number; 'number'?: string; 'region'?: string; 'settled'?: InvoicesSettled; 'signed'?: InvoicesFactsSigned };
@@ -1446,6 +1501,7 @@ export type InvoicesKinEntry = { 'claimedAgain'?: boolean; 'count'?: number; 'da
 export type InvoicesLink = { 'accepted'?: Array<string>; 'differing'?: Array<string>; 'ended'?: boolean; 'otherFundsFen'?: number; 'pooledFen'?: number; 'reserved'?: boolean; 'settlement'?: string };
 export type InvoicesLock = { 'code'?: string; 'expiresMs'?: number; 'number'?: string; 'purpose'?: string };
 export type InvoicesPaper = { 'code'?: string; 'number'?: string; 'timeMs'?: number };
+export type InvoicesPaperState = { 'chain'?: string; 'digest'?: string; 'givenFor'?: string; 'member'?: string; 'passage'?: InvoicesPassage; 'person'?: RecordsPerson; 'refusal'?: string; 'round'?: number };
 export type InvoicesPassage = { 'channel'?: string; 'ending'?: boolean; 'sequence'?: number };
 export type InvoicesPayment = { 'amountFen'?: number; 'timeMs'?: number; 'transaction'?: string };
 export type InvoicesPhoneMatch = { 'after'?: number; 'confirmer'?: string; 'former'?: RecordsSubjects; 'payer'?: RecordsSubjects };
@@ -1458,6 +1514,7 @@ export type InvoicesPostingTransfer = 'NONE' | 'DUE' | 'OVERPAID';
 export type InvoicesPrint = { 'code'?: string; 'number'?: string };
 export type InvoicesPutBlue = { 'content'?: RecordsContent; 'facts'?: InvoicesFacts; 'owner'?: string; 'subjects'?: RecordsSubjects };
 export type InvoicesPutDetail = { 'code'?: string; 'content'?: RecordsContent; 'number'?: string };
+export type InvoicesPutPaper = { 'contents'?: Array<RecordsContent>; 'facts'?: InvoicesFacts; 'operator'?: string; 'subjects'?: RecordsSubjects };
 export type InvoicesPutRed = { 'blueCode'?: string; 'blueNumber'?: string; 'content'?: RecordsContent; 'facts'?: InvoicesFacts; 'owner'?: string; 'subjects'?: RecordsSubjects };
 export type InvoicesQuestion = { 'ask'?: InvoicesAsk; 'member'?: string; 'verdict'?: InvoicesQuestionVerdict };
 export type InvoicesQuestionVerdict = 'OPEN' | 'AGREES' | 'DIFFERS' | 'UNKNOWN';
@@ -1465,16 +1522,18 @@ export type InvoicesReply = { 'name'?: string; 'verdict'?: InvoicesQuestionVerdi
 export type InvoicesReportPayment = { 'code'?: string; 'number'?: string; 'payment'?: InvoicesPayment; 'postingId'?: string };
 export type InvoicesSettled = { 'date'?: number; 'id'?: string; 'pooledFen'?: number; 'selfPaidFen'?: number };
 export type InvoicesSharedName = { 'settlements'?: Array<string>; 'spelling'?: string; 'upload'?: InvoicesUpload };
-export type InvoicesState = { 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'originReserves'?: boolean; 'otherFundsFen'?: number; 'paper'?: InvoicesPaper; 'postedShare'?: InvoicesPostedShare; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'releasedOver'?: Array<string>; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
+export type InvoicesState = { 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'originReserves'?: boolean; 'otherFundsFen'?: number; 'paper'?: InvoicesPaper; 'postedShare'?: InvoicesPostedShare; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'releasedOver'?: Array<string>; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'typed'?: InvoicesTyped; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
 export type InvoicesStateFunds = { 'facts'?: InvoicesFacts; 'otherFundsFen'?: number };
 export type InvoicesStateStatus = 'RECORDED' | 'REVERSED' | 'ANNULLED';
 export type InvoicesSupply = { 'facts'?: InvoicesFacts; 'subjects'?: RecordsSubjects };
 export type InvoicesTurn = { 'chain'?: string; 'count'?: number; 'lockedMs'?: number; 'unit'?: string };
+export type InvoicesTyped = { 'reserved'?: boolean };
 export type InvoicesUnlock = { 'code'?: string; 'number'?: string };
 export type InvoicesUnpost = { 'code'?: string; 'number'?: string; 'postingId'?: string };
 export type InvoicesUpload = { 'chain'?: string; 'id'?: string; 'otherFundsFen'?: number; 'pooledFen'?: number };
 export type InvoicesUse = { 'after'?: number; 'annulled'?: boolean; 'events'?: number; 'lockedUntilMs'?: number; 'postedFen'?: number; 'redCode'?: string; 'redNumber'?: string };
 export type Problem = { 'code'?: string; 'field'?: string; 'remedy'?: string; 'status'?: number; 'value'?: string };
+export type PublicationsAgain = { 'deductibleFen'?: number };
 export type PublicationsBenefit = { 'capFen'?: number; 'deductibleFen'?: number; 'tiers'?: Array<PublicationsTier> };
 export type PublicationsCharge = { 'firstSelfPaidBp'?: number; 'grade'?: PublicationsChargeGrade; 'limit'?: number; 'name'?: string };
 export type PublicationsChargeGrade = 'NONE' | 'A' | 'B';
@@ -1484,10 +1543,13 @@ export type PublicationsItem = { 'code'?: string; 'endedDate'?: number; 'term'?:
 export type PublicationsItemState = { 'code'?: string; 'publication'?: string; 'terms'?: Array<PublicationsTerm>; 'version'?: number };
 export type PublicationsMapping = { 'code'?: string };
 export type PublicationsPut = { 'draft'?: RecordsDraft; 'facts'?: PublicationsFacts };
+export type PublicationsRow = { 'again'?: PublicationsAgain; 'benefit'?: PublicationsBenefit; 'care'?: Array<RecordsCare>; 'fund'?: RecordsFund; 'grade'?: string; 'group'?: string; 'place'?: PublicationsRowPlace; 'yearly'?: boolean };
+export type PublicationsRowPlace = 'ANYWHERE' | 'LOCAL' | 'FILED' | 'UNFILED';
+export type PublicationsScheme = { 'rows'?: Array<PublicationsRow> };
 export type PublicationsSetItems = { 'items'?: Array<PublicationsItem>; 'operator'?: string; 'record'?: string };
 export type PublicationsState = { 'facts'?: PublicationsFacts; 'head'?: RecordsHead; 'status'?: PublicationsStateStatus };
 export type PublicationsStateStatus = 'PROPOSED' | 'IN_FORCE' | 'WITHDRAWN' | 'ANNULLED';
-export type PublicationsTerm = { 'benefit'?: PublicationsBenefit; 'charge'?: PublicationsCharge; 'fromDate'?: number; 'mapping'?: PublicationsMapping; 'threshold'?: PublicationsThreshold; 'untilDate'?: number };
+export type PublicationsTerm = { 'benefit'?: PublicationsBenefit; 'charge'?: PublicationsCharge; 'fromDate'?: number; 'mapping'?: PublicationsMapping; 'scheme'?: PublicationsScheme; 'threshold'?: PublicationsThreshold; 'untilDate'?: number };
 export type PublicationsThreshold = { 'least'?: number; 'most'?: number };
 export type PublicationsTier = { 'aboveFen'?: number; 'ratioBp'?: number };
 export type RecordsAddReader = { 'keys'?: Array<RecordsWrappedKey>; 'member'?: string; 'record'?: string };
@@ -1495,10 +1557,12 @@ export type RecordsAdopt = { 'channel'?: string; 'draft'?: RecordsDraft; 'sequen
 export type RecordsAnnul = { 'record'?: string };
 export type RecordsAttach = { 'draft'?: RecordsDraft };
 export type RecordsAttribute = { 'operator'?: string; 'record'?: string; 'subjects'?: RecordsSubjects };
+export type RecordsCare = 'UNSTATED' | 'OUTPATIENT' | 'INPATIENT' | 'CHRONIC' | 'PHARMACY' | 'MATERNITY';
 export type RecordsContent = { 'attachment'?: string; 'commitment'?: string; 'ownerKey'?: RecordsWrappedKey; 'schema'?: number; 'sealer'?: string };
 export type RecordsCopy = { 'channel'?: string; 'content'?: RecordsContent; 'sequence'?: number };
 export type RecordsDestination = { 'after'?: number; 'chain'?: string; 'recipient'?: string };
 export type RecordsDraft = { 'contents'?: Array<RecordsContent>; 'name'?: string; 'operator'?: string; 'owner'?: string; 'subjects'?: RecordsSubjects; 'version'?: number };
+export type RecordsFund = 'POOLED' | 'SERIOUS' | 'ACCOUNT' | 'CIVIL' | 'AID' | 'OTHER';
 export type RecordsHead = { 'after'?: number; 'contents'?: Array<RecordsContent>; 'copies'?: Array<RecordsCopy>; 'destinations'?: Array<RecordsDestination>; 'hands'?: Array<string>; 'openings'?: Array<RecordsOpenings>; 'origin'?: RecordsOrigin; 'owner'?: string; 'persons'?: Array<RecordsPerson>; 'readers'?: Array<RecordsReader>; 'version'?: number };
 export type RecordsListed = { 'record'?: string };
 export type RecordsOpenings = { 'count'?: number; 'organisation'?: string };
@@ -1525,17 +1589,19 @@ export type SettlementsCompareCopy = { 'record'?: string };
 export type SettlementsDecide = { 'invoice'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string; 'verdict'?: SettlementsDecideVerdict };
 export type SettlementsDecideVerdict = 'NONE' | 'ACCEPT' | 'RELEASE' | 'WAIVE';
 export type SettlementsFacts = { 'accountFen'?: number; 'carePlace'?: string; 'cashFen'?: number; 'date'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number; 'voucher'?: string };
+export type SettlementsFunds = { 'aidFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFundsFen'?: number; 'seriousFen'?: number };
 export type SettlementsLink = { 'invoice'?: string; 'record'?: string };
 export type SettlementsNumber = { 'chain'?: string; 'copy'?: string; 'invoice'?: string; 'settlement'?: string; 'unpaired'?: Array<SettlementsNumberUnpaired> };
 export type SettlementsNumberUnpaired = { 'date'?: number; 'record'?: string; 'released'?: Array<string>; 'totalFen'?: number };
 export type SettlementsPair = { 'awaitsOrigin'?: boolean; 'differing'?: Array<string>; 'distinct'?: boolean; 'invoice'?: string; 'linked'?: boolean; 'named'?: string; 'needsOrigin'?: boolean; 'numberReserved'?: boolean; 'numberTaken'?: boolean; 'olderOrigin'?: boolean; 'otherProvince'?: boolean; 'proposal'?: SettlementsDecide; 'proposer'?: string; 'refusedAtOrigin'?: boolean; 'released'?: Array<string>; 'reservedAtOrigin'?: boolean; 'reservedFen'?: number; 'reservedInvoice'?: string; 'waived'?: boolean };
-export type SettlementsPut = { 'draft'?: RecordsDraft; 'facts'?: SettlementsFacts };
+export type SettlementsParticulars = { 'care'?: RecordsCare; 'careDate'?: number; 'eligibleFen'?: number; 'funds'?: SettlementsFunds };
+export type SettlementsPut = { 'draft'?: RecordsDraft; 'facts'?: SettlementsFacts; 'particulars'?: SettlementsParticulars };
 export type SettlementsReservation = { 'compared'?: boolean; 'date'?: number; 'distinct'?: boolean; 'ends'?: boolean; 'institution'?: string; 'invoice'?: string; 'origin'?: string; 'otherFundsFen'?: number; 'pooledFen'?: number; 'record'?: string; 'released'?: Array<string>; 'round'?: number; 'totalFen'?: number; 'waived'?: boolean };
 export type SettlementsReservationState = { 'asked'?: SettlementsReservation; 'channel'?: string; 'failure'?: RelayFailure; 'granted'?: SettlementsReservation; 'result'?: string; 'sentMs'?: number; 'sequence'?: number; 'underWay'?: boolean };
 export type SettlementsRoute = { 'channel'?: string; 'recipient'?: string };
-export type SettlementsState = { 'claims'?: Array<string>; 'facts'?: SettlementsFacts; 'head'?: RecordsHead; 'invoice'?: string; 'pair'?: SettlementsPair; 'status'?: SettlementsStateStatus; 'unfundedFen'?: number };
-export type SettlementsStateFunds = { 'otherFen'?: number; 'otherFundsFen'?: number; 'record'?: string };
+export type SettlementsState = { 'between'?: boolean; 'claims'?: Array<string>; 'facts'?: SettlementsFacts; 'head'?: RecordsHead; 'heldAtOrigin'?: boolean; 'invoice'?: string; 'pair'?: SettlementsPair; 'status'?: SettlementsStateStatus; 'unfundedFen'?: number };
 export type SettlementsStateStatus = 'SETTLED' | 'CONFIRMED' | 'VOID' | 'REVOKED' | 'REFUNDED' | 'ANNULLED';
+export type SettlementsSupply = { 'particulars'?: SettlementsParticulars; 'record'?: string };
 export type StatementsFacts = { 'date'?: number; 'dueMs'?: number; 'insurance'?: string; 'lines'?: Array<StatementsLine>; 'period'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort };
 export type StatementsFactsSort = 'LEDGER' | 'PAYMENT_FORM' | 'FUND_REPORT' | 'COLLECTION' | 'GAP' | 'GAP_SHARE' | 'FINDING' | 'GROUPING' | 'LIST' | 'HAND_OVER';
 export type StatementsIssue = { 'draft'?: RecordsDraft; 'facts'?: StatementsFacts };

@@ -316,6 +316,10 @@ export class Routes {
     return this.#caller.json('POST', 'claim/{key}/calculate', { key, fields });
   }
 
+  claimCalculation(key) {
+    return this.#caller.json('GET', 'claim/{key}/calculation', { key });
+  }
+
   claimCertificate(key) {
     return this.#caller.file('GET', 'claim/{key}/certificate', { key });
   }
@@ -336,8 +340,16 @@ export class Routes {
     return this.#caller.json('POST', 'claim/{key}/confirmBasis', { key, fields, parameters, idempotencyKey, once: true });
   }
 
+  claimCorrect(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'claim/{key}/correct', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
   claimDecide(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'claim/{key}/decide', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  claimDifferences(fields) {
+    return this.#caller.json('POST', 'differences', { fields });
   }
 
   claimExport(parameters) {
@@ -756,6 +768,10 @@ export class Routes {
     return this.#caller.json('POST', 'months/{key}/claim', { key, fields, idempotencyKey, once: true });
   }
 
+  monthClear(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/clear', { key, fields, idempotencyKey, once: true });
+  }
+
   monthPayees(key, file, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'months/{key}/payees', { key, file, parameters, idempotencyKey, once: true });
   }
@@ -794,6 +810,14 @@ export class Routes {
 
   packets() {
     return this.#caller.json('GET', 'packets', {  });
+  }
+
+  paperTemplate() {
+    return this.#caller.file('GET', 'templates/paper', {  });
+  }
+
+  papersEnter(fields, idempotencyKey) {
+    return this.#caller.json('POST', 'papers', { fields, idempotencyKey, once: true });
   }
 
   patientPage() {
@@ -848,6 +872,14 @@ export class Routes {
     return this.#caller.json('POST', 'todos/{key}/perform', { key });
   }
 
+  personYear(fields) {
+    return this.#caller.json('POST', 'years', { fields });
+  }
+
+  policyTemplate() {
+    return this.#caller.file('GET', 'templates/policy', {  });
+  }
+
   propose(key, fields, idempotencyKey) {
     return this.#caller.json('POST', 'proposals/{key}', { key, fields, idempotencyKey, once: true });
   }
@@ -894,6 +926,10 @@ export class Routes {
 
   publicationShow(key) {
     return this.#caller.json('GET', 'publication/{key}', { key });
+  }
+
+  publicationTable(key) {
+    return this.#caller.file('GET', 'publication/{key}/table', { key });
   }
 
   publicationTotals(parameters) {
@@ -978,6 +1014,10 @@ export class Routes {
 
   settlementLink(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'settlement/{key}/link', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  settlementListBetween(key) {
+    return this.#caller.json('GET', 'lists/settlement.between/{key}', { key });
   }
 
   settlementListHeld(key) {

@@ -383,6 +383,11 @@ class Routes:
         calculates a claim without making it."""
         return self._caller.json("POST", "claim/{key}/calculate", key=key, fields=fields)
 
+    def claim_calculation(self, key: str) -> dict:
+        """GET /v1/claim/{key}/calculation. Each step of a calculated claim, by today's ledger.
+        Opens nothing."""
+        return self._caller.json("GET", "claim/{key}/calculation", key=key)
+
     def claim_certificate(self, key: str) -> bytes:
         """GET /v1/claim/{key}/certificate. The record's facts and trail as PDF, with their proof
         attached."""
@@ -408,9 +413,19 @@ class Routes:
         proven receipt."""
         return self._caller.json("POST", "claim/{key}/confirmBasis", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
+    def claim_correct(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/claim/{key}/correct. Calculates a paid claim again, and makes the claim that
+        moves the difference."""
+        return self._caller.json("POST", "claim/{key}/correct", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
     def claim_decide(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/decide", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def claim_differences(self, fields: dict) -> dict:
+        """POST /v1/differences. The calculated claims of a year of care that are due another
+        amount today."""
+        return self._caller.json("POST", "differences", fields=fields)
 
     def claim_export(self, parameters: dict | None = None) -> bytes:
         """GET /v1/exports/claim. The same search as CSV or a workbook. The header `Yilian-Cursor`
@@ -896,6 +911,10 @@ class Routes:
         and insurances."""
         return self._caller.json("POST", "months/{key}/claim", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
+    def month_clear(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces."""
+        return self._caller.json("POST", "months/{key}/clear", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
     def month_payees(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
         table of institutions."""
@@ -941,6 +960,15 @@ class Routes:
         """GET /v1/packets. The newest packets to and from other chains, and those under way. Each
         is proven."""
         return self._caller.json("GET", "packets")
+
+    def paper_template(self) -> bytes:
+        """GET /v1/templates/paper. An empty workbook with the columns of paper invoices."""
+        return self._caller.file("GET", "templates/paper")
+
+    def papers_enter(self, fields: dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
+        records them."""
+        return self._caller.json("POST", "papers", fields=fields, idempotency_key=idempotency_key, once=True)
 
     def patient_page(self) -> dict:
         """GET /v1/patientPage. The address of the page for insured persons; empty if the desk
@@ -1005,6 +1033,14 @@ class Routes:
         """POST /v1/todos/{key}/perform. Performs a to-do entry, or retries it."""
         return self._caller.json("POST", "todos/{key}/perform", key=key)
 
+    def person_year(self, fields: dict) -> dict:
+        """POST /v1/years. A person's visits of a year, and the deductibles and caps that are left."""
+        return self._caller.json("POST", "years", fields=fields)
+
+    def policy_template(self) -> bytes:
+        """GET /v1/templates/policy. An empty workbook with the columns of a policy's table."""
+        return self._caller.file("GET", "templates/policy")
+
     def propose(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/proposals/{key}. Proposes changes, in the JSON of `yilian governance propose
         --changes`."""
@@ -1037,7 +1073,7 @@ class Routes:
 
     def publication_items(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301
-        to 1319). Repeating is safe."""
+        to 1319), or a policy's table. Repeating is safe."""
         return self._caller.json("POST", "publication/{key}/items", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
     def publication_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
@@ -1063,6 +1099,11 @@ class Routes:
     def publication_show(self, key: str) -> dict:
         """GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "publication/{key}", key=key)
+
+    def publication_table(self, key: str) -> bytes:
+        """GET /v1/publication/{key}/table. A policy's table as the workbook that the import of
+        items reads."""
+        return self._caller.file("GET", "publication/{key}/table", key=key)
 
     def publication_totals(self, parameters: dict | None = None) -> dict:
         """GET /v1/totals/publication. Counts and adds up the hits of a search. Not proven.
@@ -1169,6 +1210,11 @@ class Routes:
         """POST /v1/settlement/{key}/link. Calls `settlement.link`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "settlement/{key}/link", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def settlement_list_between(self, key: str) -> dict:
+        """GET /v1/lists/settlement.between/{key}. A list of the ledger with its sums, proven to be
+        complete."""
+        return self._caller.json("GET", "lists/settlement.between/{key}", key=key)
 
     def settlement_list_held(self, key: str) -> dict:
         """GET /v1/lists/settlement.held/{key}. A list of the ledger with its sums, proven to be

@@ -4,6 +4,7 @@ import { call, desk, hasRole, randomName } from '../api.js';
 import { h, svg } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
 import { addressOf, kindNamed, pluralOf, recordTable, shown } from '../kinds.js';
+import { yearDialog } from '../Money/year.js';
 import { readerTable } from '../Pages/readings.js';
 import { factsSection, proofSection, recordHeading } from '../Pages/record.js';
 import {
@@ -77,8 +78,10 @@ async function recordPage(kind, { key: handle }) {
   }
   const code = () => showCode(holder.who);
   return [
-    recordHeading(record,
-      hasRole('registrar') && button(t('出示授权码', 'One-time code'), code, { key: 'C' })),
+    recordHeading(record, [
+      holder.who.person
+        && button(t('个人累计', "The person's year"), () => yearDialog(holder.who.person)),
+      hasRole('registrar') && button(t('出示授权码', 'One-time code'), code, { key: 'C' })]),
     columns([wide, timeline(record)],
       [totals(lists), standings(record), latestCheck(record), proofSection(record), factsSection(record)]),
   ];

@@ -4,6 +4,8 @@ import { desk } from '../api.js';
 import * as batch from '../Money/batch.js';
 import * as claims from '../Money/claim.js';
 import { causesOf, debtsPage } from '../Money/debts.js';
+import { monthPage } from '../Money/month.js';
+import { paperPage } from '../Money/papers.js';
 import { payablePage } from '../Money/payable.js';
 import { button } from '../parts.js';
 import { worksAs } from '../posts.js';
@@ -67,10 +69,12 @@ export const claim = {
     const corrects = record.value.payee && !claims.dueStep(record);
     return step === 'namePayee' ? { replace: corrects ? true : null, relation: null } : {};
   },
-  pages: { debts: debtsPage },
+  pages: { debts: debtsPage, month: monthPage, paper: paperPage },
   listActions: () => [
     desk.rulesVersion > 2 && ['handler', 'reviewer', 'treasurer'].some((role) => worksAs(role))
       && button(word('debts'), () => go('/debts')),
+    ['handler', 'reviewer'].some((role) => worksAs(role)) && button(word('month'), () => go('/month')),
+    desk.rulesVersion > 2 && worksAs('handler') && button(word('paper'), () => go('/paper')),
     worksAs('handler')
       && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
   ],
@@ -80,6 +84,11 @@ export const claim = {
     annulReview: ['撤销审核'], unclaim: ['解除申报'], paying: ['列入进账单'], paid: ['已支付'],
     unpaid: ['支付未生效'], recovery: ['追回'], overpaid: ['重复支付'],
     debts: ['欠款'], debt: ['止付或欠款', 'Stop or debt'], checkDebt: ['核对欠款'], setOff: ['抵扣'],
+    month: ['月结与清算', 'Months'], paper: ['纸质票据', 'Paper invoice'], checkYear: ['核对年度累计'],
+    outside: ['不计入清算'], correctClaim: ['重算差额', 'Correct a claim'],
+    'fund.POOLED': ['统筹', 'Pooled'], 'fund.SERIOUS': ['大病', 'Serious illness'],
+    'fund.ACCOUNT': ['个账', 'Accounts'], 'fund.CIVIL': ['公务员', 'Civil servants'],
+    'fund.AID': ['救助', 'Medical aid'], 'fund.OTHER': ['其他基金', 'Other funds'],
     postings: ['入账'], batches: ['拨付批次'], results: ['支付结果'],
     writeOff: ['核销'], corrections: ['止付与欠款', 'Stopped payments and debts'],
     namePayee: ['收款账户', 'Enter payee', 'Payee entered'],

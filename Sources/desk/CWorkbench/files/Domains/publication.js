@@ -1,6 +1,7 @@
 // Policies and catalogues.
 
-import { call, pathOf } from '../api.js';
+import { call, desk, pathOf, request } from '../api.js';
+import { download } from '../dom.js';
 import { control, form } from '../forms.js';
 import { announce, badge, button, chooseFiles, dialog, note, recorded } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
@@ -8,14 +9,21 @@ import { redraw } from '../router.js';
 import { isPermitted } from '../steps.js';
 import { t } from '../words.js';
 
-const title = () => t('导入目录', 'Import a catalogue');
+const isPolicy = ({ value }) => value.facts.sort === 'POLICY' && desk.rulesVersion > 2;
+const title = (record) =>
+  (isPolicy(record) ? t('导入政策表', 'Import the table') : t('导入目录', 'Import a catalogue'));
 
-function catalogueDialog({ kind, key }, [file]) {
+const saveTable = async ({ kind, key }) =>
+  download(`${key}.xlsx`, await (await request('GET', `${pathOf(kind, key)}/table`)).blob());
+
+function catalogueDialog(record, [file]) {
+  const { kind, key } = record;
   const classB = control({
     name: 'classBPercent', type: 'uint32', attributes: { max: 100 },
     title: t('乙类先自付（%），用于没有写明的条目', 'Paid first of class B (%), where entries do not say'),
   }, 0);
-  const box = dialog(title(), note(recorded(file.name)), form([classB], t('上链', 'Record'),
+  const box = dialog(title(record), note(recorded(file.name)),
+    form(isPolicy(record) ? [] : [classB], t('上链', 'Record'),
     async (options, say) => {
       say(badge('sent'));
       const query = new URLSearchParams({ ...options, name: file.name });
@@ -32,7 +40,10 @@ function catalogueDialog({ kind, key }, [file]) {
 
 export const publication = {
   words: { publication: ['目录与政策'], setItems: ['设置条目'] },
-  actions: (record) => isPermitted(record.kind, 'setItems')
-    && ['CATALOGUE', 'CODES'].includes(record.value.facts.sort)
-    && button(title(), () => chooseFiles((files) => catalogueDialog(record, files)), { key: 'I' }),
+  actions: (record) => [
+    isPolicy(record) && button(t('下载政策表', 'Download the table'), () => saveTable(record)),
+    isPermitted(record.kind, 'setItems')
+      && (isPolicy(record) || ['CATALOGUE', 'CODES'].includes(record.value.facts.sort))
+      && button(title(record), () => chooseFiles((files) => catalogueDialog(record, files)), { key: 'I' }),
+  ],
 };

@@ -85,7 +85,8 @@ async function reconciliation(kind, { query }) {
     section(t('当日结算', 'Settlements of the day'), listBadge(found),
       found.records.length ? recordTable(kind, found.records) : note(t('没有结算。', 'None.'))),
     columns(question, section(t('有效结算合计', 'Sums of those in force'), null,
-      pairs(kind.sums.map((name, index) => [labelOf(fact(name)), yuan(found.fen[index] ?? 0)])))),
+      pairs(kind.sums.map((name, index) => (fact(name) || found.fen[index])
+        && [fact(name) ? labelOf(fact(name)) : word(name), yuan(found.fen[index] ?? 0)])))),
   ];
 }
 
@@ -109,6 +110,10 @@ export const settlement = {
     compare: ['票实核对', 'Compare'], sync: ['与财政同步', 'Sync with finance'],
     linkLate: ['关联后到的结算', 'Link late settlements'],
     pooledFen: ['统筹基金支付', 'Pooled fund'], selfPaidFen: ['个人自付', 'Self-paid'],
+    seriousFen: ['大病、大额支付', 'Serious illness'], civilFen: ['公务员补助', 'Civil servants'],
+    aidFen: ['医疗救助', 'Medical aid'], otherFundsFen: ['其他基金'], familyFen: ['家庭共济', 'Family accounts'],
+    'settlement.supply': ['补记基金明细', 'Supply the funds', 'Funds supplied'],
+    enterPaper: ['录入纸质票据', 'Enter a paper', 'Paper entered'], putPaper: ['纸质票据上链', 'Paper recorded'],
     ...INSURANCES,
   },
   columns: ['institutionName', 'date', 'totalFen'],

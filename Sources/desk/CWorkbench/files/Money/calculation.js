@@ -3,13 +3,15 @@
 import { h, svg } from '../dom.js';
 import { recorded, table } from '../parts.js';
 import { amount, t } from '../words.js';
+import { noteMessages, visitTables } from './visits.js';
 
 /**
  * @typedef {{ name: string, grade: string, yuan: string, eligibleYuan: string }} Line
  * @typedef {{ totalFen: number, overLimitFen: number, classBFen: number, uncoveredFen: number,
  *   eligibleFen: number, grantedFen: number, setOffFen: number }} Assessed
  * @typedef {Assessed & { deductibleFen: number, benefitFen: number, pooledFen: number,
- *   catalogue: string, policy: string, lines: Line[] }} Calculation
+ *   catalogue: string, policy: string, lines: Line[], visits: import('./visits.js').Visit[],
+ *   notes: import('./visits.js').Note[] }} Calculation
  * @typedef {[string, number, Line[]?]} Row
  */
 
@@ -73,7 +75,7 @@ export function calculationList(figures, calculation) {
       own.length > 0 ? h('details', h('summary', cells), items(own)) : h('div', cells));
   }
   let left = totalFen;
-  return h('ol.calculation',
+  const list = h('ol.calculation',
     line('whole', [t('费用总额', 'Total costs'), totalFen, lines], amount(totalFen), 0),
     deductions.filter(([, fen]) => fen !== 0).map((row) => {
       const [before, fen] = [left, row[1]];
@@ -82,4 +84,5 @@ export function calculationList(figures, calculation) {
         Math.min(before, left));
     }),
     line('granted', [t('核定支付', 'Granted'), grantedFen], amount(grantedFen), 0));
+  return [noteMessages(calculation?.notes), list, visitTables(calculation?.visits)];
 }

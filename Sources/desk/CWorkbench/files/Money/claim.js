@@ -19,11 +19,13 @@ import { detailsOf, timeline } from '../timeline.js';
 import { button, heading, us } from '../typed.js';
 import { day, t, word, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
+import { correctButton } from './corrections.js';
 import { counterPage } from './counter.js';
 import { askForPayee, checkedPayee, payeeSection } from './payee.js';
 import { causesOf, lateNote, setOffOf } from './debts.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
+import { noteMessages, visitTables } from './visits.js';
 import { ask, goOn, hasHandled, mainButton, run, staffNote } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
@@ -80,7 +82,7 @@ export function verdict(record) {
     SUBMITTED: waits('受理', 'acceptance'), ACCEPTED: waits('核定', 'assessment'),
     ASSESSED: waits('初审', 'first review'), REVIEWED: waits('终审', 'final review'),
     APPROVED: waits('拨付', 'payment'), PAYING: t('，已列入批次，等银行支付。', '; it is in a batch.'),
-    PAID: t('，银行已支付。', '; the bank has paid.'),
+    PAID: payment ? t('，银行已支付。', '; the bank has paid.') : t('，已办结。', '; nothing is paid.'),
   };
   if (isDecided(record)) {
     const answer = [sum, t('，终审已通过，正在票据上入账。', '; it is decided, and being posted.')];
@@ -130,9 +132,9 @@ function dueButton(record, papers) {
   const sum = yuan(grantedOf(record) ?? 0);
   const named = (/** @type {string | null} */ wanted) =>
     record.kind.steps.find((/** @type {any} */ one) => one.name === wanted);
-  // No approval takes a claim that leaves an invoice without a fen.
+  // Under older rules no approval takes a claim that leaves an invoice without a fen.
   const grantsNothing = record.value.facts.invoices.length > 0 && grantedOf(record) === 0
-    && setOffOf(record) === 0;
+    && setOffOf(record) === 0 && record.value.shares.length === 0;
   if (grantsNothing && ['review', 'decide', 'approve'].includes(step ?? '')) {
     return mainButton(word('claim.refuse'), () => stepDialog(record, named('refuse')));
   }
@@ -191,21 +193,23 @@ function grantButton(record, { grantedFen }) {
     }, { controls: controls() }));
 }
 
-/** @type {(record: Proven, papers: any) => unknown} */
-function calculationSection(record, { calculation, problem }) {
+/** @type {(record: Proven, papers: any, stored: any) => unknown} */
+function calculationSection(record, { calculation, problem }, stored) {
   const { assessment, totalFen, invoices } = record.value.facts;
   const isOpen = ['SUBMITTED', 'ACCEPTED'].includes(record.value.status);
   const figures = (isOpen && calculation)
     || (assessment && { ...assessment, totalFen, setOffFen: setOffOf(record) });
-  if (invoices.length === 0) return null;
+  const steps = !calculation && [noteMessages(stored.notes), visitTables(stored.visits)];
+  const title = t('钱是怎么算的', 'How it was calculated');
+  if (invoices.length === 0) return stored.visits?.length > 0 && section(title, badge('reported'), steps);
   const differs = !isOpen && calculation && calculation.grantedFen !== assessment?.grantedFen
     && ['ASSESSED', 'REVIEWED'].includes(record.value.status);
-  return section(t('钱是怎么算的', 'How it was calculated'),
+  return section(title,
     badge(figures === calculation ? 'reported' : 'proven'),
     differs && payNothing('wait', t(`按现行目录和政策应付 ${yuan(calculation.grantedFen)}。改动的理由见轨迹。`,
       `Today's catalogue and policy give ${yuan(calculation.grantedFen)}. The history has the reason.`)),
     figures ? calculationList(figures, calculation) : note(t('还没有核定。', 'Not assessed yet.')),
-    problem && refusal(problem));
+    steps, problem && refusal(problem));
 }
 
 /** @type {(invoice: Proven, claim: Proven, state: any, isShown: boolean) => unknown} */
@@ -259,8 +263,11 @@ export async function claimPage(kind, visit) {
       if (error.status !== 403) throw error;
       return { value: null };
     })))).filter(({ value }) => value);
-  const [invoices, papers] = await Promise.all([readAll('invoice', facts.invoices),
-    opens ? call('POST', `${pathOf(kind, key)}/papers`, {}).catch((problem) => ({ problem })) : {}]);
+  const isCalculated = us.rulesVersion > 2 && !head.origin && !facts.institution && facts.assessment
+    && (worksAs('handler') || worksAs('reviewer'));
+  const [invoices, papers, stored] = await Promise.all([readAll('invoice', facts.invoices),
+    opens ? call('POST', `${pathOf(kind, key)}/papers`, {}).catch((problem) => ({ problem })) : {},
+    isCalculated ? call('GET', `${pathOf(kind, key)}/calculation`).catch(() => ({})) : {}]);
   if (isDecided(record)) {
     every(REFRESH_MS, async () => {
       if ((await read(kind, key)).value?.status !== status) await redraw();
@@ -281,14 +288,15 @@ export async function claimPage(kind, visit) {
         mayOpen && !opens && facts.invoices.length > 0
           && button(t('查看材料', 'Show the papers'), () => redraw({ opens: true }), { key: 'O' }),
         facts.invoices.length === 0 && head.contents.length > 0 && openButton(record, null, 'O'),
-        stepButtons(record), dueButton(record, papers),
+        stored.visits?.length > 0 && correctButton(record), stepButtons(record), dueButton(record, papers),
       ],
     }),
     state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',
       'Accepted and sent for review. The receipt is for the person.')),
     ['review', 'decide', 'approve'].includes(step ?? '') && staffNote(record),
     returnNote(record), lateNote(record), strip(record),
-    h('div.halves.papers', h('div', calculationSection(record, papers), payeeSection(record, papers)),
+    h('div.halves.papers', h('div', calculationSection(record, papers, stored),
+      payeeSection(record, papers)),
       h('div', invoices.map((one) => invoiceSection(one, record, state, opens)))),
     columns(timeline(record), [
       section(t('相关', 'Related'), null, pairs([linked('invoice', facts.invoices),

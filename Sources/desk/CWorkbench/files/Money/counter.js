@@ -13,6 +13,7 @@ import { go } from '../router.js';
 import { button, heading, us } from '../typed.js';
 import { day, dayAt, duration, glossary, t, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
+import { CARE } from './papers.js';
 import { refusal } from './refusals.js';
 import { newName, run } from './work.js';
 
@@ -21,6 +22,8 @@ import { newName, run } from './work.js';
 const INVOICES_MAX = 32;
 /** Typing has paused, or another chain may have answered. */
 const PAUSE_MS = 700;
+/** The refusals that a handler's statement ends. */
+const ASKS = ['claim.no_care', 'claim.no_grade', 'application.ambiguous'];
 
 /** @param {Record<string, string>} typed */
 function controlsOf(typed) {
@@ -37,6 +40,10 @@ function controlsOf(typed) {
     name: field('name', t('姓名', 'Name')),
     insurance: field('insurance', t('险种', 'Insurance'), { choices }),
     region: field('region', t('参保地区划代码', 'Region code of the insurance'), {}, digits('\\d{6}')),
+    care: field('care', t('医疗类别（票据没写时）', 'Kind of care, if the invoice has none'),
+      { ...optional, choices: CARE.map((name) => ({ name, title: name })) }),
+    grade: field('grade', t('医院等级（链上没有时）', "Institution's grade, if the ledger has none"), optional),
+    policy: field('policy', t('适用政策（有多个时）', 'Policy, if several fit'), optional),
     account: field('account', t('收款账号', 'Account'), {}, digits('[\\d ]{10,39}')),
     holder: field('holder', t('户名（是本人的不用填）', "Holder, unless it is the person's"), optional),
     phone: field('phone', t('本人实名手机号（调取外省票据或他人代领时，接收验证码）',
@@ -160,15 +167,19 @@ export function counterPage(kind, { state }) {
     const body = application();
     if (!body || !page.isConnected) return;
     const { phone } = state.typed;
+    const { care, grade, policy } = state.typed;
+    const stated = { care, grade, policy };
     const text = JSON.stringify(body);
     const proof = { check: checked.text === text ? checked.check : undefined };
     const path = `${pathOf(kind, claim.key)}/calculate`;
-    let answer = await call('POST', path, { ...body, ...proof }).catch((problem) => ({ problem }));
+    let answer = await call('POST', path, { ...body, ...stated, ...proof })
+      .catch((problem) => ({ problem }));
     const needsCheck = answer.problem?.code === 'application.no_check'
       && answer.problem.field === 'invoices';
     await readInvoices(answer.payers ? keys.filter((key) => !known.get(key)?.value) : [])
       .catch((problem) => { answer = { problem }; });
     if (mine !== round) return;
+    if (ASKS.includes(answer.problem?.code)) statements.setAttribute('open', '');
     if (answer.problem?.code === 'application.waiting') {
       askedMs ||= Date.now();
       const waited = duration(Date.now() - askedMs);
@@ -188,7 +199,7 @@ export function counterPage(kind, { state }) {
       const mayBeProxy = us.hasProvider && !answer.check && body.payee.name !== body.applicant.name;
       fill(result, mayBeProxy && [note(t('代领须本人用短信验证码同意；监护人、继承人向审核岗出示原件。',
         "A proxy needs the person's code from an SMS. A guardian or heir shows the reviewer originals.")),
-      phone && smsCheck(body, path)], decision(answer, { ...body, check: answer.check }));
+      phone && smsCheck(body, path)], decision(answer, { ...body, ...stated, check: answer.check }));
     }
   }
 
@@ -217,7 +228,7 @@ export function counterPage(kind, { state }) {
   }
 
   /** @type {(answer: any, body: any) => unknown} */
-  function decision({ calculation, payers }, body) {
+  function decision({ calculation, payers, insurance }, body) {
     const own = [
       control({ name: 'grantedFen', type: 'sint64', title: t('改为', 'Grant instead') }, undefined),
       control({ name: 'reason', type: 'string', title: t('理由', 'Reason') }, undefined),
@@ -241,13 +252,19 @@ export function counterPage(kind, { state }) {
     const isOthers = payers.some((/** @type {string} */ payer) => payer !== body.payee.name);
     return [
       calculationList(calculation, calculation),
+      insurance && insurance !== body.insurance
+        && button(t(`改按票据的险种 ${insurance} 试算`, `Use the invoice's insurance, ${insurance}`), () => {
+          fields.insurance.element.querySelector('select').value = insurance;
+          changed();
+        }),
       note(t('目录 ', 'Catalogue '), recorded(calculation.catalogue), t('，政策 ', ', policy '),
         recorded(calculation.policy)),
       isOthers && message('wait', t('户名与票据上的交款人不同，审核岗会看到。交款人：',
         "The holder is not the invoice's payer, and reviewers will see that. Payer: "),
       joined([...new Set(payers)].map(recorded))),
-      calculation.grantedFen + calculation.setOffFen === 0 && message('wait', t('没有可报的金额。送审后只能不予支付。',
-        'Nothing is granted, so a reviewer can only refuse this claim.')),
+      calculation.grantedFen + calculation.setOffFen === 0 && message('wait', us.rulesVersion > 2
+        ? t('没有可报的金额。审核通过后计入本年起付线。', "Nothing is granted. Once approved, it counts towards the year's deductible.")
+        : t('没有可报的金额。送审后只能不予支付。', 'Nothing is granted, so a reviewer can only refuse this claim.')),
       sending,
     ];
   }
@@ -259,7 +276,7 @@ export function counterPage(kind, { state }) {
     if (!person || !hasRole('keeper')) return;
     const account = await accountOf(person.toUpperCase()).catch(() => null);
     if (!account || person !== state.typed.person) return;
-    if (!account.value) return fill(standing, note(t('还没有账户，不影响报销。', 'No account; none is needed.')));
+    if (!account.value) return fill(standing, note(t('还没有账户，也没有参保登记。', 'No account, and so no enrolment.')));
     const { tone, answer } = account.kind.verdict(account);
     fill(standing, tone ? message(tone, answer) : note(badge('proven'), ' ', answer));
     const today = dayAt(Date.now());
@@ -275,6 +292,8 @@ export function counterPage(kind, { state }) {
   const dropped = h('div', { 'aria-live': 'polite' });
   const entries = (/** @type {{ element: Element }[]} */ ...some) =>
     h('div.entries', { oninput: changed }, some.map(({ element }) => element));
+  const statements = h('details', h('summary', t('补充说明', 'Further facts')),
+    entries(fields.care, fields.grade, fields.policy));
   /** @param {DragEvent} event */
   function ondrop(event) {
     event.preventDefault();
@@ -291,7 +310,7 @@ export function counterPage(kind, { state }) {
         h('span', t('扫码，输入代码和号码，或拖入文件、文件夹', 'Scan, type code and number, or drop files')),
         scan))),
       section(t('参保人', 'The insured person'), null,
-        entries(fields.person, fields.name, fields.insurance, fields.region), standing),
+        entries(fields.person, fields.name, fields.insurance, fields.region), standing, statements),
       section(t('收款', 'Payee'), null, entries(fields.account, fields.holder,
         ...us.hasProvider ? [fields.phone] : []))),
     h('div', section(t('试算', 'Calculation'), badge('reported'), result))));

@@ -19,12 +19,13 @@ const recordsOf = ({ records }) =>
 const HOLDS = [
   'fund.not_compared', 'sync.share_owed', 'compare.differs', 'compare.unnamed',
   'compare.not_reserved', 'settlement.exceeds_invoice', 'invoice.same_treatment',
-  'invoice.red_waits',
+  'invoice.red_waits', 'claim.differs', 'claim.year_changed',
 ];
 
 /** The question of a job, and the words of its two buttons. */
 function wordsOf({ rule, details, problem }) {
-  const again = rule === 'corrections' ? t('重新检查', 'Check again') : t('再试一次', 'Try again');
+  const again = { corrections: t('重新检查', 'Check again'), correctClaim: word(rule) }[rule]
+    ?? t('再试一次', 'Try again');
   const drop = t('不再办理', 'Give up');
   if (problem) {
     const isHold = rule === 'corrections' || HOLDS.includes(problem.code);

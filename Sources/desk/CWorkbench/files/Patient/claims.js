@@ -1,14 +1,15 @@
 // 报销进度: each claim's way, the newest step first, like that of a parcel.
 
 import { h } from '../dom.js';
-import { amount, time } from '../words.js';
+import { amount, day, time } from '../words.js';
 import { call } from './api.js';
 import { t } from './language.js';
 import { note, recorded } from './parts.js';
 
 /**
  * @typedef {{ number: string, agency: string, status: string, askedFen: number,
- *   grantedFen?: number, steps: { operation: string, timeMs: number }[] }} Claim
+ *   grantedFen?: number, steps: { operation: string, timeMs: number }[],
+ *   visits?: any[] }} Claim
  */
 
 /**
@@ -44,8 +45,36 @@ const STATUSES = {
 /** @param {number} fen */
 const yuan = (fen) => t(`${amount(fen)}\u00a0元`, `¥${amount(fen)}`);
 
+/** @param {[unknown, ...unknown[]][]} rows */
+const pairs = (rows) =>
+  h('dl', rows.map(([label, ...value]) => h('div', h('dt', label), h('dd', value))));
+
+/** @param {any} visit */
+const calculation = (visit) => pairs([
+  [day(visit.careDate), t('政策范围内 ', 'Eligible '), yuan(visit.eligibleFen)],
+  ...visit.steps.map((/** @type {any} */ step) => [recorded(step.conditions), yuan(step.dueFen),
+    h('small', t(`起付线 ${amount(step.deductedFen)}，比例 ${step.bands}`,
+      `Deductible ${amount(step.deductedFen)}, then ${step.bands}`),
+    step.dueFen < step.bandedFen && t('，已到年度限额', "; the year's cap is reached"))]),
+  ...visit.paidFen > 0 ? [[t('此前已付', 'Paid already'), yuan(-visit.paidFen)]] : [],
+  ...visit.cutFen > 0 ? [[t('超出票据余额', 'Above the invoice'), yuan(-visit.cutFen)]] : [],
+  ...visit.earlierFen > 0 ? [[t('原已报销', 'Granted before'), yuan(-visit.earlierFen)]] : [],
+]);
+
+/** @param {{ year: number, visits: any[], limits: any[] }} report */
+function yearSection({ year, visits, limits }) {
+  const paid = visits.reduce((fen, one) => fen + one.pooledFen + one.seriousFen + one.aidFen, 0);
+  return visits.length > 0 && h('details', h('summary', t(`${year} 年累计`, `Your year ${year}`)), pairs([
+    [t('基金已付', 'Paid by funds'), yuan(paid),
+      h('small', t(`${visits.length} 次就诊`, `Visits: ${visits.length}`))],
+    ...limits.map((one) => /** @type {[unknown, ...unknown[]]} */ ([recorded(one.conditions),
+      one.capFen > 0 && [t('限额尚余 ', 'Cap left: '), yuan(one.capLeftFen)],
+      one.deductibleFen > 0 && h('small', t('起付线尚余 ', 'Deductible left: '), yuan(one.deductibleLeftFen))])),
+  ]));
+}
+
 /** @param {Claim} claim */
-function claimSection({ number, agency, status, askedFen, grantedFen, steps }) {
+function claimSection({ number, agency, status, askedFen, grantedFen, steps, visits }) {
   const [sentence, next] = STATUSES[status];
   const way = steps.filter(({ operation }) => operation in STEPS).reverse();
   return h('section',
@@ -55,6 +84,8 @@ function claimSection({ number, agency, status, askedFen, grantedFen, steps }) {
     h('small', recorded(agency), t(' · 受理单号 ', ' · number '),
       recorded(number.replace(/^\d+:/, ''))),
     status === 'refused' && note(t('理由请向经办机构询问。', 'The agency tells you why.')),
+    visits && h('details', h('summary', t('钱是怎么算的', 'How it was calculated')),
+      visits.map(calculation)),
     h('ol.way', next && h('li.next', t('下一步：', 'Next: '), t(...next)),
       way.map(({ operation, timeMs }, index) =>
         h(index === 0 ? 'li.now' : 'li', t(...STEPS[operation]), h('small', time(timeMs))))));
@@ -64,13 +95,14 @@ export async function claimsPage() {
   /** @type {{ claims: Claim[] }} */
   const { claims } = await call('GET', '/claims');
   const count = claims.filter(({ status }) => STATUSES[status][1]).length;
+  const year = yearSection(await call('POST', '/year', {}));
   if (claims.length === 0) {
-    return [h('h1', t('没有您的报销单。', 'You have no claim.')),
+    return [h('h1', t('没有您的报销单。', 'You have no claim.')), year,
       note(t('窗口受理后，这里会显示每一步。', 'Once a counter has your claim, each step appears here.'))];
   }
   return [
     h('h1', count === 0 ? t('您的报销都已办结。', 'All your claims are settled.')
       : t(`${count} 笔报销正在办理。`, `Claims under way: ${count}`)),
-    claims.map(claimSection),
+    year, claims.map(claimSection),
   ];
 }

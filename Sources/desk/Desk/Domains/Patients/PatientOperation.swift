@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
+internal import Documents
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
@@ -24,6 +25,11 @@ struct PatientOperation: Sendable {
     "GET /v1/claims": Self(scope: .page) { page, visit in
       let claims = try await page.desk.session.claims(of: visit.patient())
       return WebResponse(["claims": try JSON(encoding: claims)])
+    },
+    "POST /v1/year": Self(scope: .page) { page, visit in
+      let year = try visit.fields.wholeNumber("year").map { Int($0) } ?? page.desk.today.year
+      return WebResponse(
+        try JSON(encoding: await page.desk.session.year(year, of: visit.patient())))
     },
     "POST /v1/decline": Self(scope: .page) { page, visit in
       try await page.desk.session.decline(visit.number(), as: visit.patient())

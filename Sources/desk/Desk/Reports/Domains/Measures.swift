@@ -10,6 +10,8 @@ internal import Workflows
 enum Measure {
   /// An approved claim.
   static let claim: String = "claim"
+  /// The part of an approved claim that one of several regions cost. Only that grouping counts it.
+  static let claimPart: String = "claimPart"
   /// A posting that is no part of a claim of this chain.
   static let posting: String = "posting"
   /// A posting under the name of a claim. It counts only for those who do not see the claim.
@@ -19,6 +21,9 @@ enum Measure {
   static let groups: [String] = ["institution", "insurance", "region", "clerk"]
   /// The group of a claim whose invoices differ in it.
   static let several: String = "*"
+
+  /// The region of a claim whose parts have the regions.
+  static let divided: String = "**"
 
   /// The statuses in which a claim waits for somebody.
   static let stages: [String] = [
@@ -124,11 +129,18 @@ struct TalliedValues: Sendable {
       entries.append(waiting)
     }
     if Self.annulments.contains(event.operation) {
-      entries.removeAll { $0.measure == Measure.claim }
+      entries.removeAll { [Measure.claim, Measure.claimPart].contains($0.measure) }
     } else if Self.approvals.contains(event.operation) {
       var granted = now
       (granted.measure, granted.groups) = (Measure.claim, groups(of: claim))
       entries.append(granted)
+      let regions = Dictionary(grouping: claim.regions, by: \.code)
+      for (code, lines) in regions.sorted(by: { $0.key < $1.key }) where regions.count > 1 {
+        var part = granted
+        (part.name, part.measure) = ("\(now.name) \(code)", Measure.claimPart)
+        (part.fen, part.groups[2]) = (lines.reduce(0) { $0 + $1.fen }, code)
+        entries.append(part)
+      }
     }
     return entries
   }
@@ -142,7 +154,11 @@ struct TalliedValues: Sendable {
     let stated = claim.facts.invoices.compactMap { invoices[$0] }.map(groups)
     let settled = claim.facts.settlements.compactMap { settlements[$0] }
     let institution = common(stated.map { $0[0] }) ?? common(settled.map(\.institutionName))
-    let region = common(stated.map { $0[2] }) ?? common(settled.map(\.carePlace))
+    let insured = Set(claim.regions.map(\.code))
+    let region =
+      insured.count > 1
+      ? Measure.divided
+      : insured.first ?? common(stated.map { $0[2] }) ?? common(settled.map(\.carePlace))
     let maker = claim.workers.first { !$0.reviews }
     let clerk = maker.map { $0.staff.isEmpty ? $0.member : $0.staff } ?? claim.head.hands.first
     return [
@@ -154,4 +170,13 @@ struct TalliedValues: Sendable {
 extension InvoiceState {
   /// The settlement that it was compared with.
   var settlement: String? { [link, copyLink].map(\.settlement).first { !$0.isEmpty } }
+}
+
+extension Tally.Scope {
+  /// The same with the parts of claims, for sums and rows by region.
+  var byRegion: Tally.Scope {
+    var scope = self
+    if measures.contains(Measure.claim) { scope.measures.append(Measure.claimPart) }
+    return scope
+  }
 }

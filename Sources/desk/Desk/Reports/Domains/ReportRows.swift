@@ -111,7 +111,8 @@ extension Desk {
     return try await projection.reading { projection in
       try projection.tallies { tallies throws(ProjectionFault) in
         try tallies.entries(
-          scope, groups: groups, timesMs: times, oldestFirst: isWaiting, limit: limit)
+          groups[2] == nil ? scope : scope.byRegion, groups: groups, timesMs: times,
+          oldestFirst: isWaiting, limit: limit)
       }
     }
   }

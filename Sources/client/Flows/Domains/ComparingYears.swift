@@ -1,0 +1,64 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import NetworkLayout
+internal import Workflows
+
+extension Rule {
+  /// A granted claim that is due another amount now. Performing it makes the correction.
+  static let correctClaim: Rule = Rule(
+    name: "correctClaim", role: .clerk, retries: false, isAutomatic: { _ in false },
+    isDue: { context, job in
+      try await context.differences(after: job.assets).contains {
+        $0.claim == job.assets.first?.key
+      }
+    },
+    perform: { context, job in
+      guard let claim = job.assets.first else { return }
+      _ = try await ClaimCorrection(of: claim.key, in: context.session).make()
+    })
+}
+
+extension FlowContext {
+  /// Events after which a patient's year or entitlement may be another, by their namespace.
+  private static let changes: [String: Set<String>] = [
+    Settlements.name: [
+      "put", "adopt", "attribute", "supply", "receive", "revoke", "refund", "annul",
+    ],
+    Claims.name: ["approve", "complete", "annulReview", "annul", "assess", "refuse", "withdraw"],
+    Accounts.name: [
+      "setStanding", "confirmStanding", "endStanding", "moveEnrolment", "adoptFiling",
+    ],
+  ]
+
+  /// Keeps one to-do for each patient's newest claim that differs, and gives copies their funds.
+  var comparingYears: Follower {
+    follower("compare-years", of: Set(Self.changes.keys)) { events in
+      guard try await ledger.standing().settings.has(.benefits) else { return }
+      let changed = events.filter {
+        Self.changes[$0.event.asset.namespace]?.contains($0.event.operation) == true
+      }
+      let values = try await session.visible(changed.assets).values
+      try await session.supply(copiesAmong: values)
+      for outcome in try await session.differences(after: values) {
+        let yuan = "\(Fen(rawValue: outcome.differenceFen))"
+        try await leave(
+          Job(.correctClaim, [Claims.asset(outcome.claim)]),
+          because: Obstacle(fault: LedgerClientFault(BenefitCause.differs, "difference", yuan)))
+      }
+      let corrected = values.filter { $0.asset.namespace == Claims.name }.compactMap {
+        ClaimState(own: $0.value)?.facts.corrects
+      }
+      for name in corrected where !name.isEmpty {
+        let job = Job(.correctClaim, [Claims.asset(name)])
+        if todos[job.id] != nil { try await follow(job) }
+      }
+    }
+  }
+
+  fileprivate func differences(after assets: [AssetID]) async throws -> [ClaimCorrection.Outcome] {
+    try await session.differences(after: session.visible(assets).values)
+  }
+}

@@ -1,0 +1,422 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+// A claim with invoices: its visits, the patient's entitlement and year, and the policies' grant.
+
+extension AssessClaim {
+  /// The patient, and the claims that this one corrects.
+  private struct Setting {
+    var books: PatientBooks
+    var otherTags: [Digest] = []
+    var replacements: Replacements = Replacements()
+    var root: String?
+    /// The earlier results for the invoices, and the publications by which they came about.
+    var known: [ClaimBill] = []
+    var earlier: ClaimCalculation = ClaimCalculation()
+  }
+
+  func calculateVisits(_ facts: ClaimFacts, in session: Session) async throws -> AssessedClaim {
+    guard typedFen != nil || !policies.isEmpty else {
+      throw Objection.usage("give the granted amount with --policy or --granted")
+    }
+    var setting = try await setting(of: facts, in: session)
+    let further = setting.known.map(\.invoice).filter { !facts.invoices.contains($0) }
+    var papers = try await BilledInvoices(
+      facts.invoices + further,
+      settledBy: facts.settlements + setting.known.map(\.settlement).filter { !$0.isEmpty },
+      for: "claim/\(claim)", opens: stored == nil, in: session)
+    try check(facts, against: papers.bills.prefix(facts.invoices.count).map(\.invoice))
+    var result = AssessedClaim()
+    try await describe(&papers, facts, setting, into: &result, in: session)
+    try await divide(&papers, facts, setting, into: &result, in: session)
+    result.calculation.bills = papers.bills.map(\.stored)
+    if !policies.isEmpty {
+      try await applyPolicies(to: &papers, facts, &setting, into: &result, in: session)
+    }
+    let own = Array(papers.counted.prefix(facts.invoices.count))
+    if let typedFen { try type(typedFen, on: own, into: &result) }
+    let fen = result.calculation.bills.map(\.granted.fen).sum
+    if stored == nil, !own.isEmpty {
+      try own.check(granted: fen, recorded: papers.bills.prefix(own.count).map(\.invoice))
+    }
+    if let like = setting.replacements.likePaper {
+      guard typedFen != nil, !decision.reason.isEmpty else { throw like }
+      result.notes.append(like)
+    }
+    result.setOffs = setting.replacements.debts.within(fen)
+    result.assessment.grantedFen = fen - result.setOffs.fen
+    result.regions = result.calculation.regions(making: result.assessment.grantedFen)
+    result.notes = papers.notes + result.notes
+    return result
+  }
+
+  private func setting(of facts: ClaimFacts, in session: Session) async throws -> Setting {
+    let ledger = session.ledger
+    let anchors =
+      [Claims.asset(claim)] + facts.invoices.prefix(1).map(InvoiceRelease.asset)
+      + (facts.corrects.isEmpty ? [] : [Claims.asset(facts.corrects)])
+    let values = try await session.visible(anchors.filter { AssetID(named: "\($0)") != nil }).values
+    var replacements = Replacements()
+    if stored == nil {
+      replacements = try await session.replacements(by: facts, named: claim, by: decision.person)
+    }
+    let tags = Set(values.flatMap(\.patientTags) + replacements.otherTags).sorted {
+      $0.hex < $1.hex
+    }
+    var setting = Setting(books: try await PatientBooks(of: tags, on: ledger))
+    setting.otherTags = tags.filter { $0 != values.first?.patient }
+    (setting.replacements, setting.known) = (replacements, stored?.bills ?? [])
+    guard !policies.isEmpty, !facts.corrects.isEmpty else { return setting }
+    try await session.keeper()
+    try await setting.books.readYears(
+      from: session.firstYear(ofFamily: facts.corrects), in: session)
+    setting.books.leaveOut(claim)
+    let year = setting.books.year
+    let root = year.root(of: facts.corrects)
+    let lines = year.lines(of: root).map(\.bill)
+    guard let first = year.family(of: root).first, first.state.facts.insurance == facts.insurance
+    else { throw LedgerClientFault.foreseen("claim.no_basis", "facts.corrects", facts.corrects) }
+    setting.root = root
+    setting.known =
+      setting.known.filter { facts.invoices.contains($0.invoice) }
+      + lines.map { line in
+        stored?.bills.first { $0.invoice == line.invoice } ?? line
+      }.filter { line in stored == nil || !facts.invoices.contains(line.invoice) }
+    setting.earlier =
+      year.family(of: root).last { !$0.calculation.bills.isEmpty }?.calculation ?? .init()
+    if setting.earlier.catalogues.isEmpty, case let name = first.state.facts.assessment.catalogue,
+      !name.isEmpty
+    {
+      setting.earlier.catalogues = [name]
+    }
+    return setting
+  }
+
+  /// M12. A typed total above the invoices would make more eligible than they bill.
+  private func check(_ facts: ClaimFacts, against invoices: [InvoiceState]) throws {
+    let billed = invoices.map(\.facts.amountFen).sum
+    guard !invoices.isEmpty, facts.totalFen > billed else { return }
+    throw LedgerClientFault.refused(
+      code: "claim.sums_differ", field: "facts.total_fen",
+      value: "\(facts.totalFen), the invoices make \(billed)",
+      remedy: "the total is above the invoices' sum: return the claim, and correct its 费用总额")
+  }
+
+  private func catalogues(_ setting: Setting) -> (names: [String], codes: [String])? {
+    switch costs {
+    case .catalogues(let names, let codes): (names, codes)
+    case .figures: nil
+    case .whole:
+      setting.earlier.catalogues.isEmpty ? nil : (setting.earlier.catalogues, setting.earlier.codes)
+    }
+  }
+
+  /// Reads the papers, and checks the patient's entitlement on each day of care.
+  private func describe(
+    _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting,
+    into result: inout AssessedClaim, in session: Session
+  ) async throws {
+    if opens {
+      let isNeeded = if case .catalogues = costs { stored == nil } else { false }
+      try await papers.open(
+        by: { [use, claim, decision] invoices in
+          if let use { return use }
+          return try await session.open(invoices, for: "claim/\(claim)", by: decision.person)
+        }, parser, isNeeded: isNeeded)
+      if !papers.isOpen, !policies.isEmpty {
+        result.notes.append(
+          LedgerClientFault(BenefitCause.notOpened, "member", session.identity.member))
+      }
+    }
+    let stated = care == .unstated ? setting.earlier.care : care
+    try await papers.describe(
+      known: setting.known, care: stated, supplies: stored == nil && !policies.isEmpty)
+    let standings = setting.books.standings
+    for place in papers.bills.indices {
+      let bill = papers.bills[place].stored
+      let enrolled = standings.enrolment(
+        in: facts.insurance, of: claim.placeOfRecord, on: bill.careDate)
+      papers.bills[place].stored.region = enrolled?.place ?? claim.placeOfRecord
+      papers.bills[place].homeRegion = enrolled?.place ?? choosingFor ?? claim.placeOfRecord
+      if let old = setting.replacements.invoices[bill.invoice] {
+        papers.bills[place].stored.replaces = old
+      }
+      guard facts.isDated(from: bill.careDate, to: session.today.number) || facts.date == 0 else {
+        throw LedgerClientFault(ClaimContract.otherDate, "facts.date", "\(facts.date)")
+      }
+    }
+    // A correction takes back what the patient was not entitled to.
+    let new = papers.bills.map(\.stored).filter { bill in
+      setting.root == nil || setting.books.year.line(of: bill.invoice) == nil
+    }
+    result.notes += try await session.checkEntitlement(to: new, of: facts, named: claim, standings)
+    var calculation = ClaimCalculation()
+    calculation.tags = setting.otherTags.map(\.bytes.data)
+    (calculation.care, calculation.grade) = (stated, grade.isEmpty ? setting.earlier.grade : grade)
+    let paying = Standings.basicInsurance(of: facts.insurance)
+    calculation.insurance =
+      papers.insurances.first { Standings.basicInsurance(of: $0) != paying }
+      ?? (papers.isOpen ? nil : stored?.insurance) ?? ""
+    result.calculation = calculation
+    result.notes += calculation.notes
+  }
+
+  /// Gives each bill its eligible amount, and the assessment the parts of the claim's own invoices.
+  private func divide(
+    _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting,
+    into result: inout AssessedClaim, in session: Session
+  ) async throws {
+    let own = 0..<facts.invoices.count
+    if let (names, codes) = catalogues(setting) {
+      if papers.isOpen {
+        let isNamed = choosingFor == nil && stored == nil && setting.root == nil
+        var catalogues = try await Catalogues(
+          names, codes: codes, isNamed: isNamed, on: session.ledger)
+        catalogues.isChosen = choosingFor != nil
+        try await catalogues.divide(&papers, own: own, into: &result)
+        guard choosingFor != nil, !result.isListed else { return }
+        let day = papers.bills.map(\.stored.careDate).min() ?? 0
+        throw LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", day.dayWords)
+      }
+      (result.calculation.catalogues, result.calculation.codes) = (names, codes)
+    }
+    let known = Set(setting.known.map(\.invoice))
+    let hasFigures = if case .figures = costs { true } else { false }
+    let open = own.filter { hasFigures || !known.contains(papers.bills[$0].stored.invoice) }
+    let amounts = open.map { max(1, papers.bills[$0].invoice.facts.amountFen) }
+    result.assessment = typedParts(of: facts.totalFen)
+    guard open.count < own.count else {
+      for (place, fen) in zip(open, result.assessment.eligibleFen.apportioned(by: amounts) ?? []) {
+        papers.bills[place].stored.eligibleFen = fen
+      }
+      return
+    }
+    if !open.isEmpty, !result.calculation.catalogues.isEmpty {
+      throw LedgerClientFault(BenefitCause.notOpened, "member", session.identity.member)
+    }
+    for (place, fen) in zip(open, amounts) { papers.bills[place].stored.eligibleFen = fen }
+    let eligible = min(facts.totalFen, own.map { papers.bills[$0].stored.eligibleFen }.sum)
+    (result.assessment.eligibleFen, result.assessment.uncoveredFen) = (
+      eligible, facts.totalFen - eligible
+    )
+  }
+
+  private func applyPolicies(
+    to papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: inout Setting,
+    into result: inout AssessedClaim, in session: Session
+  ) async throws {
+    let read = try await Policies(policies, on: session.ledger)
+    try await chooseAmong(read, for: &papers, setting, on: session.ledger)
+    let tables = papers.bills.flatMap { bill in
+      bill.policies.compactMap { read[$0, on: bill.stored.careDate]?.table }
+    }
+    let hasSchemes = tables.contains { !$0.isSingle }
+    if hasSchemes, let invoice = papers.withUnknownFunds {
+      throw LedgerClientFault(BenefitCause.yearOpen, "record", "\(InvoiceRelease.asset(invoice))")
+    }
+    if tables.contains(where: \.isYearly) || setting.root != nil {
+      try await readYear(of: papers, into: &setting, isDetailed: hasSchemes, in: session)
+    }
+    let graded = tables.flatMap(\.rows).contains { !$0.grade.isEmpty }
+    let grants = VisitGrants(
+      claim: claim, insurance: facts.insurance, root: setting.root, books: setting.books,
+      policies: read,
+      units: try await session.standings(
+        ofUnits: graded ? papers.bills.map(\.invoice.facts.institution) : []),
+      grade: result.calculation.grade)
+    setRooms(of: &papers, facts, setting)
+    let outcome = try grants.divide(papers.bills)
+    try checkParts(outcome, result, papers)
+    (result.visits, result.calculatedFen) = (outcome.visits, outcome.fen)
+    (result.calculation.bills, result.calculation.policies) = (outcome.bills, outcome.policies)
+    result.isYearly = outcome.isYearly || setting.root != nil
+    result.lists = setting.books.lists
+    guard typedFen == nil else { return }
+    try result.place(
+      outcome.fen, of: facts,
+      corrected: setting.books.year.claims.first {
+        $0.name == facts.corrects
+      }?.state, isRepeated: stored != nil || claim == facts.corrects + Self.probeEnding)
+  }
+
+  /// The end of the name of a claim that is only calculated, to learn a correction's amount.
+  static let probeEnding: String = "-C"
+
+  private func chooseAmong(
+    _ read: Policies, for papers: inout BilledInvoices, _ setting: Setting, on ledger: RemoteLedger
+  ) async throws {
+    for place in papers.bills.indices {
+      let bill = papers.bills[place].stored
+      // Each visit keeps the policy that it had, as long as that is among those named.
+      let before =
+        stored.flatMap { $0.policies.dropFirst(max(1, Int(bill.policy)) - 1).first?.name }
+        ?? setting.books.year.line(of: bill.invoice)?.policy ?? ""
+      let isKept = choosingFor == nil && policies.contains(before)
+      papers.bills[place].policies = isKept ? [before] : policies
+      papers.bills[place].isPolicyNamed = choosingFor == nil || namesPolicy
+      if choosingFor == nil, policies.count == 1, read[policies[0], on: bill.careDate] == nil,
+        let day = CalendarDate(number: bill.careDate)
+      {
+        throw try await ledger.absence(of: policies[0], on: day)
+      }
+    }
+  }
+
+  /// - Parameter isDetailed: The policy may need the settlements' kinds of care and funds.
+  private func readYear(
+    of papers: BilledInvoices, into setting: inout Setting, isDetailed: Bool, in session: Session
+  ) async throws {
+    guard setting.books.isKnown else {
+      try await session.keeper()
+      throw LedgerClientFault.foreseen("record.no_subject", "record", claim)
+    }
+    let first = (papers.bills.map(\.stored.careDate).min() ?? 0) / 10_000
+    let from = setting.books.lists.map(\.year).min()
+    if first < from ?? .max { try await setting.books.readYears(from: first, in: session) }
+    if isDetailed, stored == nil, try await !session.supply(setting.books.bareSettlements).isEmpty {
+      try await setting.books.readYears(from: min(first, from ?? first), in: session)
+    }
+    setting.books.leaveOut(claim)
+  }
+
+  private func setRooms(of papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting) {
+    let family = setting.root.map { setting.books.year.family(of: $0).map(\.name) } ?? []
+    for (place, invoice) in papers.counted.enumerated() {
+      let bill = papers.bills[place].stored
+      guard stored == nil else {
+        let line = setting.root == nil ? nil : setting.books.year.line(of: bill.invoice)
+        let own = stored?.bills.first { $0.invoice == bill.invoice }
+        let held = (line?.bill.granted.fen ?? 0) + (own?.granted.fen ?? 0)
+        papers.bills[place].roomFen = own?.limited == true ? held : nil
+        continue
+      }
+      let posted = Set(family + [claim]).map(invoice.postedFen(for:)).sum
+      papers.bills[place].roomFen = min(invoice.postableFen + posted, [invoice].unfundedFen)
+    }
+  }
+
+  /// Typed deductions are divided among the invoices by their amounts, which may not decide money.
+  private func checkParts(
+    _ outcome: VisitGrants.Outcome, _ result: AssessedClaim, _ papers: BilledInvoices
+  ) throws {
+    guard case .figures = costs, stored == nil, typedFen == nil,
+      outcome.bills.map(\.eligibleFen).sum != papers.bills.map(\.invoice.facts.amountFen).sum
+    else { return }
+    let terms = Set(outcome.visits.map { $0.steps.map { "\($0.conditions) \($0.bands)" } })
+    if terms.count > 1 { throw LedgerClientFault(BenefitCause.noParts, "claim", claim) }
+  }
+
+  /// A typed amount counts as pooled, on the claim's own invoices.
+  private func type(_ fen: Int64, on invoices: [InvoiceState], into result: inout AssessedClaim)
+    throws
+  {
+    let rooms = invoices.map { $0.postableFen + $0.postedFen(for: claim) }
+    let parts = fen.apportioned(by: rooms) ?? fen.apportioned(by: rooms.map { _ in 1 }) ?? []
+    let bills = result.calculation.bills
+    result.calculation.bills = zip(invoices, parts).compactMap { invoice, part in
+      var bill = bills.first { $0.invoice == invoice.asset.key }
+      bill?.granted = ClaimAmounts([part])
+      bill?.limited = false
+      return bill
+    }
+    result.calculation.typed = true
+    result.shares = fen == 0 ? rooms.map { _ in 0 } : []
+    guard !policies.isEmpty, result.calculatedFen != fen else { return }
+    let yuan = "\(Fen(rawValue: result.calculatedFen))"
+    result.notes.append(LedgerClientFault(BenefitCause.typed, "calculated", yuan))
+  }
+}
+
+extension AssessedClaim {
+  /// Says on which invoices the net amount is posted, or from which it comes back.
+  /// - Parameter isRepeated: An amount of the wrong sign is only compared.
+  fileprivate mutating func place(
+    _ fen: Int64, of facts: ClaimFacts, corrected: ClaimState?, isRepeated: Bool
+  ) throws {
+    func added(to invoice: String) -> Int64 {
+      calculation.bills.first { $0.invoice == invoice }?.granted.fen ?? 0
+    }
+    guard facts.business == .recovery, let corrected else {
+      guard fen >= 0 || isRepeated else {
+        throw LedgerClientFault(BenefitCause.noMakeUp, "facts.corrects", "\(Fen(rawValue: -fen))")
+      }
+      shares = fen.filling(facts.invoices.map(added))
+      guard shares.sum == fen || isRepeated else {
+        throw Objection(
+          "the difference falls on other invoices of \(facts.corrects): run 'yilian claim correct'")
+      }
+      return
+    }
+    // The rest comes back by a further RECOVERY, of another claim of the family.
+    if -fen > corrected.recoverableFen {
+      let back = calculation.bills.map { ClaimAmounts() - $0.granted }
+      for (place, part) in corrected.recoverableFen.filling(back.map(\.fen)).enumerated() {
+        calculation.bills[place].granted = ClaimAmounts() - back[place].prefix(part)
+      }
+    }
+    let back = min(-fen, corrected.recoverableFen)
+    let parts = back.filling(corrected.facts.invoices.map { -added(to: $0) })
+    if parts.sum == back { shares = parts.map(-) }
+  }
+}
+
+extension ClaimState {
+  /// The most that a further RECOVERY can ask back of it.
+  var recoverableFen: Int64 { max(0, coveredFen - recovery.approvedFen - debt.setOffFen) }
+}
+
+extension ClaimCalculation {
+  /// The handler's own statements, and a difference from the papers.
+  var notes: [LedgerClientFault] {
+    let stated = [("care", care == .unstated ? "" : care.label), ("grade", grade)]
+    return stated.filter { !$1.isEmpty }.map { LedgerClientFault(BenefitCause.statedFact, $0, $1) }
+      + (insurance.isEmpty
+        ? [] : [LedgerClientFault(BenefitCause.otherInsurance, "insurance", insurance)])
+  }
+}
+
+extension Session {
+  /// Refuses a day of care on which the patient had no right to the claim's insurance.
+  /// - Returns: The doubts that reviewers are told.
+  func checkEntitlement(
+    to bills: [ClaimBill], of facts: ClaimFacts, named name: String, _ standings: Standings
+  ) async throws -> [LedgerClientFault] {
+    var notes: [LedgerClientFault] = []
+    for bill in bills {
+      let day = bill.careDate
+      if let cause = standings.obstacle(in: facts.insurance, of: name.placeOfRecord, on: day) {
+        throw LedgerClientFault(cause, bill.invoice, day.dayWords)
+      }
+      if Set(standings.entries(.enrolment, on: day).map(\.scope)).isSuperset(of: ["310", "390"]) {
+        notes.append(LedgerClientFault(BenefitCause.twoEnrolments, bill.invoice, day.dayWords))
+      }
+    }
+    guard !standings.knowsEnrolment, !bills.isEmpty else { return notes }
+    let unknown = LedgerClientFault(BenefitCause.noEnrolment, "insurance", facts.insurance)
+    guard try await !ledger.standing().settings.safeguards.contains(.enrolments) else {
+      throw unknown
+    }
+    return [unknown]
+  }
+
+  /// No day of care of a claim or its corrections lies before this year.
+  func firstYear(ofFamily name: String) async throws -> UInt32 {
+    var value = try await ledger.value(of: Claims.asset(name)).fact
+    if let root = ClaimState(stored: value?.value)?.facts.corrects, !root.isEmpty {
+      value = try await ledger.value(of: Claims.asset(root)).fact
+    }
+    guard let value, let claim = ClaimState(own: value.value) else {
+      throw LedgerClientFault.foreseen("record.not_found", Claims.name, name)
+    }
+    let days =
+      try await ledger.invoices(of: claim).map(\.facts.issueDate) + [claim.facts.date]
+      + value.calculation.bills.map(\.careDate)
+    return max(1, (days.min() ?? 0) / 10_000) - 1
+  }
+}

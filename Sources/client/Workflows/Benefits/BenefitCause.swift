@@ -1,0 +1,84 @@
+package import LedgerModel
+
+/// The reasons why a claim's amount is not calculated, or needs a look. Each has its next step.
+package enum BenefitCause {
+  static let notEnrolled: Refusal.Code = Refusal.Code(
+    "claim.not_enrolled",
+    "on the day of care the patient had no enrolment in this insurance and region: correct the "
+      + "enrolment or the claim's insurance, or leave the invoice out")
+  static let suspended: Refusal.Code = Refusal.Code(
+    "claim.suspended",
+    "the patient's benefits were suspended on the day of care: leave the invoice out, or correct "
+      + "the entry's days with 'account set suspension'")
+  static let noEnrolment: Refusal.Code = Refusal.Code(
+    "claim.no_enrolment",
+    "the ledger knows no enrolment of the patient: enter it with 'account set'")
+  static let twoEnrolments: Refusal.Code = Refusal.Code(
+    "claim.two_enrolments",
+    "the patient was in both basic insurances on the day of care: check which one pays")
+  static let otherInsurance: Refusal.Code = Refusal.Code(
+    "claim.other_insurance", "the papers state the named insurance (险种): check the claim's")
+  static let otherPolicy: Refusal.Code = Refusal.Code(
+    "claim.other_policy",
+    "the patient was enrolled in the named region: use a policy of that region")
+  static let noCare: Refusal.Code = Refusal.Code(
+    "claim.no_care",
+    "the papers name no kind of care, and the policy needs it: state it with --care")
+  static let noGrade: Refusal.Code = Refusal.Code(
+    "claim.no_grade",
+    "the policy needs the institution's grade: enter it with 'account set licence --unit', or "
+      + "state it with --grade")
+  static let noGroup: Refusal.Code = Refusal.Code(
+    "claim.no_group", "of the patient's aid identities none is chosen: 'account set aid --chosen'")
+  static let noPlace: Refusal.Code = Refusal.Code(
+    "claim.no_place",
+    "neither its code nor the invoice says whether the institution is in the policy's region: "
+      + "type the amount, with a reason")
+  static let yearOpen: Refusal.Code = Refusal.Code(
+    "claim.year_open",
+    "the amount depends on the kind of care or the funds of the named record, and the ledger "
+      + "lacks them: have its settlement's owner assess the claim, or type the amount with a reason"
+  )
+  static let noParts: Refusal.Code = Refusal.Code(
+    "claim.no_parts",
+    "the invoices fall under different rows or years, so each needs its own eligible amount: use "
+      + "a catalogue, or claim them separately")
+  static let noBreakdown: Refusal.Code = Refusal.Code(
+    "claim.no_breakdown",
+    "the invoice has no breakdown (收费明细) of the named item: import its settlement's fee lines, or "
+      + "assess the claim with figures")
+  static let openReturn: Refusal.Code = Refusal.Code(
+    "claim.open_return",
+    "the invoice returns more of the named code than it bills: assess the claim with figures")
+  static let notOpened: Refusal.Code = Refusal.Code(
+    "claim.not_opened",
+    "this member cannot open the invoice, so its day of care and its lines are not checked: its "
+      + "owner can let the member read it")
+  static let typed: Refusal.Code = Refusal.Code(
+    "claim.typed", "the handler typed the amount, and the policy gives the named one")
+  static let statedFact: Refusal.Code = Refusal.Code(
+    "claim.stated_fact", "the handler stated the named value: check it against the papers")
+  static let noScan: Refusal.Code = Refusal.Code(
+    "claim.no_scan", "two people typed this paper invoice, and it has no scan: see the original")
+  static let likePaper: Refusal.Code = Refusal.Code(
+    "claim.like_paper",
+    "the named record has the same person, institution and total, and one of the two is a typed "
+      + "paper: refuse the claim. If they are different visits, type the amount with a reason")
+  package static let yearChanged: Refusal.Code = Refusal.Code(
+    "claim.year_changed",
+    "the patient's year, the policy or the catalogue has changed the amount: a reviewer returns "
+      + "the claim, and a handler assesses it again")
+  static let otherRegions: Refusal.Code = Refusal.Code(
+    "claim.other_regions",
+    "the grant is divided among other regions now: a reviewer returns the claim, and a handler "
+      + "assesses it again")
+  package static let differs: Refusal.Code = Refusal.Code(
+    "claim.differs",
+    "the paid claim is due the named difference in yuan: a handler runs 'yilian claim correct'")
+  static let correctsFirst: Refusal.Code = Refusal.Code(
+    "claim.corrects_first",
+    "a patient's claims are corrected one at a time, the newest first: finish the named one")
+  static let noMakeUp: Refusal.Code = Refusal.Code(
+    "claim.no_make_up",
+    "the corrected claim was paid the named amount too much: run 'yilian claim correct' on it")
+}

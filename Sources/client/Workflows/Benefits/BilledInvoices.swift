@@ -1,0 +1,178 @@
+internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+
+/// The invoices of a calculation, with what their files and settlements say of their visits.
+struct BilledInvoices: Sendable {
+  /// Gives the use under which invoices are opened.
+  typealias Opening = @Sendable ([AssetID]) async throws -> AssetID
+
+  var bills: [VisitGrants.Bill] = []
+  var notes: [LedgerClientFault] = []
+  /// The invoices with the shares of all funds that this member can learn of.
+  private(set) var counted: [InvoiceState] = []
+  /// The basic insurances that the papers state.
+  private(set) var insurances: [String] = []
+  private var files: [String: (invoice: Invoice, visit: InvoiceVisit)] = [:]
+  private var paying: [[String]] = []
+  private let session: Session
+  private let purpose: String
+
+  /// - Parameters:
+  ///   - settlements: Those that the claim names.
+  ///   - opens: Also opens the settlements whose facts leave the funds' sum open.
+  init(
+    _ names: [String], settledBy settlements: [String], for purpose: String, opens: Bool,
+    in session: Session
+  ) async throws {
+    (self.session, self.purpose) = (session, purpose)
+    let recorded = try await session.ledger.invoices(of: .with { $0.facts.invoices = names })
+    let found = try await session.settlements(paying: recorded, among: settlements)
+    counted = await session.countingFunds(
+      recorded, paidBy: found, openingFor: opens ? purpose : nil)
+    paying = found.map { $0.map(\.name) }
+    bills = recorded.map { VisitGrants.Bill(stored: ClaimBill(), invoice: $0) }
+  }
+
+  /// Opens the files that the member may read.
+  /// - Parameter isNeeded: Opens all, and throws for one that cannot be read.
+  mutating func open(by opening: Opening, _ parser: InvoiceParser, isNeeded: Bool) async throws {
+    let (ledger, identity) = (session.ledger, session.identity)
+    let places = bills.indices.filter {
+      isNeeded || !bills[$0].invoice.head.contents(readableBy: identity.member).isEmpty
+    }
+    for part in places.chunks(of: ClaimContract.Limit.records) {
+      let use = try await opening(part.map { bills[$0].invoice.asset })
+      for place in part {
+        let asset = bills[place].invoice.asset
+        let sealed = try await ledger.invoiceFiles(
+          of: asset, under: use, by: identity, timeMs: session.clock.nowMs())
+        if bills[place].invoice.hasTyped {
+          try await session.check(typed: sealed.original, of: asset)
+        }
+        let read = await onThread {
+          Result { (try sealed.invoice(readBy: parser), InvoiceVisit(of: sealed.original)) }
+        }
+        guard let file = isNeeded ? try read.get() : try? read.get() else { continue }
+        files[asset.key] = file
+        // A link has the settlement's own word on the other funds.
+        if isNeeded || !bills[place].invoice.hasLink {
+          counted[place] = counted[place].counting(fundsOf: file.0)
+        }
+      }
+    }
+  }
+
+  /// Whether every invoice's file is at hand.
+  var isOpen: Bool { files.count == bills.count }
+
+  /// Gives each bill its visit, day and kind of care.
+  /// - Parameters:
+  ///   - known: Earlier results, which stand in for files that are not open.
+  ///   - care: The handler's word, for papers that name none.
+  ///   - supplies: Has the ledger keep the settlements' particulars.
+  mutating func describe(known: [ClaimBill], care: RecordCare, supplies: Bool) async throws {
+    let assets = Set(paying.joined()).sorted().map(Settlements.asset)
+    var kept = try await session.visible(assets).values.compactMap(KeptSettlement.init)
+    if supplies, try await !session.supply(kept).isEmpty {
+      kept = try await session.visible(assets).values.compactMap(KeptSettlement.init)
+    }
+    for place in bills.indices {
+      let (invoice, name) = (bills[place].invoice, bills[place].invoice.asset.key)
+      let own = kept.filter { paying[place].contains($0.name) }
+      let settlement = own.max { $0.state.fundsFen < $1.state.fundsFen }
+      var bill = known.first { $0.invoice == name } ?? ClaimBill()
+      if let file = files[name] {
+        bill.take(file.invoice, file.visit, settlement)
+        bill.visit = visit(before: place) ?? ""
+      } else if bill.invoice.isEmpty || bill.source == .issue {
+        bill.setDay(of: settlement, else: invoice.facts.issueDate)
+      }
+      (bill.invoice, bill.settlement) = (name, settlement?.name ?? "")
+      bill.care =
+        [settlement?.particulars?.care ?? .unstated, bill.care, care].first { $0 != .unstated }
+        ?? .unstated
+      bill.stated.pooledFen = max(bill.stated.pooledFen, counted[place].pooledFen)
+      if settlement != nil || bill.stated.fen == 0 { bill.clearStated() }
+      (bills[place].stored, bills[place].settlement) = (bill, settlement)
+      insurances += [files[name]?.visit.insurance, settlement?.state.facts.insurance].compactMap(
+        \.self)
+      if invoice.hasTyped, invoice.head.contents.count < 2 {
+        notes.append(LedgerClientFault(BenefitCause.noScan, "invoice", name))
+      }
+    }
+  }
+
+  /// An invoice on which other funds paid, if neither a settlement nor its file says which.
+  var withUnknownFunds: String? {
+    zip(bills, counted).first { bill, invoice in
+      let stated =
+        bill.stored.stated.fen + (files[bill.stored.invoice]?.invoice.namedOutsideFen ?? 0)
+      return bill.settlement == nil && files[bill.stored.invoice] != nil && invoice.fundFen > stated
+    }?.0.stored.invoice
+  }
+
+  /// The lines of an invoice's own breakdown, or else of its settlement's fee details.
+  func charges(of bill: VisitGrants.Bill) async throws -> [HospitalCharge] {
+    let (name, total) = (bill.stored.invoice, bill.invoice.facts.amountFen)
+    guard let invoice = files[name]?.invoice else { return [] }
+    guard let item = invoice.itemsWithoutLines.first else {
+      return try BillLine.charges(of: invoice.billLines, making: total, in: name)
+    }
+    let messages = try await session.messages(
+      of: [bill.settlement].compactMap(\.self), for: purpose)
+    guard
+      let details = messages.values.joined().first(where: { $0.feeTotal.fen?.rawValue == total })
+    else { throw LedgerClientFault(BenefitCause.noBreakdown, name, item.name) }
+    return try BillLine.charges(of: details.billLines, making: total, in: name)
+  }
+
+  /// The first of the earlier invoices that bill the same visit.
+  private func visit(before place: Int) -> String? {
+    let (own, institution) = (
+      bills[place].invoice.asset.key, bills[place].invoice.facts.institution
+    )
+    return bills.prefix(place).first { other in
+      guard other.invoice.facts.institution == institution, let visit = files[own]?.visit else {
+        return false
+      }
+      return files[other.stored.invoice].flatMap { visit.isSame(as: $0.visit) } ?? false
+    }?.visit
+  }
+}
+
+extension ClaimBill {
+  fileprivate mutating func take(
+    _ file: Invoice, _ visit: InvoiceVisit, _ settlement: KeptSettlement?
+  ) {
+    if let day = visit.discharged ?? visit.day {
+      (careDate, source) = (day, visit.discharged == nil ? .visit : .discharge)
+    } else if settlement == nil, let day = file.payment?.settlementDate {
+      (careDate, source) = (day.number, .settlement)
+    } else {
+      setDay(of: settlement, else: file.issueDate.number)
+    }
+    care = RecordCare(written: file.medicalType)
+    stated = ClaimAmounts([0, file.namedFen(of: .serious), file.namedFen(of: .aid)])
+  }
+
+  fileprivate mutating func setDay(of settlement: KeptSettlement?, else issued: UInt32) {
+    (careDate, source) = settlement.map { ($0.careDate, .settlement) } ?? (issued, .issue)
+  }
+}
+
+extension Invoice {
+  fileprivate func namedFen(of fund: Documents.Fund) -> Int64 {
+    (payment?.furtherFunds ?? []).filter { Documents.Fund(name: $0.name) == fund }
+      .map { max(0, $0.amount.rawValue) }.sum
+  }
+
+  /// The money of the named funds that no policy's table has.
+  fileprivate var namedOutsideFen: Int64 { namedFen(of: .civil) + namedFen(of: .other) }
+}

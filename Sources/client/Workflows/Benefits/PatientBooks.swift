@@ -1,0 +1,144 @@
+internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+/// All that the ledger proves of one patient from a year on: standings, settlements and claims.
+struct PatientBooks: Sendable {
+  /// Years that are read at most.
+  private static let yearsMax: UInt32 = 30
+
+  private(set) var standings: Standings = Standings()
+  private(set) var year: PersonYear = PersonYear()
+  /// The lists as they were read, for the transaction of an approval.
+  private(set) var lists: [ClaimCheckYear.List] = []
+  private(set) var proofs: [WireProofBundle] = []
+  private(set) var header: BlockHeader?
+  /// The place of a visit that the year does not have.
+  private(set) var newPlace: PersonYear.Place = .last
+  private var tags: [Digest] = []
+  private var settlements: [(settlement: KeptSettlement, place: PersonYear.Place)] = []
+  private var invoices: [String: InvoiceState] = [:]
+
+  /// Whether the member could tell who the patient is.
+  var isKnown: Bool { !tags.isEmpty }
+
+  /// Reads the standings only.
+  init(of tags: [Digest], on ledger: RemoteLedger) async throws {
+    (standings, self.tags) = try await ledger.standings(of: tags)
+  }
+
+  /// Reads the lists from a year to today's.
+  mutating func readYears(from first: UInt32, in session: Session) async throws {
+    let last = session.today.number / 10_000
+    let years = min(last, max(first, last - Self.yearsMax))...last
+    lists = [Settlements.name, Claims.name].flatMap { kind in
+      years.flatMap { year in
+        tags.map { tag in
+          var list = ClaimCheckYear.List()
+          (list.kind, list.tag, list.year) = (kind, tag.bytes.data, year)
+          return list
+        }
+      }
+    }
+    let events = try await readLists(in: session)
+    let records = try await session.visible(events.keys.sorted { $0.key < $1.key })
+    proofs += records.bundles
+    var claims: [PersonYear.Claim] = []
+    settlements = []
+    // A list also has the records of a child whose payee the person is, and those of corrections.
+    for value in records.values where tags.contains(where: { $0 == value.patient }) {
+      guard let event = events[value.asset] else { continue }
+      func place(on day: UInt32) -> PersonYear.Place {
+        PersonYear.Place(day: day, height: event.height, sequence: event.sequence)
+      }
+      if let settlement = KeptSettlement(value) {
+        settlements.append((settlement, place(on: settlement.state.facts.date)))
+      } else if let state = ClaimState(own: value.value) {
+        claims.append(
+          PersonYear.Claim(
+            name: value.asset.key, state: state, calculation: value.calculation,
+            place: place(on: CalendarDate(atMs: event.timeMs).number)))
+      }
+    }
+    let named = claims.filter(\.state.isGranted).flatMap {
+      $0.state.facts.invoices + $0.calculation.bills.map(\.invoice)
+    }
+    invoices = Dictionary(
+      uniqueKeysWithValues: try await session.ledger.read(
+        InvoiceState.self, named.map(InvoiceRelease.asset)))
+    year = PersonYear(settlements: settlements, claims: claims, invoices: invoices)
+  }
+
+  /// Leaves out a granted claim and its later corrections, so that it is calculated at its place.
+  mutating func leaveOut(_ name: String) {
+    guard let own = year.claims.first(where: { $0.name == name && $0.state.isGranted }) else {
+      return
+    }
+    let later = Set(
+      year.family(of: year.root(of: name)).filter { $0.place >= own.place }.map(\.name))
+    newPlace = own.place
+    year = PersonYear(
+      settlements: settlements, claims: year.claims.filter { !later.contains($0.name) },
+      invoices: invoices)
+  }
+
+  /// The settlements in force that lack their particulars.
+  var bareSettlements: [KeptSettlement] {
+    settlements.map(\.settlement).filter { $0.state.isInForce && $0.particulars == nil }
+  }
+
+  /// Takes the particulars that the ledger lacks from the messages that the member can open.
+  mutating func openSettlements(for purpose: String, in session: Session) async throws {
+    let found = try await session.particulars(of: bareSettlements, for: purpose)
+    guard !found.isEmpty else { return }
+    for index in settlements.indices {
+      guard let particulars = found[settlements[index].settlement.name] else { continue }
+      settlements[index].settlement.particulars = particulars
+    }
+    year = PersonYear(settlements: settlements, claims: year.claims, invoices: invoices)
+  }
+
+  /// - Returns: For each settlement its first event, and for each claim that of its approval.
+  private mutating func readLists(in session: Session) async throws -> [AssetID: AssetEvent] {
+    let present = try await session.visible(lists.map(\.asset))
+    proofs = present.bundles
+    let existing = Set(present.values.map(\.asset))
+    var found: [AssetID: AssetEvent] = [:]
+    for index in lists.indices where existing.contains(lists[index].asset) {
+      let answer = try await session.ledger.trail(of: lists[index].asset)
+      (header, proofs) = (answer.header, proofs + [answer.bundle])
+      guard let trail = answer.fact else { continue }
+      lists[index].totals = try RecordTotals(strict: trail.current.value, limit: Limits.valueBytes)
+      for event in trail.events {
+        let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
+        let asset = AssetID(namespace: lists[index].kind, key: name)
+        if found[asset] == nil || ["approve", "complete"].contains(event.operation) {
+          found[asset] = event
+        }
+      }
+    }
+    return found
+  }
+}
+
+extension ProvenValue {
+  /// The tag of the person whose treatment it was; `nil` also if the member may not see it.
+  var patient: Digest? {
+    subjects?.subjects.first { $0.part == .person }.flatMap { Digest($0.tag.octets) }
+  }
+
+  /// A claim's particulars; empty if it has none, or the member may not see them.
+  var calculation: ClaimCalculation {
+    closedPart?.particulars(as: ClaimCalculation.self) ?? ClaimCalculation()
+  }
+
+  /// The patient's tags under all index keys that the claim knows.
+  var patientTags: [Digest] {
+    patient.map { [$0] + calculation.tags.compactMap { Digest($0.octets) } } ?? []
+  }
+}

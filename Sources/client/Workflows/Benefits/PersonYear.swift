@@ -1,0 +1,251 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerModel
+
+/// A person's visits, folded from their settlements and claims. There is no second store of totals.
+struct PersonYear: Sendable {
+  /// Where a visit stands among the others: by day, then in the ledger's order.
+  struct Place: Comparable, Sendable {
+    static let first: Place = Place(day: 0, height: 0, sequence: 0)
+    static let last: Place = Place(day: .max, height: .max, sequence: .max)
+
+    let day: UInt32
+    let height: UInt64
+    let sequence: UInt64
+
+    static func < (left: Place, right: Place) -> Bool {
+      (left.day, left.height, left.sequence) < (right.day, right.height, right.sequence)
+    }
+  }
+
+  /// A claim of this chain whose patient is the person.
+  struct Claim: Sendable {
+    let name: String
+    let state: ClaimState
+    /// Empty for a claim of earlier rules, or one that was assessed without its visits.
+    let calculation: ClaimCalculation
+    /// That of its approval.
+    let place: Place
+  }
+
+  /// An invoice with what all claims have granted for it.
+  struct Line: Sendable {
+    var bill: ClaimBill
+    let insurance: String
+    /// The claim that the others correct.
+    var root: String
+    /// The policy of its newest calculation; empty for a typed amount.
+    var policy: String
+    let place: Place
+    let invoice: InvoiceState
+  }
+
+  struct Visit: Sendable {
+    let insurance: String
+    let place: Place
+    var settlement: KeptSettlement?
+    var lines: [Line] = []
+  }
+
+  private(set) var claims: [Claim]
+  /// In their order.
+  private(set) var visits: [Visit] = []
+  /// The visits by their settlements' names, and by their invoices in ten digits.
+  private var settled: [String: Int] = [:]
+  private var billed: [String: Int] = [:]
+
+  init(
+    settlements: [(settlement: KeptSettlement, place: Place)] = [], claims: [Claim] = [],
+    invoices: [String: InvoiceState] = [:]
+  ) {
+    self.claims = claims.sorted { $0.place < $1.place }
+    var numbered: [[String]: Int] = [:]
+    // One that is held back may be the second record of another.
+    let inForce = settlements.filter(\.settlement.state.isInForce)
+    for (settlement, place) in inForce.filter({ !$0.settlement.state.isHeld })
+      + inForce.filter(\.settlement.state.isHeld)
+    {
+      let (state, invoice) = (settlement.state, settlement.state.paidInvoice.tenDigits)
+      let number = [state.facts.institution, settlement.name.settlementNumber]
+      let twin = billed[invoice] ?? (state.pair.distinct ? nil : numbered[number])
+      (settled[settlement.name], numbered[number]) = (twin ?? visits.count, twin ?? visits.count)
+      if !invoice.isEmpty { billed[invoice] = twin ?? visits.count }
+      guard twin == nil else { continue }
+      visits.append(Visit(insurance: state.facts.insurance, place: place, settlement: settlement))
+    }
+    for line in lines(invoices) { add(line) }
+  }
+
+  /// The visit to which an invoice belongs, if the year has it.
+  func index(of bill: ClaimBill) -> Int? {
+    billed[bill.invoice.tenDigits] ?? settled[bill.settlement] ?? billed[bill.visit.tenDigits]
+  }
+
+  func line(of invoice: String) -> Line? {
+    billed[invoice.tenDigits].flatMap { visits[$0].lines.first { $0.bill.invoice == invoice } }
+      ?? visits.last { $0.isEnded && $0.lines.first?.bill.invoice == invoice }?.lines.first
+  }
+
+  /// The lines of a claim and its corrections, whose invoices still count.
+  func lines(of root: String) -> [Line] {
+    visits.flatMap(\.lines).filter { $0.root == root && $0.invoice.counts }
+  }
+
+  /// The granted claims of a family, the oldest first.
+  func family(of root: String) -> [Claim] {
+    claims.filter { claim in
+      let isCorrection = !claim.state.facts.corrects.isEmpty
+      return claim.state.isGranted
+        && (isCorrection ? self.root(of: claim.name) : claim.name) == root
+    }
+  }
+
+  /// The claim that a correction belongs to; the claim itself if it is none.
+  func root(of name: String) -> String {
+    var root = name
+    // A RECOVERY may correct a MAKE_UP, and nothing corrects further.
+    for _ in 0..<2 {
+      let corrects = claims.first { $0.name == root }?.state.facts.corrects ?? ""
+      if !corrects.isEmpty { root = corrects }
+    }
+    return root
+  }
+
+  private mutating func add(_ line: Line) {
+    let inherited = line.bill.replaces.isEmpty ? nil : self.line(of: line.bill.replaces)?.place
+    // A reversed invoice only holds money. Its settlement stays a visit of its own.
+    let known = line.invoice.counts ? index(of: line.bill) : nil
+    let index = known.flatMap { visits[$0].insurance == line.insurance ? $0 : nil } ?? visits.count
+    if index == visits.count {
+      visits.append(Visit(insurance: line.insurance, place: inherited ?? line.place))
+    }
+    visits[index].lines.append(line)
+    if line.invoice.counts { billed[line.bill.invoice.tenDigits] = index }
+  }
+
+  /// The granted claims' money by invoice, less what was recovered or set off.
+  private func lines(_ invoices: [String: InvoiceState]) -> [Line] {
+    let granted = claims.filter(\.state.isGranted)
+    let named = Dictionary(granted.map { ($0.name, $0) }) { first, _ in first }
+    let calculated = Set(
+      granted.filter { $0.state.grantedFen < 0 && !$0.calculation.bills.isEmpty }
+        .map(\.state.facts.corrects))
+    let left = Set(
+      granted.filter { $0.state.status == .recovered && !calculated.contains($0.name) }.map(\.name))
+    var (lines, places) = ([Line](), [[String]: Int]())
+    func take(_ fen: Int64, from name: String) {
+      guard let facts = named[name]?.state.facts, !left.contains(name) else { return }
+      let own = facts.invoices.reversed().compactMap { places[[$0, facts.insurance]] }
+      let order = own.filter { !lines[$0].invoice.counts } + own.filter { lines[$0].invoice.counts }
+      for (index, part) in zip(order, fen.filling(order.map { lines[$0].bill.granted.fen })) {
+        let held = lines[index].bill.granted
+        lines[index].bill.granted = held - held.prefix(part)
+        // No later calculation pays back what a person decided to recover.
+        if part > 0, lines[index].invoice.counts { lines[index].policy = "" }
+      }
+    }
+    for claim in granted where !left.contains(claim.name) {
+      let facts = claim.state.facts
+      let root = facts.corrects.isEmpty ? claim.name : root(of: claim.name)
+      let isTyped = claim.calculation.bills.isEmpty
+      if facts.business == .recovery, isTyped {
+        take(-claim.state.grantedFen, from: facts.corrects)
+      }
+      for bill in isTyped ? claim.typedBills(invoices) : claim.calculation.bills {
+        let (key, policy) = ([bill.invoice, facts.insurance], claim.calculation.policy(of: bill))
+        guard let index = places[key] else {
+          places[key] = lines.count
+          lines.append(
+            Line(
+              bill: bill, insurance: facts.insurance, root: root, policy: policy,
+              place: claim.place, invoice: invoices[bill.invoice] ?? InvoiceState()))
+          continue
+        }
+        let (before, held) = (lines[index].bill, lines[index].bill.granted + bill.granted)
+        if !policy.isEmpty { lines[index].bill = bill }
+        (lines[index].bill.granted, lines[index].root, lines[index].policy) = (held, root, policy)
+        if bill.replaces.isEmpty { lines[index].bill.replaces = before.replaces }
+      }
+      for setOff in claim.state.setOffs { take(setOff.fen, from: setOff.claim) }
+    }
+    return lines
+  }
+}
+
+extension PersonYear.Claim {
+  /// Its money counts as pooled, by its invoices and their days of issue.
+  fileprivate func typedBills(_ invoices: [String: InvoiceState]) -> [ClaimBill] {
+    let own = state.facts.invoices.map { invoices[$0] ?? InvoiceState() }
+    let amounts = own.map { max(1, $0.facts.amountFen) }
+    let eligible = state.facts.assessment.eligibleFen.apportioned(by: amounts) ?? []
+    let granted =
+      state.coveredFen.apportioned(by: own.map { $0.postedFen(for: name) })
+      ?? state.coveredFen.apportioned(by: amounts) ?? []
+    return own.enumerated().map { place, invoice in
+      var bill = ClaimBill()
+      (bill.invoice, bill.careDate) = (state.facts.invoices[place], invoice.facts.issueDate)
+      (bill.eligibleFen, bill.granted.pooledFen) = (eligible[place], granted[place])
+      bill.settlement =
+        state.facts.settlements.first(where: invoice.names) ?? invoice.link.settlement
+      bill.stated.pooledFen = invoice.pooledFen
+      return bill
+    }
+  }
+}
+
+extension PersonYear.Visit {
+  var isEnded: Bool { settlement == nil && !lines.contains(where: \.invoice.counts) }
+
+  var careDate: UInt32 {
+    let stored = lines.map(\.bill).filter { $0.source != .issue }.map(\.careDate).max()
+    return stored ?? settlement?.careDate ?? lines.map(\.bill.careDate).max() ?? 0
+  }
+
+  var care: RecordCare {
+    (lines.map(\.bill.care) + [settlement?.particulars?.care ?? .unstated])
+      .first { $0 != .unstated } ?? .unstated
+  }
+
+  var institution: String {
+    settlement?.state.facts.institution ?? lines.first?.invoice.facts.institution ?? ""
+  }
+
+  /// `nil` for a reversed visit, which has no base.
+  var eligibleFen: Int64? {
+    guard !isEnded else { return nil }
+    guard lines.isEmpty, let settlement else { return lines.map(\.bill.eligibleFen).sum }
+    return settlement.particulars?.eligibleFen ?? settlement.state.facts.totalFen
+  }
+
+  /// The funds' payment at the hospital.
+  var paid: ClaimAmounts {
+    settlement?.paid ?? lines.filter(\.invoice.counts).map(\.bill.stated).reduce(ClaimAmounts(), +)
+  }
+
+  var granted: ClaimAmounts { lines.map(\.bill.granted).reduce(ClaimAmounts(), +) }
+
+  /// As `KIND/NAME`.
+  var record: String {
+    settlement.map { "\(Settlements.asset($0.name))" } ?? "\(Claims.asset(lines.first?.root ?? ""))"
+  }
+}
+
+extension KeptSettlement {
+  var careDate: UInt32 { particulars?.careDate ?? state.facts.date }
+
+  var paid: ClaimAmounts {
+    let funds = particulars?.funds ?? SettlementFunds()
+    return ClaimAmounts([state.facts.pooledFen, funds.seriousFen, funds.aidFen])
+  }
+}
+
+extension ClaimCalculation {
+  /// Empty for a typed amount.
+  func policy(of bill: ClaimBill) -> String {
+    typed || bill.policy == 0 ? "" : policies.dropFirst(Int(bill.policy) - 1).first?.name ?? ""
+  }
+}
+
+extension String {
+  fileprivate var tenDigits: String { InvoiceContract.tenDigitSpelling(of: self) }
+}

@@ -1,0 +1,186 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+// CL21. Each reviewer's client, and the flow that completes an approval, calculates a claim again.
+
+extension AssessClaim {
+  /// The work that gave a stored calculation. It opens no invoice.
+  init(repeating stored: ClaimCalculation, of claim: String) {
+    self.init(claim)
+    (self.stored, opens) = (stored, false)
+    policies = Set(stored.policies.map(\.name)).sorted()
+    (care, grade) = (stored.care, stored.grade)
+    if !stored.catalogues.isEmpty { costs = .catalogues(stored.catalogues, codes: stored.codes) }
+  }
+}
+
+extension Session {
+  /// - Parameters:
+  ///   - person: Opens the invoices that the member may read, as this person; `nil` opens none.
+  ///   - doubt: Refuses a calculated amount, and is only shown beside a typed one.
+  /// - Returns: The call with which an approval begins, if the amount depends on the patient's year.
+  func recalculate(
+    _ claim: ClaimState, named name: String, opensAs person: String??,
+    doubt: LedgerClientFault? = nil
+  ) async throws -> Plan? {
+    let facts = claim.facts
+    guard !facts.invoices.isEmpty || claim.yearly,
+      let value = try await ledger.value(of: Claims.asset(name)).fact
+    else { return nil }
+    guard value.closed != nil else {
+      // Without the index key nobody can tell who the patient is.
+      let needsEnrolment = try await ledger.standing().settings.safeguards.contains(.enrolments)
+      if claim.yearly || needsEnrolment { try await keeper() }
+      return nil
+    }
+    let stored = value.calculation
+    guard !stored.bills.isEmpty else {
+      show([doubt].compactMap(\.self))
+      try await checkUncalculated(claim, named: name, tags: value.patientTags, opensAs: person)
+      return nil
+    }
+    var work = AssessClaim(repeating: stored, of: name)
+    if stored.typed || work.policies.isEmpty { work.typedFen = claim.coveredFen }
+    if let doubt { if work.typedFen == nil { throw doubt } else { show([doubt]) } }
+    if let person { try await letOpen(&work, claim, stored, by: person) }
+    let result = try await calculateAgain(work, facts)
+    if person != nil { show(result.notes) }
+    guard work.typedFen == nil else { return nil }
+    try result.check(against: claim, stored)
+    guard claim.yearly || result.isYearly else { return nil }
+    return ClaimMethods.checkYear { $0.lists = result.lists }
+  }
+
+  /// The steps of a claim by today's ledger, at its place in the patient's year.
+  /// - Returns: `nil` if it has no calculation, or the member may not see that.
+  package func explain(claim name: String) async throws -> AssessedClaim? {
+    guard let value = try await ledger.value(of: Claims.asset(name)).fact,
+      let claim = ClaimState(own: value.value), case let stored = value.calculation,
+      !stored.policies.isEmpty, claim.isGranted || [.assessed, .reviewed].contains(claim.status)
+    else { return nil }
+    var work = AssessClaim(repeating: stored, of: name)
+    if stored.typed { work.typedFen = claim.coveredFen }
+    var result = try await work.calculate(claim.facts, in: self)
+    if result.coveredFen != claim.coveredFen {
+      let yuan = "\(Fen(rawValue: result.coveredFen - claim.coveredFen))"
+      result.notes.append(
+        claim.isGranted
+          ? LedgerClientFault(BenefitCause.differs, "difference", yuan) : result.change(of: claim))
+    }
+    return result
+  }
+
+  /// A typed amount needs no policy: one that gives no amount any more is only named.
+  private func calculateAgain(_ work: AssessClaim, _ facts: ClaimFacts) async throws
+    -> AssessedClaim
+  {
+    do { return try await work.calculate(facts, in: self) } catch {
+      let isRefusal = error is Objection || (error as? LedgerClientFault)?.refusalCode != nil
+      guard isRefusal, work.typedFen != nil, !work.policies.isEmpty else { throw error }
+      var plain = work
+      (plain.policies, plain.costs) = ([], .whole)
+      return try await plain.calculate(facts, in: self)
+    }
+  }
+
+  /// A reviewer who looked at the claim's page has this reading already.
+  private func letOpen(
+    _ work: inout AssessClaim, _ claim: ClaimState, _ stored: ClaimCalculation, by person: String?
+  ) async throws {
+    let names = claim.facts.invoices + stored.bills.map(\.invoice)
+    let invoices = try await ledger.read(InvoiceState.self, names.map(InvoiceRelease.asset))
+    work.opens = true
+    guard invoices.count < AuthorisationContract.Limit.records,
+      invoices.allSatisfy({ !$1.head.contents(readableBy: identity.member).isEmpty })
+    else {
+      work.decision = Decision(by: person)
+      return
+    }
+    let own =
+      claim.head.contents(readableBy: identity.member).isEmpty ? [] : [Claims.asset(work.claim)]
+    work.use = try await open(
+      papers: own + invoices.map(\.value.asset), of: work.claim, sealed: claim.head.contents,
+      by: person ?? identity.member)
+  }
+
+  /// A claim of earlier rules, or one whose assessment a program gave as it is.
+  private func checkUncalculated(
+    _ claim: ClaimState, named name: String, tags: [Digest], opensAs person: String??
+  ) async throws {
+    let parts = claim.facts.assessment
+    var work = AssessClaim(name)
+    work.costs = .figures(
+      overLimitFen: parts.overLimitFen, classBFen: parts.classBFen, uncoveredFen: parts.uncoveredFen
+    )
+    (work.stored, work.decision) = (ClaimCalculation(), Decision(by: person ?? nil))
+    let policies = try await policies(inReasonOf: name)
+    let isCapped = try await Policies(policies, on: ledger).isYearly
+    let standings = try await ledger.standings(of: tags).standings
+    let invoices = try await ledger.invoices(of: claim)
+    let mayOpen = invoices.allSatisfy { !$0.head.contents(readableBy: identity.member).isEmpty }
+    work.opens = person != nil && (isCapped || !standings.isEmpty)
+    (work.policies, work.typedFen) = (isCapped ? policies : [], claim.coveredFen)
+    let result: AssessedClaim
+    do { result = try await calculateAgain(work, claim.facts) } catch let fault as LedgerClientFault
+    {
+      // Without the files, the day of issue stands in for the day of care.
+      let causes = [BenefitCause.notEnrolled.name, BenefitCause.suspended.name]
+      guard !(work.opens && mayOpen), causes.contains(fault.refusalCode ?? "") else { throw fault }
+      return show([fault])
+    }
+    if person != nil { show(result.notes.filter { $0.refusalCode != BenefitCause.typed.name }) }
+    let isCut = result.visits.flatMap(\.steps).contains { $0.dueFen < $0.bandedFen }
+    guard isCut, result.calculatedFen < claim.coveredFen else { return }
+    var lower = result
+    lower.assessment.grantedFen = result.calculatedFen
+    throw lower.change(of: claim)
+  }
+
+  private func policies(inReasonOf name: String) async throws -> [String] {
+    let event = try await ledger.events(of: Claims.asset(name), since: 0).last {
+      $0.operation == "assess"
+    }
+    let reason = ClaimAssess(stored: event?.details)?.reason ?? ""
+    guard let start = reason.ranges(of: AssessedClaim.reasonPrefix).last?.upperBound else {
+      return []
+    }
+    let names = reason[start...].split(separator: " ").map(String.init)
+    guard names.allSatisfy({ $0.wholeMatch(of: /[0-9]{6}:[\w.-]+\/[\w.-]+/) != nil }) else {
+      return []
+    }
+    let assets = names.map { Publications.asset(String($0.prefix { $0 != "/" })) }
+    return try await ledger.bytes(of: assets).contains(nil) ? [] : names
+  }
+}
+
+extension AssessedClaim {
+  fileprivate func change(of claim: ClaimState) -> LedgerClientFault {
+    LedgerClientFault(
+      BenefitCause.yearChanged, "grantedFen",
+      "\(Fen(rawValue: claim.coveredFen)) → \(Fen(rawValue: assessment.grantedFen))")
+  }
+
+  /// The ledger has the same money for each invoice and fund, and the same base for later visits.
+  fileprivate func check(against claim: ClaimState, _ stored: ClaimCalculation) throws {
+    func figures(_ calculation: ClaimCalculation) -> [String: [Int64]] {
+      let all = calculation.bills.map {
+        ($0.invoice, $0.granted.parts + [$0.eligibleFen, Int64($0.careDate / 10_000)])
+      }
+      return Dictionary(all) { first, _ in first }
+    }
+    let eligible = stored.bills.filter { claim.facts.invoices.contains($0.invoice) }.map(
+      \.eligibleFen)
+    guard coveredFen == claim.coveredFen, figures(calculation) == figures(stored),
+      eligible.sum == claim.facts.assessment.eligibleFen || !claim.facts.corrects.isEmpty
+    else { throw change(of: claim) }
+    guard calculation.regions(making: claim.grantedFen) == claim.regions else {
+      throw LedgerClientFault(BenefitCause.otherRegions, "regions", "\(claim.regions.count)")
+    }
+  }
+}

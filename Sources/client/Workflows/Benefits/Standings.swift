@@ -1,0 +1,176 @@
+internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+/// The entries that ever were in force for a person or unit, with the days for which they hold.
+///
+/// An account's value forgets old entries, and shows a withdrawn proposal as ended. So they are
+/// taken from its trail.
+struct Standings: Sendable {
+  /// The basic insurance whose members have another one with it.
+  private static let basic: [String: String] = [
+    "320": "310", "330": "310", "510": "310", "392": "390",
+  ]
+
+  private var entries: [AccountStanding] = []
+  private var proposed: [AccountStanding] = []
+
+  /// - Parameter trails: The events of each account, the oldest first.
+  init(trails: [[AssetEvent]] = []) {
+    for trail in trails {
+      var own = Standings()
+      for event in trail { own.take(event) }
+      entries += own.entries
+    }
+  }
+
+  static func basicInsurance(of code: String) -> String { basic[code] ?? code }
+
+  func entries(_ kind: AccountStanding.Kind, on day: UInt32) -> [AccountStanding] {
+    entries.filter { $0.kind == kind && $0.overlaps(day, day) }
+  }
+
+  var isEmpty: Bool { entries.isEmpty }
+  var knowsEnrolment: Bool { entries.contains { $0.kind == .enrolment } }
+
+  /// The enrolment that lets the agency of a region pay from an insurance.
+  func enrolment(in insurance: String, of region: String, on day: UInt32) -> AccountStanding? {
+    entries(.enrolment, on: day).last {
+      [insurance, Self.basic[insurance], ""].contains($0.scope)
+        && (region.regionContains($0.place) || $0.place.regionContains(region))
+    }
+  }
+
+  /// Why nothing is due for a day of care; `nil` if the ledger knows no reason.
+  func obstacle(in insurance: String, of region: String, on day: UInt32) -> Refusal.Code? {
+    if entries(.suspension, on: day).contains(where: { $0.bars(in: region, on: day) }) {
+      return BenefitCause.suspended
+    }
+    let isEnrolled = !knowsEnrolment || enrolment(in: insurance, of: region, on: day) != nil
+    return isEnrolled ? nil : BenefitCause.notEnrolled
+  }
+
+  /// The conditions that follow from a person's entries.
+  /// - Parameters:
+  ///   - careRegion: The institution's.
+  ///   - policy: Its name begins with its region.
+  func conditions(
+    at institution: String, in careRegion: String, under policy: String, on day: UInt32
+  )
+    -> VisitConditions
+  {
+    var conditions = VisitConditions()
+    let aid = entries(.aid, on: day)
+    let chosen = aid.count == 1 ? aid : aid.filter(\.chosen).suffix(1)
+    conditions.groups = (entries(.benefit, on: day) + chosen).map(\.scope)
+    conditions.doubtfulGroups = chosen.isEmpty ? aid.map(\.scope) : []
+    if policy.regionContains(careRegion) {
+      conditions.place = .local
+    } else if !careRegion.regionContains(String(policy.prefix(6))) {
+      let isFiled = entries(.filing, on: day).contains { filing in
+        guard filing.institution.isEmpty else { return filing.institution == institution }
+        return filing.careRegion.map {
+          $0.regionContains(careRegion) || careRegion.regionContains($0)
+        } ?? false
+      }
+      conditions.place = isFiled ? .filed : .unfiled
+    }
+    return conditions
+  }
+
+  private mutating func take(_ event: AssetEvent) {
+    let today = CalendarDate(atMs: event.timeMs).number
+    let step = AccountStandingStep(stored: event.details) ?? AccountStandingStep()
+    switch event.operation {
+    case "setStanding":
+      guard let entry = AccountSetStanding(stored: event.details)?.standing else { return }
+      _ = takeProposal(entry.kind, entry.number)
+      if entry.kind.needsAnother { proposed.append(entry) } else { enter(entry) }
+    case "adoptFiling":
+      if let filing = AccountAdoptFiling(stored: event.details)?.standing { enter(filing) }
+    case "confirmStanding":
+      if let entry = takeProposal(step.kind, step.number) { enter(entry) }
+    case "endStanding":
+      _ = takeProposal(step.kind, step.number)
+      end(on: today) { $0.kind == step.kind && $0.number == step.number }
+    case "moveEnrolment":
+      guard let next = takeProposal(.enrolment, step.number) else { return }
+      end(on: Self.day(before: next.fromDate)) { $0.kind == .enrolment && $0.scope == next.scope }
+      enter(next)
+    default: break
+    }
+  }
+
+  private mutating func takeProposal(_ kind: AccountStanding.Kind, _ number: String)
+    -> AccountStanding?
+  {
+    proposed.firstIndex { $0.kind == kind && $0.number == number }.map { proposed.remove(at: $0) }
+  }
+
+  /// An entry corrects one of its number and scope. With another scope it follows that one.
+  private mutating func enter(_ entry: AccountStanding) {
+    func isSame(_ other: AccountStanding) -> Bool {
+      other.kind == entry.kind && other.number == entry.number
+        && other.overlaps(entry.fromDate, entry.untilDate == 0 ? .max : entry.untilDate)
+    }
+    entries.removeAll { isSame($0) && $0.scope == entry.scope }
+    end(on: Self.day(before: entry.fromDate), where: isSame)
+    entries.append(entry)
+    entries[entries.count - 1].status = .inForce
+  }
+
+  private mutating func end(on day: UInt32, where ends: (AccountStanding) -> Bool) {
+    entries.removeAll { ends($0) && $0.fromDate > day }
+    for index in entries.indices where ends(entries[index]) && entries[index].overlaps(day, day) {
+      entries[index].untilDate = day
+    }
+  }
+
+  private static func day(before day: UInt32) -> UInt32 {
+    CalendarDate(number: day).map { CalendarDate(daysSince1970: $0.daysSince1970 - 1).number } ?? 0
+  }
+}
+
+extension AccountStanding {
+  fileprivate func overlaps(_ first: UInt32, _ last: UInt32) -> Bool {
+    fromDate <= last && (untilDate == 0 || first <= untilDate)
+  }
+}
+
+extension RemoteLedger {
+  /// The entries of the accounts that some tags name or lead to.
+  /// - Returns: Also all tags of that person or unit, with the former ones of these accounts.
+  func standings(of tags: [Digest]) async throws -> (standings: Standings, tags: [Digest]) {
+    guard !tags.isEmpty else { return (Standings(), []) }
+    let led = try await messages(
+      AccountTagged.self, of: tags.map { AccountContract.tagged($0.hex) })
+    var all = Set(tags.map(\.hex) + led.compactMap { $0?.account }).subtracting([""])
+    var trails: [[AssetEvent]] = []
+    for (name, account) in try await read(AccountState.self, all.sorted().map(Accounts.asset))
+    where !account.isAnnulled {
+      all.formUnion(account.tags.filter { $0.kind == .former }.map(\.tag))
+      let events = try await events(of: Accounts.asset(name), since: 0)
+      let start = events.lastIndex { $0.operation == Annulment.method } ?? 0
+      trails.append(Array(events[start...]))
+    }
+    return (
+      Standings(trails: trails), all.sorted().compactMap { [UInt8](hex: $0).flatMap { Digest($0) } }
+    )
+  }
+}
+
+extension Session {
+  /// The standings of institutions, by their codes.
+  func standings(ofUnits codes: [String]) async throws -> [String: Standings] {
+    var found: [String: Standings] = [:]
+    for code in Set(codes) {
+      found[code] = try await ledger.standings(of: tags(of: .unit(code))).standings
+    }
+    return found
+  }
+}

@@ -1,0 +1,292 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import SwiftProtobuf
+
+/// A visit's way from its eligible amount to its grant.
+package struct ExplainedVisit: Encodable, Sendable {
+  package let invoices: [String]
+  package let careDate: UInt32
+  /// Where that day comes from: discharge, visit, settlement or issue.
+  package let source: String
+  package let care: String
+  package let policy: String
+  package let eligibleFen: Int64
+  package let steps: [ExplainedStep]
+  /// The code of the reason why nothing is due; `nil` if the patient is entitled.
+  package let obstacle: String?
+  /// The money of the policy's funds that the hospital got.
+  package let paidFen: Int64
+  /// The part of the rest for which the invoices have no room.
+  package let cutFen: Int64
+  /// The amount that the corrected claim and its earlier corrections hold.
+  package let earlierFen: Int64
+  package let grantedFen: Int64
+}
+
+/// The grant of a claim's visits at their places in the patient's year. It reads nothing.
+struct VisitGrants {
+  /// An invoice of the claim, or of the claim that it corrects.
+  struct Bill: Sendable {
+    var stored: ClaimBill
+    let invoice: InvoiceState
+    /// The most that the claim and its corrections can hold of it; `nil` for no limit.
+    var roomFen: Int64?
+    /// The policies among which it chooses, each as PLACE:NUMBER/CODE.
+    var policies: [String] = []
+    /// Whether the handler named its policy, or a calculation chose it before.
+    var isPolicyNamed: Bool = true
+    var settlement: KeptSettlement?
+    /// The region whose publications apply.
+    var homeRegion: String = ""
+  }
+
+  struct Outcome: Sendable {
+    /// With what this claim adds to each.
+    var bills: [ClaimBill] = []
+    var policies: [ClaimCalculation.Policy] = []
+    var visits: [ExplainedVisit] = []
+    var isYearly: Bool = false
+
+    var fen: Int64 { bills.map(\.granted.fen).sum }
+  }
+
+  let claim: String
+  let insurance: String
+  /// The claim that is corrected; `nil` for a first calculation.
+  let root: String?
+  let books: PatientBooks
+  let policies: Policies
+  /// The institutions' standings, and the grade that the handler stated for those without one.
+  let units: [String: Standings]
+  let grade: String
+
+  /// - Throws: The fact that decides the amount, and is missing.
+  func divide(_ bills: [Bill]) throws -> Outcome {
+    let outcome = try divide(bills, assuming: false)
+    let years = Set(bills.map { $0.stored.careDate / 10_000 })
+    let open = books.year.visits.first {
+      $0.insurance == insurance && years.contains($0.careDate / 10_000)
+        && ($0.care == .unstated || $0.settlement?.knowsFunds == false)
+    }
+    if let open, try divide(bills, assuming: true).bills != outcome.bills {
+      throw LedgerClientFault(BenefitCause.yearOpen, "record", open.record)
+    }
+    return outcome
+  }
+
+  /// The bills of one visit, with the year's visit that it adds to.
+  private struct Visit {
+    var bills: [Bill]
+    var index: Int?
+    var place: PersonYear.Place
+    /// The money of the hospital and of other claims, and then also this calculation's.
+    var holds: ClaimAmounts
+    var care: RecordCare { bills.map(\.stored.care).first { $0 != .unstated } ?? .unstated }
+    var day: UInt32 { bills.map(\.stored.careDate).max() ?? 0 }
+    var eligibleFen: Int64 { bills.map(\.stored.eligibleFen).sum }
+  }
+
+  /// - Parameter assuming: Takes each unknown kind of care for this visit's, and unknown funds for
+  ///   the policy's. If that changes nothing, they do not matter.
+  private func divide(_ bills: [Bill], assuming: Bool) throws -> Outcome {
+    var (visits, outcome) = (visits(of: bills, assuming: assuming), Outcome())
+    let taken = Set(visits.compactMap(\.index))
+    let replaced = Set(bills.map(\.stored.replaces))
+    let rest = books.year.visits.enumerated().filter { index, visit in
+      visit.insurance == insurance && !taken.contains(index)
+        && !(visit.isEnded && visit.lines.allSatisfy { replaced.contains($0.bill.invoice) })
+    }.map(\.element)
+    for turn in visits.indices {
+      let (own, year) = (visits[turn], visits[turn].day / 10_000)
+      var others = rest.filter { $0.careDate / 10_000 == year }.map { visit in
+        OtherVisit(
+          care: assuming && visit.care == .unstated ? own.care : visit.care,
+          eligibleFen: visit.eligibleFen,
+          holds: visit.paid + visit.granted + (assuming ? Self.unknown(visit.settlement) : .init()),
+          isEarlier: visit.place < own.place)
+      }
+      for (other, visit) in visits.enumerated() where other != turn && visit.day / 10_000 == year {
+        others.append(
+          OtherVisit(
+            care: visit.care, eligibleFen: visit.eligibleFen, holds: visit.holds,
+            isEarlier: other < turn))
+      }
+      let claimed = visits.prefix(turn).map(\.eligibleFen).sum
+      try grant(&visits[turn], beside: others, claimedFen: claimed, into: &outcome)
+    }
+    return outcome
+  }
+
+  private func visits(of bills: [Bill], assuming: Bool) -> [Visit] {
+    var visits: [Visit] = []
+    for bill in bills.sorted(by: { $0.order < $1.order }) {
+      let year = books.year
+      let index = year.index(of: bill.stored).flatMap {
+        year.visits[$0].insurance == insurance ? $0 : nil
+      }
+      let twin = visits.firstIndex { visit in
+        index != nil && visit.index == index || visit.bills.contains { $0.visit == bill.visit }
+      }
+      let place = twin ?? visits.count
+      if twin == nil { visits.append(Visit(bills: [], place: .last, holds: ClaimAmounts())) }
+      visits[place].bills.append(bill)
+      visits[place].index = visits[place].index ?? index
+      let known = index.map { year.visits[$0].place } ?? year.line(of: bill.stored.replaces)?.place
+      visits[place].place = min(visits[place].place, known ?? books.newPlace)
+    }
+    for place in visits.indices { visits[place].holds = held(by: visits[place], assuming) }
+    // Visits that stand at one place keep the order of their days.
+    return visits.enumerated().sorted { ($0.1.place, $0.0) < ($1.1.place, $1.0) }.map(\.1)
+  }
+
+  private func held(by visit: Visit, _ assuming: Bool) -> ClaimAmounts {
+    let known = visit.index.map { books.year.visits[$0] }
+    var settlements: [String: KeptSettlement] = [:]
+    for case let one? in visit.bills.map(\.settlement) + [known?.settlement] {
+      // The year has one record of a settlement that two chains recorded.
+      settlements[one.name.settlementNumber] = one
+    }
+    let paid =
+      settlements.values.map { $0.paid + (assuming ? Self.unknown($0) : ClaimAmounts()) }
+      + (settlements.isEmpty ? visit.bills.map(\.stored.stated) : [])
+    let others = known?.lines.filter { $0.root != root }.map(\.bill.granted) ?? []
+    return (paid + others).reduce(ClaimAmounts(), +)
+  }
+
+  private static func unknown(_ settlement: KeptSettlement?) -> ClaimAmounts {
+    guard let settlement, !settlement.knowsFunds else { return ClaimAmounts() }
+    return ClaimAmounts([0, settlement.state.otherFundsFen, settlement.state.otherFundsFen])
+  }
+
+  private func grant(
+    _ visit: inout Visit, beside others: [OtherVisit], claimedFen: Int64,
+    into outcome: inout Outcome
+  ) throws {
+    guard let first = visit.bills.first else { return }
+    let (policy, conditions) = try policy(for: visit, first)
+    let obstacle = books.standings.obstacle(in: insurance, of: claim.placeOfRecord, on: visit.day)
+    var steps: [BenefitStep] = []
+    do throws(BenefitGap) {
+      steps = try policy.table.steps(
+        for: conditions, eligibleFen: visit.eligibleFen, paid: visit.holds, beside: others,
+        claimedFen: claimedFen)
+    } catch { throw first.fault(error, under: policy.name) }
+    // A single benefit says nothing of the other funds. The invoice's room bounds them.
+    let held = policy.table.isSingle ? ClaimAmounts([visit.holds.pooledFen]) : visit.holds
+    var left =
+      obstacle == nil ? (steps.dues - held).prefix((steps.dues - held).fen) : ClaimAmounts()
+    let used = ClaimCalculation.Policy.with {
+      ($0.name, $0.version) = (policy.name, policy.version)
+    }
+    if !outcome.policies.contains(used) { outcome.policies.append(used) }
+    var (earlier, granted) = (Int64(0), Int64(0))
+    let parts = left.fen.spread(over: visit.bills)
+    for (bill, fen) in zip(visit.bills, parts) {
+      var stored = bill.stored
+      let target = left.prefix(fen)
+      let before = books.year.line(of: stored.invoice).flatMap { $0.root == root ? $0 : nil }
+      left = left - target
+      stored.granted = target - (before?.bill.granted ?? ClaimAmounts())
+      stored.limited = fen == bill.roomFen
+      stored.policy = UInt32((outcome.policies.firstIndex(of: used) ?? 0) + 1)
+      stored.rows = ClaimAmounts.funds.map { fund in
+        UInt32(steps.first { $0.row.fund == fund }?.rowNumber ?? 0)
+      }
+      (earlier, granted) = (earlier + fen - stored.granted.fen, granted + stored.granted.fen)
+      visit.holds = visit.holds + target
+      outcome.bills.append(stored)
+    }
+    outcome.isYearly = outcome.isYearly || steps.contains(where: \.row.readsYear)
+    outcome.visits.append(
+      ExplainedVisit(
+        invoices: visit.bills.map(\.stored.invoice), careDate: visit.day,
+        source: "\(first.stored.source)", care: "\(visit.care)", policy: policy.name,
+        eligibleFen: visit.eligibleFen, steps: steps.map(ExplainedStep.init),
+        obstacle: obstacle?.name, paidFen: held.fen, cutFen: left.fen, earlierFen: earlier,
+        grantedFen: granted))
+  }
+
+  /// Of the policies with a matching row, that of the smallest region.
+  private func policy(for visit: Visit, _ first: Bill) throws -> (Policy, VisitConditions) {
+    let enrolled = books.standings.enrolment(in: insurance, of: claim.placeOfRecord, on: visit.day)
+    let institution = first.invoice.facts.institution
+    let grades = units[institution]?.entries(.licence, on: visit.day).map(\.scope) ?? []
+    var found: [(Policy, VisitConditions)] = []
+    for name in first.policies.sorted(by: { ($1.regionDepth, $0) < ($0.regionDepth, $1) }) {
+      guard name.regionDepth >= found.first?.0.name.regionDepth ?? 0,
+        let policy = policies[name, on: visit.day]
+      else { continue }
+      if first.isPolicyNamed, let region = enrolled?.place, !name.regionContains(region),
+        !region.regionContains(String(name.prefix(6)))
+      {
+        throw LedgerClientFault(BenefitCause.otherPolicy, name, region)
+      }
+      guard first.isPolicyNamed || name.regionContains(first.homeRegion) else { continue }
+      var conditions = books.standings.conditions(
+        at: institution, in: first.invoice.careRegion, under: name, on: visit.day)
+      conditions.care = visit.care
+      let known = grades.filter { grade in policy.table.rows.contains { $0.grade == grade } }
+      conditions.grades =
+        !known.isEmpty ? known : !grade.isEmpty ? [grade] : grades.isEmpty ? nil : []
+      do throws(BenefitGap) {
+        if try policy.table.row(of: .pooled, for: conditions) != nil {
+          found.append((policy, conditions))
+        }
+      } catch { throw first.fault(error, under: name) }
+    }
+    guard let chosen = found.first else {
+      throw LedgerClientFault(
+        ApplicationCause.noPolicy, "policy", "\(insurance), \(visit.day.dayWords)")
+    }
+    guard found.count == 1 else {
+      throw LedgerClientFault(
+        ApplicationCause.ambiguous, "policy", found.prefix(8).map(\.0.name).joined(separator: ", "))
+    }
+    return chosen
+  }
+}
+
+extension VisitGrants.Bill {
+  /// The name of its visit's first invoice.
+  var visit: String { stored.visit.isEmpty ? stored.invoice : stored.visit }
+
+  fileprivate var order: (UInt32, String) { (stored.careDate, stored.invoice) }
+
+  fileprivate func fault(_ gap: BenefitGap, under policy: String) -> LedgerClientFault {
+    switch gap {
+    case .noRow: LedgerClientFault(ApplicationCause.noPolicy, "policy", policy)
+    case .care: LedgerClientFault(BenefitCause.noCare, "invoice", stored.invoice)
+    case .grade: LedgerClientFault(BenefitCause.noGrade, "institution", invoice.facts.institution)
+    case .group: LedgerClientFault(BenefitCause.noGroup, "invoice", stored.invoice)
+    case .place: LedgerClientFault(BenefitCause.noPlace, "institution", invoice.facts.institution)
+    }
+  }
+}
+
+extension Int64 {
+  /// A visit's grant by its invoices: in proportion to their eligible amounts, within their rooms.
+  fileprivate func spread(over bills: [VisitGrants.Bill]) -> [Int64] {
+    let rooms = bills.map { Swift.max(0, $0.roomFen ?? self) }
+    let even = apportioned(by: bills.map(\.stored.eligibleFen)) ?? rooms.map { _ in 0 }
+    let parts = zip(even, rooms).map { Swift.min($0, $1) }
+    return zip(parts, (self - parts.sum).filling(zip(rooms, parts).map { $0 - $1 })).map { $0 + $1 }
+  }
+}
+
+extension InvoiceState {
+  /// The region in its institution's national code, or else its own.
+  var careRegion: String { facts.institution.regionInCode ?? facts.region }
+}
+
+extension String {
+  /// The region code in an institution's national code: a letter and eleven digits.
+  var regionInCode: String? {
+    wholeMatch(of: /[A-Za-z]([0-9]{6})[0-9]{5}/).map { String($0.1) }
+  }
+}
+
+extension UInt32 {
+  var dayWords: String { CalendarDate(number: self)?.description ?? "\(self)" }
+}

@@ -1,0 +1,209 @@
+internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+package import Wording
+
+// I37, I38. A paper invoice is entered by two people, and its number is given to one province.
+
+/// The result of one person's entry of a paper invoice.
+package enum PaperEntry: String, Encodable, Sendable {
+  /// It waits for a second person.
+  case entered
+  /// Both entries agree, and it can be claimed.
+  case recorded
+  /// It was recorded before.
+  case known
+}
+
+/// The entry of one invoice of a table, or the reason why it was refused.
+package struct PaperResult: Encodable, Sendable {
+  package let invoice: String
+  package var entry: PaperEntry?
+  package var refusal: Words?
+}
+
+extension Session {
+  /// A refused invoice holds up no other.
+  /// - Parameter scan: Reads an invoice's scan.
+  package func enter(
+    _ papers: [PaperInvoice], by person: String?, scan: (PaperInvoice) throws -> [UInt8]?
+  )
+    async throws -> [PaperResult]
+  {
+    guard !papers.isEmpty else { throw Objection("the table has no invoice: fill it in") }
+    var results: [PaperResult] = []
+    for paper in papers {
+      do {
+        results.append(
+          PaperResult(
+            invoice: paper.name, entry: try await enter(paper, scan: scan(paper), by: person)))
+      } catch let fault as LedgerClientFault where fault.refusalCode != nil {
+        results.append(PaperResult(invoice: paper.name, refusal: "\("\(fault)")"))
+      }
+    }
+    return results
+  }
+
+  /// Makes the first entry, or else the second. Nobody is shown the other's. Repeating is safe.
+  func enter(_ paper: PaperInvoice, scan: [UInt8]?, by person: String?) async throws -> PaperEntry {
+    guard try await ledger.standing().settings.has(.benefits) else {
+      throw Objection.needsThirdRules("paper invoices are entered")
+    }
+    try await keeper()
+    let (file, asset) = (paper.file, paper.facts.asset)
+    _ = try InvoiceParser().parse(file)
+    if let known = try await ledger.value(of: asset).fact,
+      let invoice = InvoiceState(stored: known.value),
+      invoice.hasTyped, !invoice.isAnnulled
+    {
+      try await check(typed: file, of: asset)
+      return .known
+    }
+    let index = try await ledger.blindIndex(for: identity)
+    var put = InvoicePutPaper()
+    (put.facts, put.subjects, put.operator) = (
+      paper.facts, RecordSubjects(index.person(paper.person)), person ?? ""
+    )
+    put.subjects.elements = index.paper(file).bytes.data
+    let first = try await ledger.message(
+      InvoicePaperState.self, of: InvoiceContract.paper(paper.name)
+    ).message
+    guard let first, !first.member.isEmpty, first.member != identity.member else {
+      try await submit(
+        InvoiceMethods.enterPaper {
+          ($0.name, $0.digest, $0.operator) = (
+            paper.name, put.digest(ledger.suite).data, put.operator
+          )
+        })
+      return .entered
+    }
+    let owner = try await ledger.member(first.member)
+    let contents =
+      [(SealedContent.invoiceFile, file)] + (scan.map { [(SealedContent.furtherFile, $0)] } ?? [])
+    let sealed = try contents.map { schema, bytes in
+      try SealedContent(
+        sealing: bytes, schema: schema, of: asset, chainID: ledger.genesis.lineageID, by: identity,
+        suite: ledger.suite)
+    }
+    put.contents = try sealed.map { try $0.wire(owner: owner, suite: ledger.suite) }
+    let call = Transaction.Call(
+      contract: InvoiceContract.name, method: "putPaper", arguments: put.encoded,
+      attachments: sealed.map(\.attachmentDigest))
+    try await submit(Plan(PreparedCall(call: call, attachments: sealed.map(\.attachment))))
+    return .recorded
+  }
+
+  /// Refuses a file that is not the one which both people typed.
+  func check(typed file: [UInt8], of invoice: AssetID) async throws {
+    guard let value = try await ledger.value(of: invoice).fact, let subjects = value.subjects else {
+      return
+    }
+    let tags = try await ledger.blindIndexes(for: identity).map { $0.paper(file).bytes }
+    guard !tags.contains(subjects.elements.octets) else { return }
+    throw LedgerClientFault.refused(
+      code: InvoiceContract.paperDiffers.name, field: "invoice", value: invoice.key,
+      remedy: "it is recorded with other values: if those are wrong, a joint decision annuls it")
+  }
+
+  /// The packets that reserve the numbers of typed invoices; none while an answer is awaited.
+  /// - Parameter insists: Asks again also after a refusal that is not the hub's own.
+  /// - Returns: `nil` if no invoice waits for its number.
+  func reservations(ofPapers invoices: [InvoiceState], over ways: [Crossing], insists: Bool)
+    async throws -> [Plan]?
+  {
+    guard invoices.contains(where: \.hasTyped) else { return nil }
+    let registers = try await ledger.standing().registers
+    let waiting = invoices.filter(registers.awaitsNumber).map(\.asset.key)
+    guard !waiting.isEmpty else { return nil }
+    var plans: [Plan] = []
+    for name in waiting {
+      let entry = try await ledger.message(InvoicePaperState.self, of: InvoiceContract.paper(name))
+        .message
+      guard let entry, !entry.hasPassage, let reserver = registers.reserver(ofPaper: name) else {
+        continue
+      }
+      if [InvoiceContract.notPaper.name, InvoiceContract.paperTaken.name].contains(entry.refusal),
+        !insists
+      {
+        throw LedgerClientFault.foreseen(entry.refusal, "invoice", name)
+      }
+      var body = InvoicePaperReservation()
+      (body.name, body.origin, body.round) = (name, reserver.chain.data, entry.round + 1)
+      if !entry.refusal.isEmpty, !insists, try await isJustRefused(name) {
+        throw LedgerClientFault(InvoiceContract.paperWaits, name, entry.refusal)
+      }
+      plans.append(
+        try await packet(
+          InvoiceContract.paperType, body, over: way(to: reserver.neighbour, among: ways, for: name)
+        ))
+    }
+    return plans
+  }
+
+  /// A packet that failed on its way is sent again after this time.
+  private static let paperPauseMs: UInt64 = 5_000
+
+  private func isJustRefused(_ name: String) async throws -> Bool {
+    let last = try await ledger.trail(of: InvoiceContract.paper(name), most: 1).fact?.events.last
+    return clock.nowMs() < (last?.timeMs ?? 0) + Self.paperPauseMs
+  }
+
+  private func way(to chain: [UInt8], among ways: [Crossing], for name: String) async throws
+    -> Crossing
+  {
+    for way in ways {
+      guard let terms = try await ledger.terms(way.channel).terms,
+        terms.remoteChain.octets == chain,
+        terms.messageTypes.contains(InvoiceContract.paperType)
+      else { continue }
+      return way
+    }
+    throw LedgerClientFault.refused(
+      code: InvoiceContract.paperWaits.name, field: "invoice", value: name,
+      remedy: "no channel with the type invoice.reserve leads to the chain of its number: add the "
+        + "type and the partner, or name --channel and --to")
+  }
+
+  /// A record that may be of one visit with a typed invoice, or the refusal of a paper that was
+  /// given for an e-invoice.
+  func likePaper(among records: PersonRecords) async throws -> LedgerClientFault? {
+    let claimed = Set(records.claims.filter(\.value.isGranted).flatMap(\.value.facts.invoices))
+    for own in records.own {
+      let days = TreatmentDays.near(own.facts.issueDate)
+      for other in records.others + records.own where other.asset != own.asset {
+        let paper = InvoiceContract.tenDigitSpelling(
+          of: "\(other.paper.code):\(other.paper.number)")
+        if own.hasTyped, other.hasPaper, paper == own.asset.key {
+          throw LedgerClientFault(InvoiceContract.notPaper, "invoice", other.asset.key)
+        }
+        let isPair =
+          own.hasTyped && other.hasTyped
+          ? own.facts.issueDate == other.facts.issueDate
+          : (own.hasTyped || other.hasTyped && claimed.contains(other.asset.key))
+            && days ~= other.facts.issueDate
+        guard isPair, other.counts, other.facts.amountFen == own.facts.amountFen,
+          other.facts.institution == own.facts.institution
+        else { continue }
+        return LedgerClientFault(BenefitCause.likePaper, own.asset.key, "\(other.asset)")
+      }
+    }
+    let typed = records.own.filter { $0.hasTyped && !$0.hasLink }
+    guard !typed.isEmpty else { return nil }
+    for (own, settlements) in zip(typed, try await ledger.settlements(beside: typed)) {
+      for (name, settlement) in settlements
+      where settlement.isInForce && settlement.facts.totalFen == own.facts.amountFen
+        && settlement.facts.institution == own.facts.institution
+        && TreatmentDays.near(own.facts.issueDate) ~= settlement.facts.date
+      {
+        return LedgerClientFault(
+          BenefitCause.likePaper, own.asset.key, "\(Settlements.asset(name))")
+      }
+    }
+    return nil
+  }
+}

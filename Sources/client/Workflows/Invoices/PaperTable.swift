@@ -1,0 +1,199 @@
+internal import BuiltinContracts
+package import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wording
+
+/// A paper or tax invoice, as a person types it from the original.
+package struct PaperInvoice: Sendable {
+  package struct Line: Sendable {
+    let code: String
+    let name: String
+    let quantity: DecimalNumber?
+    let amount: Fen
+  }
+
+  private static let code: TableColumn = TableColumn("票据代码", "code")
+  private static let number: TableColumn = TableColumn("票据号码", "number")
+  private static let issued: TableColumn = TableColumn("开票日期", "issueDate")
+  private static let day: TableColumn = TableColumn("就诊日期", "careDate")
+  private static let care: TableColumn = TableColumn("医疗类别", "care")
+  private static let institution: TableColumn = TableColumn("医疗机构", "institution")
+  private static let institutionName: TableColumn = TableColumn("医疗机构名称", "institutionName")
+  private static let person: TableColumn = TableColumn("身份证号", "person")
+  private static let holder: TableColumn = TableColumn("姓名", "name")
+  private static let amount: TableColumn = TableColumn("金额", "amount")
+  private static let funded: TableColumn = TableColumn("基金支付", "funded")
+  private static let region: TableColumn = TableColumn("就医地", "region")
+  private static let lineCode: TableColumn = TableColumn("项目编码", "itemCode")
+  private static let lineName: TableColumn = TableColumn("项目名称", "itemName")
+  private static let quantity: TableColumn = TableColumn("数量", "quantity")
+  private static let lineAmount: TableColumn = TableColumn("项目金额", "itemAmount")
+  private static let scan: TableColumn = TableColumn("扫描件", "scan")
+
+  package static let title: String = "纸质票据"
+  package static let columns: [FormColumn] = [
+    .init(column: code, isNeeded: true, guidance: "照原件填写；全电发票没有代码，填号码的前 8 位"),
+    .init(column: number, isNeeded: true, guidance: "照原件填写；全电发票填号码的后 12 位"),
+    .init(column: issued, content: .date, isNeeded: true, guidance: "如 2025-10-09"),
+    .init(column: day, content: .date, isNeeded: true, guidance: "住院填出院日期"),
+    .init(column: care, isNeeded: true, guidance: "门诊、住院、慢特病、购药或生育"),
+    .init(column: institution, isNeeded: true, guidance: "定点医药机构编号"),
+    .init(column: institutionName, isNeeded: true, guidance: "照原件填写"),
+    .init(column: person, isNeeded: true, guidance: "就诊人的证件号码"),
+    .init(column: holder, isNeeded: true, guidance: "就诊人的姓名"),
+    .init(column: amount, content: .yuan, isNeeded: true, guidance: "元；票面合计"),
+    .init(column: funded, content: .yuan, isNeeded: true, guidance: "元；各基金已在医院支付的合计，没有则填 0"),
+    .init(column: region, guidance: "六位区划代码；机构编号是国家编码时不填"),
+    .init(column: lineCode, guidance: "有明细时每个项目一行，票据各列相同"),
+    .init(column: lineName, guidance: "有明细时必填"),
+    .init(column: quantity, guidance: "有限价的项目必填"),
+    .init(column: lineAmount, content: .yuan, guidance: "元；各行之和等于金额"),
+    .init(column: scan, guidance: "扫描件的文件名，与本表放在一起；由第二位录入人提供"),
+  ]
+
+  /// With the number in ten digits.
+  let facts: InvoiceFacts
+  let person: String
+  private let holder: String
+  private let careDate: CalendarDate
+  private let care: RecordCare
+  private var lines: [Line] = []
+  /// The name of the scan's file.
+  package let scan: String?
+
+  package var name: String { facts.asset.key }
+
+  /// Reads all rows, so that a faulty table enters nothing.
+  package static func all(in file: [UInt8], today: CalendarDate) throws -> [PaperInvoice] {
+    let all = columns.map(\.column)
+    guard
+      let table = try HeadedTable.one(
+        in: ByteSource(file), with: number, beside: all.filter { $0 != number })
+    else {
+      throw Objection.usage("the file is no table with a column 票据号码: see 'invoice paper --help'")
+    }
+    try table.need(columns.filter(\.isNeeded).map(\.column))
+    try table.checkLookalikes()
+    var (papers, places) = ([PaperInvoice](), [String: Int]())
+    var rows = try table.rows()
+    while let row = try rows.next() {
+      guard !row.isSum else { continue }
+      let paper = try PaperInvoice(row, today: today)
+      guard let place = places[paper.name] else {
+        places[paper.name] = papers.count
+        papers.append(paper)
+        continue
+      }
+      var known = papers[place]
+      known.lines = paper.lines
+      guard known.file == paper.file, !paper.lines.isEmpty else {
+        throw row.unknown(
+          paper.name, in: number, accepted: "each invoice once, or one row for each of its lines")
+      }
+      papers[place].lines += paper.lines
+    }
+    for paper in papers where !paper.lines.isEmpty {
+      let sum = Fen(rawValue: paper.lines.map(\.amount.rawValue).sum)
+      guard sum.rawValue == paper.facts.amountFen else {
+        throw Objection(
+          "the lines of \(paper.name) make \(sum) yuan, not its 金额: enter all of them, or none")
+      }
+    }
+    return papers
+  }
+
+  private init(_ row: HeadedRow, today: CalendarDate) throws(DocumentFault) {
+    func text(_ column: TableColumn) throws(DocumentFault) -> String {
+      try row.need(column, row.text(column))
+    }
+    func code(_ column: TableColumn) throws(DocumentFault) -> String {
+      let code = try row.need(column, row.code(column)).uppercased()
+      guard code.wholeMatch(of: /[A-Z0-9]{1,32}/) != nil else {
+        throw row.unknown(code, in: column, accepted: "up to 32 digits and letters")
+      }
+      return code
+    }
+    var facts = InvoiceFacts()
+    facts.code = try code(Self.code)
+    facts.number =
+      InvoiceContract.tenDigitSpelling(of: ":" + (try code(Self.number))).settlementNumber
+    let issued = try row.need(Self.issued, row.date(Self.issued))
+    careDate = try row.need(Self.day, row.date(Self.day))
+    for (column, day) in [(Self.issued, issued), (Self.day, careDate)] where day > today {
+      throw row.unknown("\(day)", in: column, accepted: "a day up to today")
+    }
+    let kinds = RecordCare.stated.map { (names: [$0.label, "\($0)"], value: $0) }
+    care = try row.need(Self.care, row.choice(Self.care, of: kinds))
+    (facts.issueDate, facts.signed) = (issued.number, .notSigned)
+    (facts.institution, facts.institutionName) = (
+      try code(Self.institution), try text(Self.institutionName)
+    )
+    let typedRegion = try row.code(Self.region)
+    facts.region = try row.need(Self.region, facts.institution.regionInCode ?? typedRegion)
+    guard facts.region.wholeMatch(of: /[0-9]{6}/) != nil else {
+      throw row.unknown(facts.region, in: Self.region, accepted: "the region code of six digits")
+    }
+    (person, holder) = (try code(Self.person), try text(Self.holder))
+    guard !BlindIndex.hasWrongCheckDigit(person) else {
+      throw row.unknown(person, in: Self.person, accepted: "the number with its right check digit")
+    }
+    let (amount, funded) = (
+      try row.need(Self.amount, row.amount(Self.amount)),
+      try row.need(Self.funded, row.amount(Self.funded))
+    )
+    guard 1...Records.Limit.amountFen ~= amount.rawValue else {
+      throw row.unknown("\(amount)", in: Self.amount, accepted: "an amount above 0")
+    }
+    guard Fen.zero...amount ~= funded else {
+      throw row.unknown("\(funded)", in: Self.funded, accepted: "0 to \(amount)")
+    }
+    facts.amountFen = amount.rawValue
+    if funded > .zero { facts.settled.pooledFen = funded.rawValue }
+    (self.facts, scan) = (facts, try row.text(Self.scan))
+    let cells = try [row.text(Self.lineCode), row.text(Self.lineName), row.text(Self.lineAmount)]
+    guard cells.contains(where: { $0 != nil }) else { return }
+    let units = try row.text(Self.quantity)
+    guard units == nil || units.flatMap(DecimalNumber.init) != nil else {
+      throw row.unknown(units ?? "", in: Self.quantity, accepted: "a number")
+    }
+    let name = try text(Self.lineName)
+    lines = [
+      Line(
+        code: try row.code(Self.lineCode) ?? name, name: name,
+        quantity: units.flatMap(DecimalNumber.init),
+        amount: try row.need(Self.lineAmount, row.amount(Self.lineAmount)))
+    ]
+  }
+
+  /// The invoice in the national XML. Two people who type the same get the same bytes.
+  var file: [UInt8] {
+    func elements(_ pairs: KeyValuePairs<String, String?>) -> String {
+      pairs.compactMap { name, text in
+        let escaped = text?.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(
+          ">", with: "&gt;")
+        return escaped.map { "<\(name)>\($0)</\(name)>" }
+      }.joined()
+    }
+    let (total, funded) = (Fen(rawValue: facts.amountFen), Fen(rawValue: facts.settled.pooledFen))
+    let head = elements([
+      "EInvoiceName": "纸质医疗收费票据(录入)", "EInvoiceCode": facts.code, "EInvoiceNumber": facts.number,
+      "RandomNumber": "paper", "SupervisorAreaCode": facts.region, "TotalAmount": "\(total)",
+      "IssueDate": "\(facts.issueDate)", "InvoicingPartyCode": facts.institution,
+      "InvoicingPartyName": facts.institutionName, "PayerPartyType": "1", "PayerPartyCode": person,
+      "PayerPartyName": holder, "MedicalType": care.label, "MedicalDate": "\(careDate.number)",
+      "FundPayAmount": "\(funded)",
+      "OwnPayAmount": "\(Fen(rawValue: total.rawValue - funded.rawValue))",
+    ])
+    let item = elements(["ItemCode": "01", "ItemName": "医疗费", "ItemAmount": "\(total)"])
+    let breakdown = lines.map { line in
+      elements([
+        "AuxItemRelatedCode": "01", "AuxItemRelatedName": "医疗费", "AuxItemCode": line.code,
+        "AuxItemName": line.name, "AuxItemQuantity": line.quantity?.description,
+        "AuxItemAmount": "\(line.amount)",
+      ])
+    }.sorted().map { "<AuxItem>\($0)</AuxItem>" }
+    let body = "<EInvoice>\(head)<Item>\(item)</Item>\(breakdown.joined())</EInvoice>"
+    return Array(("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + body).utf8)
+  }
+}

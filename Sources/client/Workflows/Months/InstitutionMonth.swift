@@ -1,0 +1,96 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
+
+/// One fund's settled and claimed sums of a month, of an institution or between two provinces.
+package struct InstitutionMonth: Sendable {
+  /// The names of a list's sums, in their order.
+  static let sums: [String] = BuiltinContracts.assets(in: "settlement.institution")?.sums ?? []
+
+  /// The facts that name it.
+  let facts: ClaimFacts
+  /// The lists of the days that have any.
+  let days: [(list: AssetID, totals: RecordTotals)]
+  /// What approved monthly claims have asked for.
+  var claimedFen: Int64
+  /// The list of the settlements that are held back; `nil` if none ever was.
+  let held: (list: AssetID, totals: RecordTotals)?
+  /// Whether it was claimed under rules that knew only the pooled fund.
+  let isClaimedWithoutFunds: Bool
+
+  /// - Parameter period: As yyyymm.
+  package init(_ institution: String, insurance: String, period: UInt32, in books: some Books)
+    async throws
+  {
+    try await self.init(ClaimFacts(month: period, of: institution, insurance, .pooled), in: books)
+  }
+
+  init(_ claim: ClaimFacts, in books: some Books) async throws {
+    let heldLists = try await books.hasReservations() ? claim.heldBack : []
+    let values = try await books.bytes(of: [claim.year] + heldLists + claim.days)
+    func totals(_ lists: [AssetID], _ values: ArraySlice<[UInt8]?>) throws
+      -> [(list: AssetID, totals: RecordTotals)]
+    {
+      try zip(lists, values).compactMap { list, bytes in
+        try bytes.map { (list, try RecordTotals(strict: $0, limit: Limits.valueBytes)) }
+      }
+    }
+    let year = try ClaimYear(strict: values[0] ?? [], limit: Limits.valueBytes)
+    facts = claim.month(of: claim.fund)
+    held = try totals(heldLists, values.dropFirst()).first
+    days = try totals(claim.days, values.dropFirst(1 + heldLists.count))
+    claimedFen = year.claimed(in: claim.period)
+    isClaimedWithoutFunds =
+      claim.business == .month && claimedFen != 0 && !year.withFunds.contains(claim.period)
+  }
+
+  var institution: String { facts.institution }
+  var insurance: String { facts.insurance }
+  var period: UInt32 { facts.period }
+
+  /// Settlements in force.
+  var count: UInt64 { days.reduce(0) { $0 &+ $1.totals.records } }
+
+  /// One of the month's sums, by its name in JSON.
+  package func fen(_ sum: String) -> Int64 {
+    guard let place = Self.sums.firstIndex(of: sum) else { return 0 }
+    return days.reduce(0) { $0 &+ ($1.totals.fen.dropFirst(place).first ?? 0) }
+  }
+
+  /// The part of a sum that is held back.
+  func heldFen(_ sum: String) -> Int64 {
+    Self.sums.firstIndex(of: sum).flatMap { held?.totals.fen.dropFirst($0).first } ?? 0
+  }
+
+  /// A sum without the settlements that are held back.
+  func claimableFen(_ sum: String) -> Int64 { fen(sum) &- heldFen(sum) }
+
+  /// The fund's share of the settlements that count. The province of care gets it back.
+  var dueFen: Int64 {
+    let fen = facts.fund.sums.map(claimableFen).sum
+    return facts.business == .between && !facts.isAtHome ? 0 &- fen : fen
+  }
+
+  /// What a further monthly claim asks for; below zero after settlements were revoked.
+  package var unclaimedFen: Int64 { dueFen &- claimedFen }
+}
+
+extension ClaimFacts {
+  /// The facts that name this month, of one fund.
+  func month(of fund: RecordFund, in period: UInt32? = nil) -> ClaimFacts {
+    var month = ClaimFacts(month: period ?? self.period, of: institution, insurance, fund)
+    guard business == .between else { return month }
+    (month.business, month.careRegion, month.homeRegion) = (.between, careRegion, homeRegion)
+    return month
+  }
+
+  /// The same for each fund that a chain's rules know, the pooled one first.
+  func months(under settings: ChainSettings) -> [ClaimFacts] {
+    (settings.has(.benefits) ? RecordFund.allCases : [.pooled]).map { month(of: $0) }
+  }
+}
+
+extension SettlementFacts {
+  var month: ClaimFacts { ClaimFacts(month: date / 100, of: institution, insurance, .pooled) }
+}

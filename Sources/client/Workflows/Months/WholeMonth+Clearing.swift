@@ -1,0 +1,69 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wording
+
+// CL23. The province of care has paid its hospitals for visitors, and gets that back from their home.
+
+extension WholeMonth {
+  /// Claims of the other side that are looked for in one month and fund.
+  private static let otherClaimsMax: Int = 64
+
+  /// Makes the claims with other provinces (跨省清算), as `claim(in:_:)` makes the institutions'.
+  package func clear(in place: String, _ decision: Decision) async throws -> MonthReport {
+    guard try await ledger.standing().settings.has(.benefits) else {
+      throw Objection.needsThirdRules("provinces clear")
+    }
+    var month = self
+    month.clearedProvince = place.province
+    // The other province finds the claims by their names.
+    guard place == place.province else {
+      throw Objection.usage("the region code is '\(place)': give the province's, such as 460000")
+    }
+    return try await month.makeClaims(in: place, decision)
+  }
+
+  /// Gives each row between provinces the sum of the other side's claims that have arrived.
+  func readOtherSides(into rows: inout [MonthRow]) async throws {
+    var open = rows.indices.filter { rows[$0].isBetween }
+    for number in 1...Self.otherClaimsMax where !open.isEmpty {
+      let others = open.map { rows[$0].month.facts.otherSide }
+      let claims = try await ledger.messages(
+        ClaimState.self, of: others.map { Claims.asset($0.clearingName(number, ledger.suite)) })
+      for (place, (facts, claim)) in zip(open, zip(others, claims)) {
+        guard let claim, claim.facts.month(of: claim.facts.fund) == facts,
+          claim.isGranted || [.submitted, .accepted, .assessed, .reviewed].contains(claim.status)
+        else { continue }
+        rows[place].otherSideFen = (rows[place].otherSideFen ?? 0) &+ claim.facts.askedFen
+      }
+      open = zip(open, claims).filter { $1 != nil }.map(\.0)
+    }
+  }
+}
+
+extension ClaimFacts {
+  /// The pooled months of the two provinces: at home, and in the province of care.
+  static func sides(care: String, home: String, _ insurance: String, in period: UInt32)
+    -> [ClaimFacts]
+  {
+    var month = ClaimFacts(month: period, of: care.province, insurance, .pooled)
+    (month.business, month.careRegion, month.homeRegion) = (.between, care.province, home.province)
+    return [month, month.otherSide]
+  }
+
+  fileprivate var otherSide: ClaimFacts {
+    var other = self
+    other.institution = ownRegion
+    return other
+  }
+}
+
+extension MonthRow {
+  /// Why the claim waits for the other province; `nil` if it does not.
+  var otherSum: Words? {
+    guard differsFromOtherSide, let otherSideFen else { return nil }
+    return "this side asks \(Fen(rawValue: ownSideFen)) yuan, and \(institution) asks "
+      + "\(Fen(rawValue: otherSideFen)): both run 'month clear' again, or approve with 'month approve --despite-differences'"
+  }
+}

@@ -1,0 +1,188 @@
+package import BuiltinContracts
+internal import Clocks
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+package import LightVerifier
+internal import Wording
+
+// A settlement's kind of care, eligible amount and funds, from its message. Z12
+
+extension RecordCare {
+  /// The kind of a national code (医疗类别), or of an invoice's words for it.
+  init(written text: String?) {
+    let text = text ?? ""
+    let codes: KeyValuePairs<String, RecordCare> = [
+      "14": .chronic, "1": .outpatient, "2": .inpatient, "41": .pharmacy, "5": .maternity,
+    ]
+    let words: KeyValuePairs<String, RecordCare> = [
+      "生育": .maternity, "住院": .inpatient, "慢": .chronic, "特病": .chronic, "门特": .chronic,
+      "特殊病": .chronic, "购药": .pharmacy, "药店": .pharmacy, "门诊": .outpatient, "急诊": .outpatient,
+    ]
+    let isCode = text.utf8.count > 1 && UInt32(text) != nil
+    self =
+      (isCode ? codes.first { text.hasPrefix($0.key) } : words.first { text.contains($0.key) })?
+      .value ?? .unstated
+  }
+
+  /// The kinds that a policy or a handler can name.
+  package static var stated: [RecordCare] { allCases.filter { $0 != .unstated } }
+
+  /// As tables name it, such as 住院.
+  package var label: String {
+    Schema.label(of: Schema.name(ofStatus: "\(self)"), in: "yilian.records.v1.Care")
+  }
+
+  /// The kind with this English name, or this name of tables.
+  package init?(named name: String) {
+    guard let care = Self.stated.first(where: { [$0.label, "\($0)"].contains(name.lowercased()) })
+    else { return nil }
+    self = care
+  }
+}
+
+extension RecordFund {
+  /// As tables name it, such as 统筹.
+  package var label: String {
+    Schema.label(of: Schema.name(ofStatus: "\(self)"), in: "yilian.records.v1.Fund")
+  }
+
+  /// As JSON names a fund beside the pooled one.
+  var furtherName: String? { self == .pooled ? nil : Schema.name(ofStatus: "\(self)") }
+
+  /// The fund that a person typed, in Chinese or English.
+  package init(typed word: String) throws {
+    self = try Self.allCases.first { $0.label == word } ?? choice(word, "fund", of: Self.allCases)
+  }
+}
+
+extension SettlementParticulars {
+  /// Funds that do not fit into the facts are left open.
+  init(_ message: Settlement, _ facts: SettlementFacts) {
+    self.init()
+    care = RecordCare(written: message.treatment)
+    careDate = min(message.end?.number ?? facts.date, facts.date)
+    let shares = message.shares
+    let rest = facts.totalFen &- (shares.uncovered?.rawValue ?? 0)
+    eligibleFen = max(0, min(shares.eligible?.rawValue ?? rest, facts.totalFen))
+    guard let further = message.furtherShares?.mapValues(\.rawValue) else { return }
+    funds = SettlementFunds()
+    (funds.seriousFen, funds.civilFen) = (further[.serious] ?? 0, further[.civil] ?? 0)
+    (funds.aidFen, funds.otherFundsFen) = (further[.aid] ?? 0, further[.other] ?? 0)
+    funds.familyFen = further[.account] ?? 0
+    if !fits(facts) { clearFunds() }
+  }
+}
+
+/// A settlement with the closed part of its value.
+struct KeptSettlement: Sendable {
+  let name: String
+  let state: SettlementState
+  let closed: RecordClosed
+  var particulars: SettlementParticulars?
+
+  init?(_ value: ProvenValue) {
+    guard value.asset.namespace == Settlements.name,
+      let state = SettlementState(stored: value.value)
+    else { return nil }
+    (name, self.state, closed) = (value.asset.key, state, value.closedPart ?? RecordClosed())
+    particulars = closed.particulars(as: SettlementParticulars.self)
+  }
+
+  /// Whether it is known which funds paid its `other_fen`.
+  var knowsFunds: Bool { state.facts.otherFen == 0 || particulars?.hasFunds == true }
+
+  func fen(of fund: RecordFund) -> Int64 { Int64(clamping: fund.fen(in: state.amounts(closed))) }
+}
+
+extension Settlement {
+  /// The message in a settlement's sealed file.
+  init?(file: [UInt8]) {
+    switch (try? FileReader().read(ByteSource(file)))?.content {
+    case .settlement(let settlement): self = settlement
+    case .settlementList(let list): self = list.settlement
+    case .voucher(let voucher): self = voucher.settlement
+    default: return nil
+    }
+  }
+}
+
+extension RemoteLedger {
+  func settlements(named names: [String]) async throws -> [KeptSettlement] {
+    try await allValues(of: names.map(Settlements.asset)).compactMap {
+      $0.flatMap(KeptSettlement.init)
+    }
+  }
+}
+
+extension Session {
+  /// The messages of those settlements that the member can open, each with all its files.
+  func messages(of settlements: [KeptSettlement], for purpose: String) async throws
+    -> [String: [Settlement]]
+  {
+    var found: [String: [Settlement]] = [:]
+    let readable = settlements.filter {
+      !$0.state.head.contents(readableBy: identity.member).isEmpty
+    }
+    for part in readable.chunks(of: AuthorisationContract.Limit.records) {
+      let use = try await open(part.map { Settlements.asset($0.name) }, for: purpose, by: nil)
+      for settlement in part {
+        let files = try await ledger.files(
+          of: Settlements.asset(settlement.name), under: use, by: identity, timeMs: clock.nowMs())
+        found[settlement.name] = await onThread { files.compactMap(Settlement.init(file:)) }
+      }
+    }
+    return found
+  }
+
+  /// The particulars that the sealed messages give, as far as the member can open them.
+  func particulars(of settlements: [KeptSettlement], for purpose: String) async throws
+    -> [String: SettlementParticulars]
+  {
+    let messages = try await messages(of: settlements, for: purpose)
+    var found: [String: SettlementParticulars] = [:]
+    for settlement in settlements {
+      let facts = settlement.state.facts
+      let all = (messages[settlement.name] ?? [])
+        .filter { $0.shares.total?.rawValue == facts.totalFen }
+        .map { SettlementParticulars($0, facts) }
+      found[settlement.name] = all.first(where: \.hasFunds) ?? all.first
+    }
+    return found
+  }
+
+  /// Adds those of adopted copies: a packet brings only a settlement's facts and its message.
+  package func supply(copiesAmong values: [ProvenValue]) async throws {
+    try await supply(
+      values.compactMap(KeptSettlement.init).filter {
+        $0.state.head.hasOrigin && $0.state.head.packet == nil
+      })
+  }
+
+  /// Adds the particulars that settlements lack, as far as the member may.
+  /// - Returns: The names of those that have changed.
+  @discardableResult
+  func supply(_ settlements: [KeptSettlement]) async throws -> Set<String> {
+    let open = settlements.filter { $0.state.isInForce && $0.particulars == nil }
+    guard !open.isEmpty, try await ledger.standing().settings.has(.benefits) else { return [] }
+    let settles = try await member().roles.contains(SettlementContract.settler)
+    var seen: Set<String> = []
+    let own = open.filter { settlement in
+      let head = settlement.state.head
+      guard seen.insert(settlement.name).inserted else { return false }
+      return head.hasOrigin
+        ? head.owner == identity.member
+        : settles && (head.hands + [head.owner]).contains(identity.member)
+    }
+    let found = try await particulars(of: own, for: "settlement supply").sorted { $0.key < $1.key }
+    var changed: Set<String> = []
+    for part in found.chunks(of: Self.reservationsAtOnce) {
+      let calls = part.flatMap { name, particulars in
+        SettlementMethods.supply { ($0.record, $0.particulars) = (name, particulars) }.calls
+      }
+      let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
+      changed.formUnion(zip(part, outcomes).filter(\.1.done).map(\.0.key))
+    }
+    return changed
+  }
+}

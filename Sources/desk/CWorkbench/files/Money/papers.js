@@ -1,0 +1,81 @@
+// A paper invoice, which two handlers each type from the original.
+
+import { call, request } from '../api.js';
+import { download, h } from '../dom.js';
+import { control, form } from '../forms.js';
+import { chooseFiles, message, note, recorded, section } from '../parts.js';
+import { button, heading } from '../typed.js';
+import { amount, t } from '../words.js';
+
+export const CARE = ['门诊', '住院', '慢特病', '购药', '生育'];
+
+/**
+ * The table's columns, each with its English name and the name of its field.
+ * @type {[string, string, string, object?][]}
+ */
+const COLUMNS = [
+  ['票据代码', 'Code', 'code'], ['票据号码', 'Number', 'number'],
+  ['开票日期', 'Day of issue', 'issueDate', { type: 'uint32' }],
+  ['就诊日期', 'Day of care', 'careDate', { type: 'uint32' }],
+  ['医疗类别', 'Kind of care', 'care', { choices: CARE.map((name) => ({ name, title: name })) }],
+  ['医疗机构', "Institution's code", 'institution'], ['医疗机构名称', "Institution's name", 'institutionName'],
+  ['就医地', "Region code, unless the institution's code has it", 'region', { required: false }],
+  ['身份证号', 'Identity number', 'person', { attributes: { class: 'masked' } }], ['姓名', 'Name', 'name'],
+  ['金额', 'Amount', 'amountFen', { type: 'sint64' }],
+  ['基金支付', 'Paid by funds', 'fundedFen', { type: 'sint64' }],
+];
+
+/** @param {Blob} file */
+async function base64(file) {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+}
+
+/** @param {Record<string, any>} values */
+function tableOf(values) {
+  const cells = COLUMNS.map(([, , name]) =>
+    (name.endsWith('Fen') ? amount(values[name]).replaceAll(',', '') : String(values[name] ?? '')));
+  const quoted = cells.map((cell) => `"${cell.replaceAll('"', '""')}"`);
+  return new Blob([`${COLUMNS.map(([title]) => title).join()}\n${quoted.join()}\n`]);
+}
+
+/** @type {(table: Blob, scan?: Blob) => Promise<unknown>} */
+async function enter(table, scan) {
+  const { invoices } =
+    await call('POST', '/papers', { table: await base64(table), scan: scan && await base64(scan) });
+  /** @type {Record<string, string>} */
+  const sentences = {
+    entered: t(' 已录入，等另一位经办人照原件再录一次。', ' is entered. Another handler enters it from the original.'),
+    recorded: t(' 两次录入一致，已上链，可以报销。', ' is recorded: both entries agree. It can be claimed.'),
+    known: t(' 早已上链。', ' was recorded before.'),
+  };
+  return invoices.map((/** @type {Record<string, string>} */ { invoice, entry, refusal }) =>
+    message(refusal ? 'bad' : '', recorded(invoice), sentences[entry] ?? ` ${refusal}`));
+}
+
+export function paperPage() {
+  const controls = COLUMNS.map(([chinese, english, name, more]) =>
+    control({ name, title: t(chinese, english), type: 'string', required: true, ...more }, undefined));
+  const scan = /** @type {HTMLInputElement} */ (h('input', { type: 'file' }));
+  const scanned = h('label', h('span', t('扫描件（第二次录入时）', 'A scan, with the second entry')), scan);
+  const imported = h('div', { 'aria-live': 'polite' });
+  const saveTemplate = async () =>
+    download('paper-template.xlsx', await (await request('GET', '/templates/paper')).blob());
+  /** @param {File[]} files */
+  async function takeTable([file]) {
+    imported.replaceChildren(h('div', await enter(file)));
+  }
+  /** @type {(values: any, say: import('./work.js').Say) => Promise<void>} */
+  const send = async (values, say) => say(await enter(tableOf(values), scan.files?.[0]));
+  return [
+    heading({
+      title: t('录入纸质票据', 'Enter a paper invoice'),
+      actions: [button(t('下载模板', 'Template'), saveTemplate),
+        button(t('导入表格', 'Import a table'), () => chooseFiles(takeTable))],
+    }),
+    imported,
+    section(t('照原件填写', 'From the original'), null,
+      note(t('两位经办人各录一次，互相看不到对方的内容。', "Two handlers each enter it, and neither sees the other's entry.")),
+      form([...controls, { name: 'scan', element: scanned, read: () => undefined }], t('录入', 'Enter'), send)),
+  ];
+}

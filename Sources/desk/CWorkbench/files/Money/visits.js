@@ -1,0 +1,69 @@
+// Each visit's way from its eligible amount to its grant, with the rows of the policy.
+
+import { h, joined } from '../dom.js';
+import { message, note, recorded, table } from '../parts.js';
+import { amount, day, t, yuan } from '../words.js';
+
+/**
+ * @typedef {{ row: number, conditions: string, bands: string, baseFen: number, beforeFen: number,
+ *   deductedFen: number, capFen: number, usedFen: number, dueFen: number }} Step
+ * @typedef {{ careDate: number, source: string, policy: string, eligibleFen: number, steps: Step[],
+ *   obstacle?: string, paidFen: number, cutFen: number, earlierFen: number,
+ *   grantedFen: number }} Visit
+ * @typedef {{ code: string, value: string, remedy: string }} Note
+ */
+
+/** @param {Step} step */
+const stepRow = (step) => [
+  [recorded(step.conditions),
+    h('small', t(`第 ${step.row} 行 · ${step.bands}`, `Row ${step.row} · ${step.bands}`))],
+  [amount(step.baseFen), step.beforeFen > 0
+    && h('small', t(`此前 ${amount(step.beforeFen)}`, `after ${amount(step.beforeFen)}`))],
+  amount(step.deductedFen),
+  [amount(step.dueFen), step.capFen > 0 && h('small', t('限额尚余 ', 'cap left '),
+    amount(Math.max(0, step.capFen - step.usedFen)))],
+];
+
+/** @param {Visit} visit */
+function visitTable(visit) {
+  /** @type {Record<string, string>} */
+  const sources = {
+    discharge: t('出院', 'Discharged'), visit: t('就诊', 'Visit'),
+    settlement: t('结算', 'Settled'), issue: t('开票', 'Issued'),
+  };
+  /** @type {[string, number][]} */
+  const less = [[t('已在医院或他单支付', 'paid already'), visit.paidFen],
+    [t('超出票据余额', 'above the invoice'), visit.cutFen], [t('原已核定', 'granted before'), visit.earlierFen]];
+  return [
+    note(joined([`${sources[visit.source]} ${day(visit.careDate)}`, recorded(visit.policy),
+      ...less.filter(([, fen]) => fen !== 0).map(([title, fen]) => `${title} ${yuan(fen)}`),
+      t('本次 ', 'this visit ') + yuan(visit.grantedFen)])),
+    visit.obstacle && message('bad', t('就诊当日没有待遇资格。', 'Nothing is due for this day of care.')),
+    table([t('政策条目', 'Policy row'), { right: t('基数', 'Base') },
+      { right: t('起付线', 'Deductible') }, { right: t('应付', 'Due') }], visit.steps.map(stepRow)),
+  ];
+}
+
+/** @param {Visit[]} [visits] */
+export const visitTables = (visits = []) => h('div.visits', visits.map(visitTable));
+
+/**
+ * The things that handler and reviewers should look at.
+ * @param {Note[]} [notes]
+ */
+export const noteMessages = (notes = []) => notes.map(({ code, value, remedy }) => {
+  /** @type {Record<string, string>} */
+  const sentences = {
+    'claim.other_insurance': t(`票据上的险种是 ${value}，与这张报销单的不同。请核对。`,
+      `The papers state insurance ${value}, which is not this claim's. Check it.`),
+    'claim.no_enrolment': t('链上没有此人的参保登记，请核对参保情况。',
+      "The ledger has no enrolment of this person. Check the person's insurance."),
+    'claim.typed': t(`金额是经办人填写的；按政策是 ${value} 元。`,
+      `The handler typed the amount; the policy gives ${value} yuan.`),
+    'claim.stated_fact': t(`“${value}”是经办人填写的，请对照材料。`,
+      `The handler stated "${value}". Check it against the papers.`),
+    'claim.differs': t(`按现在的情况应差 ${value} 元，请受理岗重算差额。`,
+      `Today it is due a difference of ${value} yuan. A handler corrects it.`),
+  };
+  return message('wait', sentences[code] ?? `${value}: ${remedy}`);
+});

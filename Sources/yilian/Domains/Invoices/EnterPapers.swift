@@ -1,0 +1,52 @@
+internal import ArgumentParser
+internal import Documents
+internal import Foundation
+internal import NetworkLayout
+internal import Wording
+internal import Workflows
+
+struct EnterPapers: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "paper", abstract: "Enters paper and tax invoices from a table (纸质票据录入).",
+    discussion: """
+      Two handlers each type the originals into a table of their own, and run this. An invoice is \
+      recorded once both agree, and is then claimed as any other. Repeating is safe.
+      """)
+
+  @Argument(help: "A table with one row for each invoice, or for each of its lines.")
+  var file: String
+  @Flag(help: "Write the empty table to this file, whose name ends with .xlsx.")
+  var template: Bool = false
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var staff: StaffOption
+  @Flag(help: .json) var json: Bool = false
+
+  func validate() throws { if template { try Self.checkName(ofWorkbook: file) } }
+
+  func run() async throws {
+    guard !template else {
+      return try Self.write(
+        PaperInvoice.title, PaperInvoice.columns, to: file, for: "invoice paper")
+    }
+    let table = URL(filePath: file)
+    try await connection.act(as: Claims.recorder) { session in
+      let papers = try PaperInvoice.all(in: Files.read(table), today: session.today)
+      let results = try await session.enter(papers, by: staff.person) { paper in
+        try paper.scan.map { try Files.read(table.deletingLastPathComponent().appending(path: $0)) }
+      }
+      if json { try Terminal.json(["invoices": results]) } else { results.forEach(show) }
+      let refused = results.count { $0.refusal != nil }
+      guard refused == 0 else { throw Failure.refused("\(refused) were refused: see the reasons") }
+    }
+  }
+
+  private func show(_ result: PaperResult) {
+    switch result.entry {
+    case .entered:
+      Terminal.print("entered", "\(result.invoice): a second handler enters it from the original")
+    case .recorded: Terminal.print("recorded", "\(result.invoice)")
+    case .known: Terminal.print("known", "\(result.invoice)")
+    case nil: Terminal.print("refused", "\(result.invoice): \(result.refusal ?? "")")
+    }
+  }
+}

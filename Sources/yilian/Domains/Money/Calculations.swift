@@ -1,0 +1,127 @@
+internal import ArgumentParser
+internal import BuiltinContracts
+internal import Documents
+internal import Wording
+internal import Workflows
+
+/// The publications and facts by which a claim is calculated.
+struct CalculationOptions: ParsableArguments {
+  @Option(help: "A catalogue of the enrolment region, as PLACE:NUMBER; repeat it for several.")
+  var catalogue: [String] = []
+  @Option(help: "The publication with the meanings of the institution's own codes: PLACE:NUMBER.")
+  var codes: [String] = []
+  @Option(help: "The policy: PLACE:NUMBER and the code of its benefit, separated by a slash.")
+  var policy: [String] = []
+  @Option(help: "The kind of care (医疗类别), if the papers name none: 门诊, 住院, 慢特病, 购药 or 生育.")
+  var care: String?
+  @Option(help: "The institution's grade (医院等级), if the ledger has none.")
+  var grade: String = ""
+  @OptionGroup var dialects: DialectOptions
+
+  func assessing(_ claim: String) throws -> AssessClaim {
+    var work = AssessClaim(claim)
+    if !catalogue.isEmpty { work.costs = .catalogues(catalogue, codes: codes) }
+    (work.policies, work.grade, work.parser) = (policy, grade, try dialects.parser())
+    work.care = try care.map(RecordCare.init(typed:)) ?? .unstated
+    return work
+  }
+}
+
+struct CorrectClaim: SessionCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "correct",
+    abstract: "Calculates a paid claim again, and claims only the difference (补差, 追回).",
+    discussion: """
+      It makes and assesses one MAKE_UP or RECOVERY, which is reviewed as any claim. Without \
+      options it uses the claim's own catalogues and policies, as they are today. Repeating it \
+      resumes it.
+      """)
+
+  @Argument(help: "The paid claim, as PLACE:NUMBER.")
+  var name: String?
+  @Option(help: "In the place of a claim: list the claims of this year of care that differ.")
+  var year: Int?
+  @Option(help: "An invoice, as CODE:NUMBER, that replaces a reversed one or adds to its visit.")
+  var invoice: String?
+  @OptionGroup var terms: CalculationOptions
+  @OptionGroup var connection: ConnectionOptions
+  @OptionGroup var why: ReasonOptions
+  @Flag(help: .json) var json: Bool = false
+
+  var defaultMember: String? { Claims.recorder }
+
+  func validate() throws {
+    guard (name == nil) != (year == nil), name != nil || invoice == nil else {
+      throw ValidationError("Name either a claim, or a year with --year.")
+    }
+  }
+
+  func run(in session: Session) async throws {
+    var assessing = try terms.assessing("")
+    assessing.decision = why.value
+    guard let name else { return try await list(by: assessing, in: session) }
+    var correction = try await ClaimCorrection(of: name, in: session)
+    (correction.assessing, correction.invoice) = (assessing, invoice)
+    let outcome = try await correction.make()
+    guard !json else { return try Terminal.json(outcome) }
+    Terminal.print(outcome.visits)
+    guard let made = outcome.correction else {
+      return Terminal.print("\(name) has the right amount")
+    }
+    Terminal.print(
+      "\(made) moves \(Fen(rawValue: outcome.differenceFen)) yuan: it waits for its reviewers")
+  }
+
+  private func list(by assessing: AssessClaim, in session: Session) async throws {
+    let found = try await session.differences(
+      in: year ?? 0, assessing, progress: Terminal.report(progress:))
+    Terminal.progress("")
+    guard !json else { return try Terminal.json(["differences": found]) }
+    Terminal.print(table: found.map { ["\($0.claim)", "\(Fen(rawValue: $0.differenceFen)) yuan"] })
+    Terminal.print("claims that differ: \(found.count)")
+  }
+}
+
+extension Terminal {
+  /// Each visit's way from its eligible amount to its grant.
+  static func print(_ visits: [ExplainedVisit]) {
+    for visit in visits {
+      let day = CalendarDate(number: visit.careDate)?.description ?? ""
+      print(
+        "visit",
+        "\(visit.invoices.joined(separator: " ")): \(day) (\(visit.dayWords)), policy \(visit.policy), "
+          + "eligible \(Fen(rawValue: visit.eligibleFen))")
+      print(visit.steps)
+      let figures: [(Words, Int64)] = [
+        ("paid already", visit.paidFen), ("above the invoice", visit.cutFen),
+        ("granted before", visit.earlierFen),
+      ]
+      for (label, fen) in figures where fen != 0 { print(label, "\(Fen(rawValue: -fen))") }
+      if let obstacle = visit.obstacle { print("nothing is due", "\(obstacle)") }
+      print("for this visit", "\(Fen(rawValue: visit.grantedFen))")
+    }
+  }
+
+  static func print(_ steps: [ExplainedStep]) {
+    guard !steps.isEmpty else { return }
+    let rows: [[Words]] = steps.map { step in
+      let figures = [step.baseFen, step.beforeFen, step.deductedFen].map { Fen(rawValue: $0) }
+      let left = step.capFen == 0 ? "-" : "\(Fen(rawValue: max(0, step.capFen - step.usedFen)))"
+      return ["\(step.row) \(step.conditions)"] + figures.map { "\($0)" }
+        + ["\(step.bands)", "\(left)", "\(Fen(rawValue: step.dueFen))"]
+    }
+    print(
+      table: [["POLICY ROW", "BASE", "BEFORE", "DEDUCTIBLE", "RATIOS", "CAP LEFT", "DUE"]] + rows)
+  }
+}
+
+extension ExplainedVisit {
+  fileprivate var dayWords: Words {
+    switch source {
+    case "discharge": "day of discharge"
+    case "visit": "day of the visit"
+    case "settlement": "day of the settlement"
+    default: "day of issue"
+    }
+  }
+}

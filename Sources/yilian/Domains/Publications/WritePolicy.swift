@@ -1,0 +1,27 @@
+internal import ArgumentParser
+internal import LedgerClient
+internal import Workflows
+
+struct WritePolicy: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "template",
+    abstract: "Writes the workbook of a policy's table (待遇政策): empty, or with a policy's rows.",
+    discussion: "'publication items' reads it. Its second sheet says what to write in each column.")
+
+  @Argument(help: "The word 'policy' for an empty table, or a published policy as PLACE:NUMBER.")
+  var policy: String
+  @Argument(help: "The new file, whose name ends with .xlsx.")
+  var file: String = "policy.xlsx"
+  @OptionGroup var connection: ConnectionOptions
+
+  func validate() throws { try Self.checkName(ofWorkbook: file) }
+
+  func run() async throws {
+    var rows: [[String]] = []
+    if policy != "policy" {
+      try await withLedger(connection) { rows = try await $0.policyRows(of: policy) }
+    }
+    try Self.write(
+      PolicyTable.title, PolicyTable.columns, rows: rows, to: file, for: "publication items")
+  }
+}

@@ -1,0 +1,137 @@
+internal import LedgerModel
+internal import Wire
+
+/// I38. `invoice.reserve`: the chain of a number's range, or else the hub, gives a paper's number
+/// to the first chain that asks.
+enum PaperMessage: PassedMessage {
+  static let name: String = InvoiceContract.paperType
+  static let since: UInt64 = RuleChange.benefits.since
+
+  static func businessKey(_ packet: RelayPacket, _ body: InvoicePaperReservation) -> String {
+    packet.key(body.name, "\(body.round)")
+  }
+
+  static func origin(_ packet: RelayPacket) -> AssetID {
+    InvoiceContract.paper(body(of: packet)?.name ?? "")
+  }
+
+  static func delivery(_ packet: RelayPacket) -> AssetID { origin(packet) }
+
+  /// The amendments of `send` and `receive` derive them, so that earlier rules derive none.
+  static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID] { [] }
+
+  static func passedCopy(_ packet: RelayPacket) -> AssetID? { nil }
+
+  static func check(_ body: InvoicePaperReservation) throws(Refusal) {
+    guard InvoiceContract.isName(body.name) else {
+      throw Refusal(Records.malformed, field: "packet.body.name", value: body.name)
+    }
+  }
+
+  static func sent(
+    _ packet: RelayPacket, _ body: InvoicePaperReservation, _ before: InvoicePaperState?,
+    _ scope: CallScope
+  ) throws(Refusal) -> InvoicePaperState {
+    try scope.check(InvoiceContract.reimburser)
+    let registers = scope.standing.registers
+    guard var entry = before, let invoice = scope.invoice(spelt: body.name),
+      registers.awaitsNumber(invoice), body.round == entry.round + 1
+    else { throw Refusal(RelayContract.noDecision, field: "packet.body", value: body.name) }
+    guard !entry.hasPassage else { throw entry.passage.isUnderWay }
+    guard let way = registers.reserver(ofPaper: body.name), way.chain == body.origin.octets,
+      way.neighbour == packet.destinationChain.octets
+    else { throw Refusal(InvoiceContract.otherOrigin, field: "channel", value: packet.channel) }
+    (entry.round, entry.refusal) = (body.round, "")
+    entry.passage = packet.passage(ending: false)
+    return entry
+  }
+
+  static func received(
+    _ packet: RelayPacket, _ sealed: RelaySealed, _ body: InvoicePaperReservation,
+    _ before: InvoicePaperState?, _ scope: inout CallScope
+  ) throws(Refusal) -> InvoicePaperState {
+    guard try !scope.terms(packet.channel).leadsToPlace, !packet.hasContent else {
+      throw Refusal(RelayContract.malformed, field: "packet.message_type", value: name)
+    }
+    guard body.origin == packet.destinationChain else {
+      throw Refusal(SettlementContract.noRoute, field: "packet.body.origin", value: body.name)
+    }
+    let chain = try scope.firstSent(packet).sourceChain
+    var entry = try scope.openPaper(body.name, for: chain.octets)
+    entry.chain = chain
+    return entry
+  }
+
+  static func answer(_ delivery: InvoicePaperState) -> [UInt8] { [] }
+
+  static func acknowledged(
+    _ origin: InvoicePaperState, _ packet: RelayPacket, _ outcome: RelayAcknowledgement
+  ) -> InvoicePaperState { origin.settled(packet, refusal: "") }
+
+  static func compensated(
+    _ origin: InvoicePaperState, _ packet: RelayPacket, because outcome: RelayAcknowledgement
+  ) -> InvoicePaperState {
+    let code = String(decoding: outcome.result, as: UTF8.self)
+    return origin.settled(packet, refusal: code.isEmpty ? "packet.\(outcome.failure)" : code)
+  }
+}
+
+extension InvoiceContract {
+  /// The type of the packet that reserves a paper's number.
+  package static let paperType: String = "invoice.reserve"
+}
+
+extension InvoicePaperState {
+  fileprivate func settled(_ packet: RelayPacket, refusal: String) -> InvoicePaperState {
+    guard packet.isNamed(by: passage) else { return self }
+    var entry = self
+    entry.clearPassage()
+    entry.refusal = refusal
+    return entry
+  }
+}
+
+extension RelayPacket {
+  var paperReservation: InvoicePaperReservation? {
+    messageType == PaperMessage.name ? PaperMessage.body(of: self) : nil
+  }
+
+  fileprivate func paperAssets(_ state: AssetLookup) -> [AssetID] {
+    guard let name = paperReservation?.name else { return [] }
+    return [InvoiceContract.paper(name), InvoiceContract.invoices.asset(name)]
+      + InvoiceContract.spellings(of: name) + InvoiceContract.otherSpelling(of: name, state)
+  }
+}
+
+extension Method {
+  /// `relay.send`, with the invoice whose number is reserved.
+  var sendingPapers: Method {
+    amended(
+      in: PaperMessage.since, RelaySend.self, derives: { $0.packet.paperAssets($1) },
+      perform: { (_, scope, send) throws(Refusal) in try send(&scope) })
+  }
+
+  /// `relay.acknowledge`, after which a typed invoice that got its number can be posted.
+  var answeringPapers: Method {
+    amended(
+      in: PaperMessage.since, RelayAcknowledge.self,
+      derives: { call, state in
+        RelayContract.answered(call.proof.octets).first?.paperAssets(state) ?? []
+      },
+      perform: { (call, scope, acknowledge) throws(Refusal) in
+        guard let packet = RelayContract.answered(call.proof.octets).first,
+          let name = packet.paperReservation?.name, case let asset = InvoiceContract.paper(name),
+          let asked = scope.value(of: asset, as: InvoicePaperState.self),
+          packet.isNamed(by: asked.passage)
+        else { return try acknowledge(&scope) }
+        try acknowledge(&scope)
+        guard let entry = scope.value(of: asset, as: InvoicePaperState.self), !entry.hasPassage,
+          entry.refusal.isEmpty, var invoice = scope.invoice(spelt: name), invoice.hasTyped
+        else { return }
+        invoice.typed.reserved = true
+        try scope.append(
+          to: InvoiceContract.invoices.asset(invoice.facts.name), "reserve", value: invoice,
+          details: packet.step)
+      })
+  }
+}
