@@ -109,8 +109,9 @@ extension CallScope {
     for name in held.facts.invoices {
       var (asset, invoice) = try record(name, of: InvoiceContract.invoices)
       try invoice.checkUsable()
-      // I38. A paper's number is reserved after the decision.
-      if needsPostings || !invoice.hasTyped { try checkKeptHere(invoice) }
+      // I38. A paper's number is reserved after the decision, for its posting.
+      let isPosted = needsPostings && held.claim.postedInvoices.contains(name)
+      if isPosted || !invoice.hasTyped { try checkKeptHere(invoice) }
       try checkPerson(of: asset, held)
       if let other = invoice.postings.first(where: { !$0.claim.isEmpty && $0.claim != held.holder })
       {

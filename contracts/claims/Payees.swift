@@ -180,7 +180,7 @@ extension CallScope {
 extension ClaimFacts {
   /// Whether nothing on the ledger bounds the claim's amount. A statement bounds only a clearing.
   package var restsOnName: Bool {
-    guard invoices.isEmpty, business != .month, business != .recovery else { return false }
+    guard invoices.isEmpty, !isMonthly, business != .recovery else { return false }
     return business != .clearing || ground?.kind != StatementContract.name
   }
 }

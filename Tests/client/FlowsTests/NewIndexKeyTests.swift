@@ -116,6 +116,22 @@ import Testing
     #expect(refusal?.hasPrefix("fund.payee_suspended") == true && office.bureau.lines.isEmpty)
   }
 
+  @Test("The same for a suspension that names only its account, as from a page or a table")
+  func suspendedByTag() async throws {
+    let office = try await withFormerAccount()
+    try await office.bureau.pick([office.approve(visit)])
+    let registrar = office.chain["insurance"]
+    let account = try await registrar.account(of: .person(visit.person))
+    try await registrar.submit(
+      AccountMethods.setStanding {
+        ($0.record, $0.standing.kind, $0.standing.number) = (account, .suspension, "Z1")
+        ($0.standing.place, $0.standing.fromDate) = ("460000", 20_240_101)
+      })
+    try await office.nation.settle()
+    let refusal = await code { try await office.finishBatches() }
+    #expect(refusal?.hasPrefix("fund.payee_suspended") == true && office.bureau.lines.isEmpty)
+  }
+
   @Test("A handler who is no registrar is told the claims that a suspension does not reach")
   func suspendedByHandler() async throws {
     let office = try await withFormerAccount()

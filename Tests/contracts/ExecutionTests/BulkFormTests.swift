@@ -143,7 +143,7 @@ struct BulkFormTests {
   }
 
   private func settlement(
-    _ invoices: MadeUpInvoices, _ random: inout SeededGenerator
+    _ invoices: MadeUpInvoices, rules: UInt64, _ random: inout SeededGenerator
   ) -> Transaction.Call {
     var (put, attached) = (SettlementPut(), [Digest]())
     for _ in 0..<(random.chance(70) ? 1 : random.number(0..<4)) {
@@ -158,6 +158,8 @@ struct BulkFormTests {
     put.draft.name = "\(random.chance(80) ? 460_100 : 460_106):S\(random.number(0..<6_000))"
     if random.chance(50) { put.draft.owner = Self.members[0] }
     (put.facts.carePlace, put.facts.enrolmentPlace) = ("460100", "110000")
+    // From version 3 on, a visitor's settlement takes the plain form.
+    if rules > 2, random.chance(95) { put.facts.enrolmentPlace = "460200" }
     (put.facts.institution, put.facts.institutionName) = ("H46010000012", "医院")
     (put.facts.insurance, put.facts.date) = ("310", 20_250_810)
     (put.facts.totalFen, put.facts.pooledFen, put.facts.accountFen) = (94_860, 60_000, 4_000)
@@ -177,7 +179,7 @@ struct BulkFormTests {
   @Test("Blocks of such settlements, which meet invoices", arguments: TestRules.all)
   func putSettlement(rules: UInt64) throws {
     let codes = try compare(.sm, rules: rules) { invoices, random in
-      random.chance(25) ? call(invoices, &random) : settlement(invoices, &random)
+      random.chance(25) ? call(invoices, &random) : settlement(invoices, rules: rules, &random)
     }
     #expect(codes.contains("settlement.shares_differ"))
     #expect(codes.contains("settlement.share_outside") == (rules > 1))

@@ -31,7 +31,7 @@ struct RefusalTests {
 
   @Test("The stories reach every code that the contracts have")
   func everyCode() {
-    let reached = Set(RefusalCase.all.map(\.code.name))
+    let reached = Set((RefusalCase.all + RefusalCase.calculatedClaims).map(\.code.name))
     let codes =
       InvoiceContract.codes + GovernanceContract.codes + AuthorisationContract.contract.codes
       + SettlementContract.contract.codes.filter { !$0.name.hasSuffix("known") }

@@ -204,6 +204,7 @@ struct ForwardingTests {
     ]
     for (sequence, lie) in zip(UInt64(2)..., lies) {
       var told = known
+      told.between = false
       lie.change(&told)
       let body = RecordForwarded.with { ($0.record, $0.version) = (Self.name, 9) }
       var packet = story.packet(

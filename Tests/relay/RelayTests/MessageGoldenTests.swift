@@ -195,12 +195,12 @@ struct MessageGoldenTests {
         "authorisation.put", "authorisation.revoke", "invoice.share", "invoice.refuse",
         "invoice.status", "invoice.request", "invoice.check", "invoice.lock", "invoice.unlock",
         "invoice.post", "invoice.unpost", "invoice.authorise", "invoice.revoke", "posting.feedback",
-        "invoice.feedback", "invoice.compare",
+        "invoice.feedback", "invoice.compare", "invoice.reserve",
         "settlement.upload", "settlement.revoke", "voucher.report", "voucher.query",
-        "settlement.share", "settlement.reserve",
+        "settlement.share", "settlement.reserve", "settlement.hold",
         "policy.share", "policy.query", "catalogue.share", "catalogue.items",
         "catalogue.query", "archive.put", "archive.revoke", "reimbursement.apply",
-        "claim.status", "payment.order", "payment.result",
+        "claim.status", "claim.between", "payment.order", "payment.result",
       ])
     let names = RelayContract.messageTypeNames
     #expect(Set(names).count == names.count)

@@ -78,6 +78,8 @@ struct PassingTests {
   func otherOrigin() throws {
     try givenAtHub()
     var told = try settlement(on: hub)
+    // Each chain marks its own copy, so no packet carries the mark.
+    told.between = false
     func forged(_ name: String, of chain: [UInt8]) throws -> String {
       told.head.origin.chain = chain.data
       let body = RecordForwarded.with { ($0.record, $0.version) = (name, 1) }

@@ -176,7 +176,14 @@ private enum Sample {
       var state = SettlementReservationState()
       let packet = packet(&random)
       (state.channel, state.sequence) = (packet.channel, packet.sequence)
-      (state.underWay, state.asked.ends) = (random.pick([true, false]), random.pick([true, false]))
+      (state.underWay, state.asked.ends) = (
+        random.pick([true, false]), random.pick([true, false])
+      )
+      return state
+    case is InvoicePaperState.Type:
+      var state = InvoicePaperState()
+      if random.next().isMultiple(of: 2) { state.passage = passage(&random) }
+      state.refusal = random.pick(["", "invoice.paper_taken"])
       return state
     case is SettlementUploadState.Type:
       var state = SettlementUploadState()

@@ -33,10 +33,17 @@ extension FlowContext {
     ],
   ]
 
-  /// Keeps one to-do for each patient's newest claim that differs, and gives copies their funds.
+  /// Keeps one to-do for each patient's claim to correct next, and gives copies their funds.
   var comparingYears: Follower {
     follower("compare-years", of: Set(Self.changes.keys)) { events in
       guard try await ledger.standing().settings.has(.benefits) else { return }
+      let returned = events.filter {
+        $0.event.asset.namespace == Claims.name && $0.event.operation == "recovery"
+      }
+      for value in try await session.visible(returned.assets).values {
+        guard let claim = ClaimState(own: value.value) else { continue }
+        try await session.fitPostings(of: claim, named: value.asset.key)
+      }
       let changed = events.filter {
         Self.changes[$0.event.asset.namespace]?.contains($0.event.operation) == true
       }

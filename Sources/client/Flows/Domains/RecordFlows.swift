@@ -4,8 +4,8 @@ internal import NetworkLayout
 extension Flow {
   static let ofRecords: [Flow] = [
     Flow(name: "attribute", rules: [.attribute]) { [$0.attributing] },
-    Flow(name: "compare", rules: [.compare, .reserveShare, .correctClaim]) {
-      [$0.comparing, $0.awaitingOrigins, $0.comparingYears]
+    Flow(name: "compare", rules: [.compare, .reserveShare, .correctClaim, .linkBar]) {
+      [$0.comparing, $0.awaitingOrigins, $0.comparingYears, $0.linkingBars]
     },
     Flow(name: "sync", rules: [.sync]) { $0.syncing },
     // `rules.feedback` has the same follower.

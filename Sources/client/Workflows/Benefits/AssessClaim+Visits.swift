@@ -45,7 +45,9 @@ extension AssessClaim {
     if stored == nil, !own.isEmpty {
       try own.check(granted: fen, recorded: papers.bills.prefix(own.count).map(\.invoice))
     }
-    if let like = setting.replacements.likePaper {
+    let billed = papers.bills.prefix(own.count).map { ($0.invoice, $0.stored) }
+    result.papers = billed.map(\.0).filter(\.hasTyped).map(\.asset)
+    if stored == nil, let like = setting.replacements.likePaper(of: billed) {
       guard typedFen != nil, !decision.reason.isEmpty else { throw like }
       result.notes.append(like)
     }
@@ -188,23 +190,35 @@ extension AssessClaim {
     }
     let known = Set(setting.known.map(\.invoice))
     let hasFigures = if case .figures = costs { true } else { false }
-    let open = own.filter { hasFigures || !known.contains(papers.bills[$0].stored.invoice) }
-    let amounts = open.map { max(1, papers.bills[$0].invoice.facts.amountFen) }
-    result.assessment = typedParts(of: facts.totalFen)
-    guard open.count < own.count else {
-      for (place, fen) in zip(open, result.assessment.eligibleFen.apportioned(by: amounts) ?? []) {
-        papers.bills[place].stored.eligibleFen = fen
-      }
-      return
-    }
+    let new = own.filter { !known.contains(papers.bills[$0].stored.invoice) }
+    let open = hasFigures && (setting.root == nil || new.isEmpty) ? Array(own) : new
     if !open.isEmpty, !result.calculation.catalogues.isEmpty {
       throw LedgerClientFault(BenefitCause.notOpened, "member", session.identity.member)
     }
-    for (place, fen) in zip(open, amounts) { papers.bills[place].stored.eligibleFen = fen }
-    let eligible = min(facts.totalFen, own.map { papers.bills[$0].stored.eligibleFen }.sum)
-    (result.assessment.eligibleFen, result.assessment.uncoveredFen) = (
-      eligible, facts.totalFen - eligible
-    )
+    let amounts = open.map { max(1, papers.bills[$0].invoice.facts.amountFen) }
+    var parts = typedParts(of: open.count == own.count ? facts.totalFen : amounts.sum)
+    for (place, fen) in zip(open, parts.eligibleFen.apportioned(by: amounts) ?? []) {
+      let kept = hasFigures ? nil : try keptEligibleFen(of: papers.bills[place], setting)
+      papers.bills[place].stored.eligibleFen = kept ?? fen
+    }
+    if open.count < own.count || setting.root != nil && !hasFigures {
+      parts.eligibleFen = min(facts.totalFen, own.map { papers.bills[$0].stored.eligibleFen }.sum)
+      parts.uncoveredFen = facts.totalFen - parts.eligibleFen - parts.overLimitFen - parts.classBFen
+    }
+    result.assessment = parts
+  }
+
+  /// Typed deductions go on only to a reissued invoice of the same amount.
+  /// - Returns: `nil` if the corrected claim had none.
+  private func keptEligibleFen(of bill: VisitGrants.Bill, _ setting: Setting) throws -> Int64? {
+    let lines = setting.books.year.visits.flatMap(\.lines).filter { $0.root == setting.root }
+    guard lines.contains(where: { $0.bill.eligibleFen < $0.invoice.facts.amountFen }) else {
+      return nil
+    }
+    guard let old = lines.first(where: { $0.bill.invoice == bill.stored.replaces }),
+      old.invoice.facts.amountFen == bill.invoice.facts.amountFen
+    else { throw LedgerClientFault(BenefitCause.noDeductions, "invoice", bill.stored.invoice) }
+    return old.bill.eligibleFen
   }
 
   private func applyPolicies(
@@ -212,6 +226,7 @@ extension AssessClaim {
     into result: inout AssessedClaim, in session: Session
   ) async throws {
     let read = try await Policies(policies, on: session.ledger)
+    try checkPolicies(fit: facts.insurance)
     try await chooseAmong(read, for: &papers, setting, on: session.ledger)
     let tables = papers.bills.flatMap { bill in
       bill.policies.compactMap { read[$0, on: bill.stored.careDate]?.table }
@@ -247,6 +262,16 @@ extension AssessClaim {
 
   /// The end of the name of a claim that is only calculated, to learn a correction's amount.
   static let probeEnding: String = "-C"
+
+  /// The year is kept by the claim's insurance, so another one's rows would escape their caps.
+  private func checkPolicies(fit insurance: String) throws {
+    for policy in policies {
+      guard let code = policy.firstMatch(of: /\/([0-9]{3})$/)?.1, !insurance.hasPrefix(code) else {
+        continue
+      }
+      throw LedgerClientFault(BenefitCause.otherPolicy, policy, insurance)
+    }
+  }
 
   private func chooseAmong(
     _ read: Policies, for papers: inout BilledInvoices, _ setting: Setting, on ledger: RemoteLedger

@@ -20,7 +20,7 @@ package enum BenefitCause {
     "claim.other_insurance", "the papers state the named insurance (险种): check the claim's")
   static let otherPolicy: Refusal.Code = Refusal.Code(
     "claim.other_policy",
-    "the patient was enrolled in the named region: use a policy of that region")
+    "the claim is of the named region or insurance: use a policy of that one")
   static let noCare: Refusal.Code = Refusal.Code(
     "claim.no_care",
     "the papers name no kind of care, and the policy needs it: state it with --care")
@@ -43,6 +43,10 @@ package enum BenefitCause {
     "claim.no_parts",
     "the invoices fall under different rows or years, so each needs its own eligible amount: use "
       + "a catalogue, or claim them separately")
+  static let noDeductions: Refusal.Code = Refusal.Code(
+    "claim.no_deductions",
+    "the corrected claim has typed deductions, and the named invoice needs its own: name a "
+      + "catalogue, or assess a MAKE_UP with figures")
   static let noBreakdown: Refusal.Code = Refusal.Code(
     "claim.no_breakdown",
     "the invoice has no breakdown (收费明细) of the named item: import its settlement's fee lines, or "
@@ -62,8 +66,9 @@ package enum BenefitCause {
     "claim.no_scan", "two people typed this paper invoice, and it has no scan: see the original")
   static let likePaper: Refusal.Code = Refusal.Code(
     "claim.like_paper",
-    "the named record has the same person, institution and total, and one of the two is a typed "
-      + "paper: refuse the claim. If they are different visits, type the amount with a reason")
+    "the named record may be of the same visit, and one of the two is a typed paper: refuse the "
+      + "claim, or add a further invoice by 'claim correct'. If the visits differ, type the amount "
+      + "with a reason")
   package static let yearChanged: Refusal.Code = Refusal.Code(
     "claim.year_changed",
     "the patient's year, the policy or the catalogue has changed the amount: a reviewer returns "
@@ -77,7 +82,7 @@ package enum BenefitCause {
     "the paid claim is due the named difference in yuan: a handler runs 'yilian claim correct'")
   static let correctsFirst: Refusal.Code = Refusal.Code(
     "claim.corrects_first",
-    "a patient's claims are corrected one at a time, the newest first: finish the named one")
+    "a patient's claims are corrected one at a time: finish the named one")
   static let noMakeUp: Refusal.Code = Refusal.Code(
     "claim.no_make_up",
     "the corrected claim was paid the named amount too much: run 'yilian claim correct' on it")

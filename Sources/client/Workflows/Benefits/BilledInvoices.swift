@@ -20,6 +20,8 @@ struct BilledInvoices: Sendable {
   /// The basic insurances that the papers state.
   private(set) var insurances: [String] = []
   private var files: [String: (invoice: Invoice, visit: InvoiceVisit)] = [:]
+  /// The parts of 大病 and 救助 in a paper's sum of the funds.
+  private var typedParts: [String: ClaimAmounts] = [:]
   private var paying: [[String]] = []
   private let session: Session
   private let purpose: String
@@ -61,6 +63,9 @@ struct BilledInvoices: Sendable {
         }
         guard let file = isNeeded ? try read.get() : try? read.get() else { continue }
         files[asset.key] = file
+        if bills[place].invoice.hasTyped {
+          typedParts[asset.key] = PaperInvoice.parts(in: sealed.original)
+        }
         // A link has the settlement's own word on the other funds.
         if isNeeded || !bills[place].invoice.hasLink {
           counted[place] = counted[place].counting(fundsOf: file.0)
@@ -90,7 +95,7 @@ struct BilledInvoices: Sendable {
       var bill = known.first { $0.invoice == name } ?? ClaimBill()
       if let file = files[name] {
         bill.take(file.invoice, file.visit, settlement)
-        bill.visit = visit(before: place) ?? ""
+        bill.visit = visit(of: bill, before: place) ?? ""
       } else if bill.invoice.isEmpty || bill.source == .issue {
         bill.setDay(of: settlement, else: invoice.facts.issueDate)
       }
@@ -98,7 +103,9 @@ struct BilledInvoices: Sendable {
       bill.care =
         [settlement?.particulars?.care ?? .unstated, bill.care, care].first { $0 != .unstated }
         ?? .unstated
-      bill.stated.pooledFen = max(bill.stated.pooledFen, counted[place].pooledFen)
+      bill.stated = typedParts[name] ?? bill.stated
+      let within = invoice.hasTyped ? bill.stated.seriousFen + bill.stated.aidFen : 0
+      bill.stated.pooledFen = max(bill.stated.pooledFen, counted[place].pooledFen - within)
       if settlement != nil || bill.stated.fen == 0 { bill.clearStated() }
       (bills[place].stored, bills[place].settlement) = (bill, settlement)
       insurances += [files[name]?.visit.insurance, settlement?.state.facts.insurance].compactMap(
@@ -134,7 +141,7 @@ struct BilledInvoices: Sendable {
   }
 
   /// The first of the earlier invoices that bill the same visit.
-  private func visit(before place: Int) -> String? {
+  private func visit(of bill: ClaimBill, before place: Int) -> String? {
     let (own, institution) = (
       bills[place].invoice.asset.key, bills[place].invoice.facts.institution
     )
@@ -142,12 +149,23 @@ struct BilledInvoices: Sendable {
       guard other.invoice.facts.institution == institution, let visit = files[own]?.visit else {
         return false
       }
+      // A typed paper has no number of its stay.
+      if other.invoice.hasTyped || bills[place].invoice.hasTyped,
+        bill.isOfOneStay(with: other.stored)
+      {
+        return true
+      }
       return files[other.stored.invoice].flatMap { visit.isSame(as: $0.visit) } ?? false
     }?.visit
   }
 }
 
 extension ClaimBill {
+  /// For invoices of one person and institution.
+  func isOfOneStay(with other: ClaimBill) -> Bool {
+    care == .inpatient && other.care == .inpatient && careDate == other.careDate
+  }
+
   fileprivate mutating func take(
     _ file: Invoice, _ visit: InvoiceVisit, _ settlement: KeptSettlement?
   ) {

@@ -68,10 +68,16 @@ package struct ClaimCorrection: Sendable {
     if invoice == nil, let owing = year.family(of: root.name).first(where: { $0.lapsedFen > 0 }) {
       return try await submit(facts(.recovery, of: owing.name, -owing.lapsedFen))
     }
-    if invoice == nil, let newer = try await session.newestDifference(in: year, after: root.place) {
-      throw LedgerClientFault(BenefitCause.correctsFirst, "claim", newer.claim)
+    for claim in year.family(of: root.name) {
+      try await session.fitPostings(of: claim.state, named: claim.name)
     }
     let result = try await calculate()
+    let own = Outcome(claim: root.name, differenceFen: result.calculatedFen, visits: result.visits)
+    if invoice == nil, let next = try await session.nextDifference(in: year, knowing: own),
+      next.claim != root.name
+    {
+      throw LedgerClientFault(BenefitCause.correctsFirst, "claim", next.claim)
+    }
     guard result.calculatedFen != 0 || invoice != nil else {
       return Outcome(claim: root.name, visits: result.visits)
     }
@@ -198,23 +204,32 @@ extension PersonYear.Claim {
 }
 
 extension Session {
-  /// The newest calculated claim of a patient that is due another amount, by its stored visits.
-  /// - Parameter place: Only claims after this one count.
-  func newestDifference(in year: PersonYear, after place: PersonYear.Place? = nil) async throws
-    -> ClaimCorrection.Outcome?
+  /// The patient's calculated claim that is corrected next: the newest that is due another amount.
+  /// If its 大病 or 救助 measures what older visits left to the patient, those go first, except for one
+  /// that only the newer claim's money pushes over a cap.
+  /// - Parameter known: One claim's difference. If that is 0, older claims are left out.
+  func nextDifference(in year: PersonYear, knowing known: ClaimCorrection.Outcome? = nil)
+    async throws -> ClaimCorrection.Outcome?
   {
+    var next: ClaimCorrection.Outcome?
     for claim in year.claims.reversed()
-    where claim.state.isGranted && claim.state.facts.corrects.isEmpty
-      && claim.place > place ?? .first
-    {
+    where claim.state.isGranted && claim.state.facts.corrects.isEmpty {
       var correction = ClaimCorrection(claim, subjects: RecordSubjects(), year, in: self)
       correction.assessing.opens = false
-      guard correction.isCalculated, let outcome = try await correction.knownDifference() else {
-        continue
+      let isKnown = claim.name == known?.claim
+      if isKnown, next == nil, known?.differenceFen == 0 { return nil }
+      guard isKnown || correction.isCalculated,
+        let outcome = isKnown ? known : try await correction.knownDifference(),
+        outcome.differenceFen != 0
+      else { continue }
+      let steps = outcome.visits.flatMap(\.steps)
+      if next == nil, !steps.contains(where: { $0.fund != "pooled" && $0.beforeFen > 0 }) {
+        return outcome
       }
-      if outcome.differenceFen != 0 { return outcome }
+      let isOverCap = outcome.differenceFen < 0 && steps.contains { $0.dueFen < $0.bandedFen }
+      if next == nil || !isOverCap { next = outcome }
     }
-    return nil
+    return next
   }
 
   /// The same for the patients of some records, if they have granted claims.
@@ -237,7 +252,7 @@ extension Session {
       var books = try await PatientBooks(of: [tag], on: ledger)
       try await books.readYears(from: years.lowerBound, in: self)
       guard !books.year.claims.contains(where: \.isOpenCorrection) else { continue }
-      found += [try await newestDifference(in: books.year)].compactMap(\.self)
+      found += [try await nextDifference(in: books.year)].compactMap(\.self)
     }
     return found
   }

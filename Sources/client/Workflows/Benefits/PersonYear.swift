@@ -120,7 +120,11 @@ struct PersonYear: Sendable {
       visits.append(Visit(insurance: line.insurance, place: inherited ?? line.place))
     }
     visits[index].lines.append(line)
-    if line.invoice.counts { billed[line.bill.invoice.tenDigits] = index }
+    guard line.invoice.counts else { return }
+    billed[line.bill.invoice.tenDigits] = index
+    // The invoice that names the visit may come later.
+    let first = line.bill.visit.tenDigits
+    if !line.bill.visit.isEmpty, billed[first] == nil { billed[first] = index }
   }
 
   /// The granted claims' money by invoice, less what was recovered or set off.

@@ -227,9 +227,7 @@ struct VisitGrants {
       var conditions = books.standings.conditions(
         at: institution, in: first.invoice.careRegion, under: name, on: visit.day)
       conditions.care = visit.care
-      let known = grades.filter { grade in policy.table.rows.contains { $0.grade == grade } }
-      conditions.grades =
-        !known.isEmpty ? known : !grade.isEmpty ? [grade] : grades.isEmpty ? nil : []
+      conditions.grades = policy.table.grades(licensed: grades, stated: grade)
       do throws(BenefitGap) {
         if try policy.table.row(of: .pooled, for: conditions) != nil {
           found.append((policy, conditions))
@@ -262,6 +260,22 @@ extension VisitGrants.Bill {
     case .group: LedgerClientFault(BenefitCause.noGroup, "invoice", stored.invoice)
     case .place: LedgerClientFault(BenefitCause.noPlace, "institution", invoice.facts.institution)
     }
+  }
+}
+
+extension BenefitTable {
+  /// The rows' grades that an institution has: 三级甲等 is 三级. `nil` if nothing says.
+  /// - Parameter stated: The handler's word, which counts only if no licence names a grade.
+  fileprivate func grades(licensed scopes: [String], stated: String) -> [String]? {
+    func fitting(_ words: [String]) -> [String] {
+      rows.map(\.grade).filter { grade in
+        words.contains { $0 == grade || grade.hasSuffix("级") && $0.hasPrefix(grade) }
+      }
+    }
+    guard fitting(scopes).isEmpty, !scopes.contains(where: { $0.contains("级") }) else {
+      return fitting(scopes)
+    }
+    return !stated.isEmpty ? fitting([stated]) : scopes.isEmpty ? nil : []
   }
 }
 

@@ -186,9 +186,9 @@ extension Session {
           ? own.facts.issueDate == other.facts.issueDate
           : (own.hasTyped || other.hasTyped && claimed.contains(other.asset.key))
             && days ~= other.facts.issueDate
-        guard isPair, other.counts, other.facts.amountFen == own.facts.amountFen,
-          other.facts.institution == own.facts.institution
-        else { continue }
+        let isAlike = isPair && other.facts.institution == own.facts.institution
+        let isRetyped = own.hasTyped && other.facts.number == own.facts.number
+        guard isAlike || isRetyped, other.counts, other.hasTotal(near: own) else { continue }
         return LedgerClientFault(BenefitCause.likePaper, own.asset.key, "\(other.asset)")
       }
     }
@@ -202,6 +202,31 @@ extension Session {
       {
         return LedgerClientFault(
           BenefitCause.likePaper, own.asset.key, "\(Settlements.asset(name))")
+      }
+    }
+    return nil
+  }
+}
+
+extension InvoiceState {
+  /// A typed total may be rounded to the yuan.
+  fileprivate func hasTotal(near other: InvoiceState) -> Bool {
+    abs(facts.amountFen - other.facts.amountFen) < 100
+  }
+}
+
+extension Replacements {
+  /// The record that may be of one visit with a typed invoice, also by the days of care.
+  func likePaper(of own: [(invoice: InvoiceState, bill: ClaimBill)]) -> LedgerClientFault? {
+    if let likePaper { return likePaper }
+    for (place, (invoice, bill)) in own.enumerated() {
+      let others = granted + own.prefix(place).map { ($0, $1, true) }
+      for (other, theirs, isFamily) in others
+      where (invoice.hasTyped || other.hasTyped) && theirs.careDate == bill.careDate
+        && other.facts.institution == invoice.facts.institution
+        && (other.hasTotal(near: invoice) || !isFamily && bill.isOfOneStay(with: theirs))
+      {
+        return LedgerClientFault(BenefitCause.likePaper, invoice.asset.key, "\(other.asset)")
       }
     }
     return nil

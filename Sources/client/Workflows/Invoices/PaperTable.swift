@@ -24,6 +24,8 @@ package struct PaperInvoice: Sendable {
   private static let holder: TableColumn = TableColumn("姓名", "name")
   private static let amount: TableColumn = TableColumn("金额", "amount")
   private static let funded: TableColumn = TableColumn("基金支付", "funded")
+  private static let serious: TableColumn = TableColumn("其中大病保险", "serious")
+  private static let aid: TableColumn = TableColumn("其中医疗救助", "aid")
   private static let region: TableColumn = TableColumn("就医地", "region")
   private static let lineCode: TableColumn = TableColumn("项目编码", "itemCode")
   private static let lineName: TableColumn = TableColumn("项目名称", "itemName")
@@ -44,6 +46,8 @@ package struct PaperInvoice: Sendable {
     .init(column: holder, isNeeded: true, guidance: "就诊人的姓名"),
     .init(column: amount, content: .yuan, isNeeded: true, guidance: "元；票面合计"),
     .init(column: funded, content: .yuan, isNeeded: true, guidance: "元；各基金已在医院支付的合计，没有则填 0"),
+    .init(column: serious, content: .yuan, guidance: "元；基金支付中大病保险的部分"),
+    .init(column: aid, content: .yuan, guidance: "元；基金支付中医疗救助的部分，其余计为统筹"),
     .init(column: region, guidance: "六位区划代码；机构编号是国家编码时不填"),
     .init(column: lineCode, guidance: "有明细时每个项目一行，票据各列相同"),
     .init(column: lineName, guidance: "有明细时必填"),
@@ -58,6 +62,7 @@ package struct PaperInvoice: Sendable {
   private let holder: String
   private let careDate: CalendarDate
   private let care: RecordCare
+  private var parts: ClaimAmounts = ClaimAmounts()
   private var lines: [Line] = []
   /// The name of the scan's file.
   package let scan: String?
@@ -148,6 +153,14 @@ package struct PaperInvoice: Sendable {
     guard Fen.zero...amount ~= funded else {
       throw row.unknown("\(funded)", in: Self.funded, accepted: "0 to \(amount)")
     }
+    var rest = funded.rawValue
+    for (column, part) in [(Self.serious, \ClaimAmounts.seriousFen), (Self.aid, \.aidFen)] {
+      let fen = try row.amount(column) ?? .zero
+      guard 0...rest ~= fen.rawValue else {
+        throw row.unknown("\(fen)", in: column, accepted: "0 to \(Fen(rawValue: rest))")
+      }
+      (parts[keyPath: part], rest) = (fen.rawValue, rest - fen.rawValue)
+    }
     facts.amountFen = amount.rawValue
     if funded > .zero { facts.settled.pooledFen = funded.rawValue }
     (self.facts, scan) = (facts, try row.text(Self.scan))
@@ -164,6 +177,13 @@ package struct PaperInvoice: Sendable {
         quantity: units.flatMap(DecimalNumber.init),
         amount: try row.need(Self.lineAmount, row.amount(Self.lineAmount)))
     ]
+  }
+
+  /// The parts of 大病 and 救助 in the funds' payment that a typed file states.
+  static func parts(in file: [UInt8]) -> ClaimAmounts {
+    let text = String(decoding: file, as: UTF8.self)
+    let match = text.firstMatch(of: /<FundParts>([0-9]{1,15})\/([0-9]{1,15})</)
+    return ClaimAmounts([0, match.flatMap { Int64($0.1) } ?? 0, match.flatMap { Int64($0.2) } ?? 0])
   }
 
   /// The invoice in the national XML. Two people who type the same get the same bytes.
@@ -183,6 +203,7 @@ package struct PaperInvoice: Sendable {
       "InvoicingPartyName": facts.institutionName, "PayerPartyType": "1", "PayerPartyCode": person,
       "PayerPartyName": holder, "MedicalType": care.label, "MedicalDate": "\(careDate.number)",
       "FundPayAmount": "\(funded)",
+      "FundParts": parts.fen == 0 ? nil : "\(parts.seriousFen)/\(parts.aidFen)",
       "OwnPayAmount": "\(Fen(rawValue: total.rawValue - funded.rawValue))",
     ])
     let item = elements(["ItemCode": "01", "ItemName": "医疗费", "ItemAmount": "\(total)"])

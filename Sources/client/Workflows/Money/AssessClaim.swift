@@ -20,6 +20,8 @@ package struct AssessedClaim: Sendable {
   var shares: [Int64] = []
   var regions: [ClaimRegion] = []
   var isYearly: Bool = false
+  /// Its typed invoices.
+  var papers: [AssetID] = []
   /// Whether a catalogue lists any of its codes.
   var isListed: Bool = false
   /// The patient's lists as they were read.
@@ -85,6 +87,7 @@ package struct AssessClaim: Sendable {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
     let result = try await calculate(state.facts, in: session)
     let keepsVisits = try await session.ledger.standing().settings.has(.benefits)
+    try await session.ledger.letReviewersRead(result.papers, by: session.identity)
     session.show(result.setOffs)
     session.show(result.notes)
     let plan = ClaimMethods.assess {

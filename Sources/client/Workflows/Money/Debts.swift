@@ -98,6 +98,16 @@ extension Session {
     try await submit(ClaimMethods.checkDebt { $0.record = claim })
   }
 
+  /// CL22. Has the ledger fit a claim's postings to the money that came back for it, or bounced.
+  package func fitPostings(of claim: ClaimState, named name: String) async throws {
+    let (returned, freed) = (claim.recovery.returned, claim.recovery.freed)
+    guard claim.status == .paid, returned.sum != freed.sum,
+      try await member().roles.contains(AccountContract.handler),
+      try await ledger.invoices(of: claim).contains(where: { $0.counts && !$0.head.hasOrigin })
+    else { return }
+    try await checkDebt(of: name)
+  }
+
   /// Proposes, or as a reviewer confirms, that the fund gives up a claim's debt (核销).
   package func writeOff(_ fen: Int64, of claim: String, _ decision: Decision) async throws -> Plan {
     try await needDebts()

@@ -21,6 +21,8 @@ struct PersonRecords {
   private(set) var claims: Named<ClaimState> = []
   /// The person's tags under other index keys than that of the own invoices.
   private(set) var otherTags: [Digest] = []
+  /// The visits of the claims that were calculated, by claim.
+  private(set) var bills: [String: [ClaimBill]] = [:]
   /// An own invoice that is linked under another index key than the first one.
   private(set) var underOtherKey: String?
   private let session: Session
@@ -57,6 +59,7 @@ struct PersonRecords {
     {
       if value.asset.namespace == Claims.name {
         if let claim = ClaimState(own: value.value) { claims.append((value.asset.key, claim)) }
+        bills[value.asset.key] = value.calculation.bills
       } else if !names.contains(value.asset.key), let invoice = InvoiceState(stored: value.value) {
         others.append(invoice)
       }
@@ -122,6 +125,22 @@ struct PersonRecords {
     }
   }
 
+  func granted(beside family: [String]) -> [(InvoiceState, ClaimBill, Bool)] {
+    let counting = Dictionary(others.filter(\.counts).map { ($0.asset.key, $0) }) { $1 }
+    return claims.filter { $1.isGranted && $1.status != .recovered }.flatMap { name, claim in
+      let isFamily = family.contains(name) || family.contains(claim.facts.corrects)
+      return bills[name, default: []].compactMap { bill in
+        counting[bill.invoice].map { ($0, bill, isFamily) }
+      }
+    }
+  }
+
+  func assessed(in claim: String) -> [(InvoiceState, ClaimBill)] {
+    own.compactMap { invoice in
+      bills[claim]?.first { $0.invoice == invoice.asset.key }.map { (invoice, $0) }
+    }
+  }
+
   private func visits(of invoices: [InvoiceState]) async throws -> [AssetID: InvoiceVisit] {
     let files = try await files(of: invoices)
     guard !files.isEmpty else { return [:] }
@@ -159,6 +178,10 @@ struct Replacements: Sendable {
   var otherTags: [Digest] = []
   /// The record that may be of one visit with a typed invoice.
   var likePaper: LedgerClientFault?
+  /// The patient's other invoices that have a calculated grant.
+  var granted: [(invoice: InvoiceState, bill: ClaimBill, isFamily: Bool)] = []
+  /// The claim's own, once it is assessed.
+  var assessed: [(invoice: InvoiceState, bill: ClaimBill)] = []
 }
 
 extension Session {
@@ -182,6 +205,7 @@ extension Session {
     try records.checkNotCounted(except: family)
     var found = Replacements(otherTags: records.otherTags)
     found.likePaper = try await likePaper(among: records)
+    (found.granted, found.assessed) = (records.granted(beside: family), records.assessed(in: name))
     func rivals(on invoice: InvoiceState) -> Named<ClaimState> {
       records.claims.filter { other, claim in
         guard other != name, claim.facts.invoices.contains(invoice.asset.key) else { return false }
@@ -251,7 +275,7 @@ extension Session {
       if step == "review" { try await checkFunds(of: claim, named: name, by: person) }
       let found = try await replacements(by: claim.facts, named: name, by: person)
       try checkSetOffs(of: claim, found.debts)
-      likePaper = found.likePaper
+      likePaper = found.likePaper(of: found.assessed)
     }
     return try await recalculate(claim, named: name, opensAs: .some(person), doubt: likePaper)
   }

@@ -64,12 +64,12 @@ package struct WholeMonth: Sendable {
     -> MonthReport
   {
     let parties = try await parties()
-    var all: [MonthRow] = []
+    var (all, done) = ([MonthRow](), 0)
     for batch in parties.chunks(of: Self.claimsAtOnce) {
       var rows = try await rows(of: batch, comparingAgain: comparingAgain)
       try await work(&rows)
-      all += rows
-      progress("\(all.count) of \(parties.count) institutions and insurances")
+      (all, done) = (all + rows, done + batch.count)
+      progress("\(done) of \(parties.count) institutions and insurances")
     }
     return MonthReport(period, all)
   }

@@ -59,14 +59,20 @@ package struct PolicyTable: Sendable {
   /// - Returns: `nil` for a file that is no such table.
   init?(_ source: ByteSource, from day: CalendarDate) throws(DocumentFault) {
     let all = Self.columns.map(\.column)
-    let found = try? HeadedTable.all(in: source, columns: all) {
-      $0.contains(Self.fund) && !$0.isDisjoint(with: [Self.ratio, Self.deductible])
+    let tables: [HeadedTable]
+    do {
+      tables = try HeadedTable.all(in: source, columns: all) {
+        $0.contains(Self.fund) && !$0.isDisjoint(with: [Self.ratio, Self.deductible])
+      }.tables
+    } catch {
+      guard error.code == "payment.other_unit" else { return nil }
+      throw error
     }
-    guard let tables = found?.tables, !tables.isEmpty else { return nil }
+    guard !tables.isEmpty else { return nil }
     for table in tables {
       try table.need(Self.columns.filter(\.isNeeded).map(\.column))
       try table.needAtMostOne(of: all)
-      try table.checkLookalikes()
+      try table.checkAllRead(except: ["序号", "备注", "说明"])
       var rows = try table.rows()
       while let row = try rows.next() { try add(row, from: day) }
     }
@@ -89,6 +95,7 @@ package struct PolicyTable: Sendable {
         try await ledger.message(PublicationItemState.self, of: asset).message?.terms ?? []
       let days = known.map(\.fromDate) + parts.filter { $0.insurance == part.insurance }.map(\.from)
       var item = PublicationItem()
+      try checkListed(known, after: part)
       (item.code, item.term.fromDate) = (part.insurance, part.from)
       item.term.scheme.rows = part.rows.map(\.row)
       if let next = days.filter({ $0 > part.from }).min().flatMap(CalendarDate.init(number:)) {
@@ -98,6 +105,19 @@ package struct PolicyTable: Sendable {
       calls += PublicationMethods.setItems { ($0.record, $0.items) = (publication, [item]) }.calls
     }
     return calls
+  }
+
+  /// A later term that the table lacks would silently stay, such as one with a mistyped first day.
+  private func checkListed(_ known: [PublicationTerm], after part: Part) throws {
+    let next = parts.filter { $0.insurance == part.insurance && $0.from > part.from }.map(\.from)
+    for term in known
+    where part.from < term.fromDate && term.fromDate < next.min() ?? .max
+      && term.scheme.rows != part.rows.map(\.row)
+    {
+      throw Objection(
+        "table.later_rows: insurance \(part.insurance) has other rows from \(term.fromDate): list "
+          + "the rows that count from that 开始日期 too")
+    }
   }
 
   private mutating func add(_ cells: HeadedRow, from day: CalendarDate) throws(DocumentFault) {

@@ -38,8 +38,10 @@ package struct Gap: Sendable {
   /// Claims that are held in memory.
   private static let claimsAtOnce: Int = 4_096
 
-  /// Counts only the insured whose region code begins so.
-  package var region: String = ""
+  /// Counts only the insured whose region code begins so. 460100 is the whole city 4601.
+  package var region: String = "" {
+    didSet { while [4, 6].contains(region.count), region.hasSuffix("00") { region.removeLast(2) } }
+  }
   package var sharing: Sharing?
 
   private let first: CalendarDate
@@ -208,7 +210,7 @@ package struct Gap: Sendable {
     _ lines: [ClaimRegion], of claim: ClaimState, in province: String, into claimed: inout Claimed
   ) {
     let own = lines.filter { $0.code.province == province }
-    claimed.advancedFen &+= lines.map(\.fen).sum &- own.map(\.fen).sum
+    if region.utf8.count <= 2 { claimed.advancedFen &+= lines.map(\.fen).sum &- own.map(\.fen).sum }
     claimed.unassignedFen &+=
       own.filter { line in
         region.utf8.count > 2

@@ -47,6 +47,11 @@ struct ColumnUsage: Sendable {
       "结束时间|截止日期|截止时间|终止日期|终止时间|失效日期|失效时间|停用日期|停保日期|作废日期|废止日期|有效期至",
       hints: "结束|失效|截止|终止|有效期|作废|废止", .period),
     "有效标志": ColumnUsage("是否有效|有效标识|状态|启用状态|是否启用", hints: "停用|启用", .period),
+    // Policies.
+    "起付线": ColumnUsage("起付标准", .yuan), "再次起付线": ColumnUsage("", .yuan),
+    "年度限额": ColumnUsage("年度最高支付限额|最高支付限额", .yuan), "起点2": ColumnUsage("", .yuan),
+    "起点3": ColumnUsage("", .yuan), "起点4": ColumnUsage("", .yuan), "起点5": ColumnUsage("", .yuan),
+    "起点6": ColumnUsage("", .yuan),
     // Settlements.
     "结算ID": ColumnUsage("结算编号|结算流水号|医保结算ID|结算号"),
     "就诊ID": ColumnUsage("就诊编号|就诊流水号|医保就诊ID"),

@@ -62,6 +62,18 @@ package struct HeadedTable: Sendable {
   /// Refuses a column that is not read, and looks like a missing one on which money depends.
   package func checkLookalikes() throws(DocumentFault) { try headings.checkLookalikes(of: form) }
 
+  /// Refuses a column that is not read, for tables in which any column may decide money.
+  package func checkAllRead(except remarks: [String]) throws(DocumentFault) {
+    for place in headings.unread where !remarks.contains(Heading(headings.texts[place]).key) {
+      let (text, column) = (headings.texts[place], form.place(ofColumn: place))
+      throw DocumentFault(
+        code: "table.unread_column", place: column, value: text,
+        description:
+          "\(column) has the heading “\(DocumentFault.clipped(text))”, which is not read.",
+        remedy: "Give it a heading of the template, or 备注 if it decides nothing.")
+    }
+  }
+
   /// Refuses a table whose row 合计 has another sum of a column. A cell that is no amount is left
   /// to the reader of its row.
   package func checkTotal(of column: TableColumn) throws(DocumentFault) {

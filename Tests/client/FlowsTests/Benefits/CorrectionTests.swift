@@ -18,7 +18,28 @@ import Testing
     #expect(try await province.settleDifference(of: name) == (percent - 80) * 10_000)
     #expect(try await province.correct(name).correction == nil)
     #expect(try await province.year().visits.map(\.pooledFen) == [percent * 10_000])
-    #expect(try province.postedFen(bill) == percent * 10_000)
+    // Only a posting on the chain's own invoice shrinks.
+    #expect(try province.postedFen(bill) == max(80, percent) * 10_000)
+  }
+
+  @Test("Money that came back frees as much of the chain's own invoice")
+  func shrinkingPosting() async throws {
+    let province = try await Province()
+    let (chain, bill) = (province.nation["hainan"], Bill(1, of: province.person, fen: 1_000_000))
+    let papers = try PaperInvoice.all(in: bill.paperTable, today: province.handler.today)
+    for member in ["insurance", "review-1"] {
+      _ = try await chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
+    }
+    let name = try await province.bureau.submit(bill)
+    try await province.bureau.assess(name) { $0.costs = .whole }
+    try await province.approve(name)
+    try await province.bureau.pay([name], in: province.nation)
+    for percent: Int64 in [70, 95] {
+      try await province.nation.publish(rows: ["统筹,310,,,,,每次,0,,,\(percent)%"])
+      try await province.settleDifference(of: name)
+      let invoice = try chain.value(InvoiceState.self, InvoiceRelease.asset(bill.key))
+      #expect(invoice?.postedFen == percent * 10_000)
+    }
   }
 
   @Test("A late settlement is a to-do for the claim that now exceeds the cap")
@@ -57,8 +78,54 @@ import Testing
     let name = try await province.pay(first)
     let second = try await province.bill(200_000) { $0.visit = first.number }
     #expect(await code { try await province.grant(second) } == "claim.same_visit")
-    try await province.bureau.step("withdraw", Claims.asset("460000:C2"), as: "insurance")
+    try await province.bureau.step("refuse", Claims.asset("460000:C2"), as: "review-1")
     #expect(try await province.settleDifference(of: name, invoice: second.key) == 160_000)
+  }
+
+  @Test("A stay's invoices in any order leave nothing to correct")
+  func invoicesOfOneStay() async throws {
+    let province = try await Province(["统筹,310,,,,,每次,1000,,10000,80%"])
+    let first = try await province.bill(1_000_000)
+    let second = try await province.bill(300_000) { $0.visit = first.number }
+    let name = try await province.bureau.submit(second, first)
+    try await province.bureau.assess(name)
+    try await province.approve(name)
+    try await province.bureau.pay([name], in: province.nation)
+    #expect(try province.state(name).grantedFen == 960_000)
+    #expect(try await province.correct(name).correction == nil)
+  }
+
+  @Test("Typed deductions go on to an equal invoice, and to no other", arguments: [true, false])
+  func typedDeductions(isEqual: Bool) async throws {
+    let province = try await Province()
+    let old = try await province.bill(1_000_000)
+    let name = try await province.bureau.submit(old)
+    try await province.bureau.assess(name) {
+      $0.costs = .figures(overLimitFen: 0, classBFen: 0, uncoveredFen: 400_000)
+    }
+    try await province.approve(name)
+    try await province.bureau.pay([name], in: province.nation)
+    try await province.nation.record(invoice: old.redFile)
+    let new = try await province.bill(isEqual ? 1_000_000 : 1_100_000) {
+      ($0.visit, $0.issued) = (old.number, 20_251_001)
+    }
+    let refusal = await code { try await province.settleDifference(of: name, invoice: new.key) }
+    #expect(refusal == (isEqual ? nil : "claim.no_deductions"))
+    let claims = try province.nation["hainan"].records(ClaimState.self, Claims.name)
+    #expect(claims.map(\.state.grantedFen).sum == 480_000)
+  }
+
+  @Test("An older claim goes first if the newer one's 大病 depends on it")
+  func order() async throws {
+    let serious = "大病,310,,,,,年度,10000,,,50%"
+    let province = try await Province(["统筹,310,,,,,每次,0,,,60%", serious])
+    let older = try await province.pay(province.bill(2_000_000) { $0.day = 20_250_310 })
+    let newer = try await province.pay(province.bill(2_000_000))
+    try await province.nation.publish(rows: ["统筹,310,,,,,每次,0,,,70%", serious])
+    #expect(await code { _ = try await province.correct(newer) } == "claim.corrects_first")
+    #expect(try await province.settleDifference(of: older) == 200_000)
+    // 14,000 and half of 2,000, less 12,000 and half of 6,000.
+    #expect(try await province.settleDifference(of: newer) == 0)
   }
 
   @Test("A recovery that a person decided is not paid back by a later calculation")

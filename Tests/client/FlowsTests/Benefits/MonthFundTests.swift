@@ -88,6 +88,7 @@ import Testing
     let own = try sides[0].0.chain.records(ClaimState.self, Claims.name).filter {
       !$0.state.head.hasOrigin
     }
+    #expect(own.map(\.state.facts.restsOnName) == [false, false, false])
     #expect(own.flatMap(\.state.regions).map(\.code) == ["110100", "110100", "110100"])
     try await refund(bills[2])
     #expect(try await clear() == [-1_600_000, 1_600_000])

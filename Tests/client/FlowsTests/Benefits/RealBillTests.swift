@@ -122,6 +122,88 @@ import Testing
     #expect(before.map { $0[10] } == ["80%"])
   }
 
+  @Test(
+    "A column that is not read, or is in another unit, refuses a policy's table",
+    arguments: ["人员类型", "封顶", "年度限额(万元)"])
+  func unreadColumn(heading: String) throws {
+    let table = Array("基金,险种,累计方式,起付线,支付比例,\(heading)\n统筹,310,每次,0,80%,10\n".utf8)
+    let day = try #require(CalendarDate(number: 20_250_101))
+    #expect(throws: DocumentFault.self) { try PolicyTable(ByteSource(table), from: day) }
+  }
+
+  @Test("A table that leaves out a later first day of its policy is refused")
+  func laterRows() async throws {
+    let nation = try await Province().nation
+    func publish(from day: String) async throws {
+      let table = "基金,险种,累计方式,起付线,支付比例,开始日期\n统筹,310,每次,0,60%,\n统筹,310,每次,0,90%,\(day)\n"
+      try await nation.publish(.policy, "DY", in: "hainan", table, from: 20_240_101)
+    }
+    try await publish(from: "2025-07-01")
+    await #expect(throws: Objection.self) { try await publish(from: "2026-07-01") }
+  }
+
+  @Test("The rows of another insurance pay no claim")
+  func otherInsurance() async throws {
+    let province = try await Province(["统筹,310,,,,,每次,0,,,50%", "统筹,390,,,,,每次,0,,,90%"])
+    let name = try await province.bureau.submit(province.bill(1_000_000))
+    let refusal = await code {
+      try await province.bureau.assess(name) { $0.policies = ["460000:DY/390"] }
+    }
+    #expect(refusal == "claim.other_policy")
+  }
+
+  @Test("A licensed grade goes before the handler's word")
+  func licensedGrade() async throws {
+    let province = try await Province(["统筹,310,,一级,,,每次,0,,,90%", "统筹,310,,三级,,,每次,0,,,60%"])
+    let bill = try await province.bill(1_000_000)
+    try await province.bureau.enter(.licence, "三级甲等", for: .unit(bill.hospital))
+    let name = try await province.bureau.submit(bill)
+    let result = try await province.bureau.assess(name) { $0.grade = "一级" }
+    #expect(result.assessment.grantedFen == 600_000)
+  }
+
+  @Test("Papers of one stay have one deductible, and a further one is no claim of its own")
+  func papersOfOneStay() async throws {
+    let province = try await Province(["统筹,310,,,,,每次,1000,,,80%"])
+    let bills = zip(1..., [1_000_000, 300_000, 50_000]).map {
+      Bill($0, of: province.person, fen: $1)
+    }
+    for bill in bills {
+      for member in ["insurance", "review-1"] {
+        _ = try await enter(bill, as: member, on: province.nation["hainan"])
+      }
+    }
+    let name = try await province.bureau.submit(bills[0], bills[1])
+    try await province.bureau.assess(name) { $0.costs = .whole }
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 960_000)
+    let further = try await province.bureau.submit(bills[2])
+    let refusal = await code { try await province.bureau.assess(further) { $0.costs = .whole } }
+    #expect(refusal == "claim.like_paper")
+  }
+
+  @Test("A paper's funds count for the year as it states them")
+  func fundsOfPaper() async throws {
+    let province = try await Province(["统筹,310,,,,,每次,0,,100000,60%", "大病,310,,,,,年度,10000,,,50%"])
+    var bill = Bill(7, of: province.person, fen: 10_000_000)
+    bill.day = 20_250_310
+    let table = """
+      票据代码,票据号码,开票日期,就诊日期,医疗类别,医疗机构,医疗机构名称,身份证号,姓名,金额,基金支付,其中大病保险
+      46060125,6000000007,2025-03-10,2025-03-10,住院,\(bill.hospital),示例医院,\(bill.person),示例人,100000,75000,15000
+      """
+    let papers = try PaperInvoice.all(in: Array(table.utf8), today: province.handler.today)
+    for member in ["insurance", "review-1"] {
+      _ = try await province.nation["hainan"][member].enter(papers, by: Bureau.staff(member)) { _ in
+        nil
+      }
+    }
+    let name = try await province.bureau.submit(bill, with: ["askedFen": 2_500_000])
+    try await province.bureau.assess(name) { $0.costs = .whole }
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 0)
+    #expect(try await province.grant(province.bill(10_000_000)).fen == 7_000_000)
+  }
+
   private func enter(_ bill: Bill, as member: String, on chain: MemoryChain) async throws
     -> PaperEntry?
   {

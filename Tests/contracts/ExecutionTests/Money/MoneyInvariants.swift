@@ -94,9 +94,11 @@ struct MoneyInvariants {
     let party = chain === origin ? [] : chain.id.bytes
     let posted = claim.facts.invoices.compactMap { origin.records["invoice"]?[$0] as? InvoiceState }
       .flatMap(\.postings).filter { $0.postingID == name && $0.chain.octets == party }
+    let freed = claim.recovery.freed.reduce(0, +)
+    try expect(freed <= (keepsDebts ? back : 0), "\(name) frees more than came back")
     try expect(
       posted.filter { $0.unit == claim.facts.agency }.reduce(0) { $0 + $1.amountFen }
-        == claim.grantedFen, "\(name) is not posted at the origin")
+        == claim.grantedFen - freed, "\(name) is not posted at the origin")
     guard chain === origin, chain.hasEndedRecord(of: claim.facts) else { return }
     try expect(keepsDebts && claim.stopCause != nil, "\(name) lost a record")
     let payment = chain.records["payment"]?[claim.payment] as? FundPaymentState

@@ -6,7 +6,34 @@ import Wire
 @testable import BuiltinContracts
 
 extension RefusalCase {
-  static let claims = submittedClaims + approvedClaims + correctingClaims + institutionClaims
+  static let claims =
+    submittedClaims + approvedClaims + correctingClaims + institutionClaims
+    + (TestRules.version > 2 ? calculatedClaims : [])
+
+  /// Earlier rules cannot decode these calls.
+  static let calculatedClaims: [RefusalCase] = [
+    money(
+      "An approval names the patient's lists as they are", ClaimContract.yearMoved, "claim", "2025",
+      by: "handler",
+      when: { chain in
+        var list = ClaimCheckYear.List()
+        (list.kind, list.year, list.totals.records) = ("claim", 2_025, 1)
+        list.tag = [UInt8](repeating: 0x11, count: 32).data
+        return chain.call("claim", "checkYear", ClaimCheckYear.with { $0.lists = [list] })
+      }),
+    money(
+      "A claim is not dated before its year of care", ClaimContract.otherDate, "facts.date",
+      "20260201", by: "handler", given: accepted,
+      when: { chain in
+        var (call, bill) = (ClaimAssess(), ClaimBill())
+        let claim = try chain.claimed("1")
+        (call.record, call.version) = (TestChain.name("1"), claim.head.version)
+        (call.assessment.grantedFen, call.assessment.eligibleFen) = (100, claim.facts.totalFen)
+        (bill.careDate, bill.granted.pooledFen) = (20_990_101, 100)
+        call.calculation.bills = [bill]
+        return chain.call("claim", "assess", call)
+      }),
+  ]
 
   private static let submittedClaims: [RefusalCase] = [
     money(

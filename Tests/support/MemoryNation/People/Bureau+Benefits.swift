@@ -102,10 +102,21 @@ extension Bureau {
     try await step("review", Claims.asset(name), as: "review-1")
   }
 
-  /// Takes approved claims to the bank's answer.
+  /// Takes approved claims to the bank's answer. Money that comes in is in no file.
   func pay(_ claims: [String], in nation: Nation) async throws {
-    try await pick(claims)
-    repeat { try await nation.settle() } while try await carryOn()
+    let name = try await pick(claims)
+    try await nation.settle()
+    while let batch = try chain.value(FundState.self, Funds.asset(name)),
+      let step = nextStep(with: name, batch)
+    {
+      if batch.status == .ordered, batch.facts.totalFen <= 0 {
+        try await chain["bank"].report(
+          .one(("\(name)-1", .paid, "", "")), to: name, needsNumber: true)
+      } else {
+        try await step()
+      }
+      try await nation.settle()
+    }
   }
 
   /// A month of 2025 as a member works on it. A node in memory has no stream of events.

@@ -267,7 +267,7 @@ export async function claimPage(kind, visit) {
     && (worksAs('handler') || worksAs('reviewer'));
   const [invoices, papers, stored] = await Promise.all([readAll('invoice', facts.invoices),
     opens ? call('POST', `${pathOf(kind, key)}/papers`, {}).catch((problem) => ({ problem })) : {},
-    isCalculated ? call('GET', `${pathOf(kind, key)}/calculation`).catch(() => ({})) : {}]);
+    isCalculated ? call('GET', `${pathOf(kind, key)}/calculation`).catch(() => ({})) : /** @type {any} */ ({})]);
   if (isDecided(record)) {
     every(REFRESH_MS, async () => {
       if ((await read(kind, key)).value?.status !== status) await redraw();

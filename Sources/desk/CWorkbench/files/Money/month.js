@@ -29,13 +29,17 @@ export async function monthPage(kind, { key, state }) {
     form([period], t('查看', 'Show'), (/** @type {any} */ values) => go(`/month/${values.period}`)));
   if (!/^\d{6}$/.test(key ?? '')) return [heading({ title: word('month') }), question];
   const { rows } = state.report ?? await call('GET', `/months/${key}`);
+  const place = () => control({ name: 'place', type: 'string', required: true,
+    title: t('本省区划代码', "The province's region code"), attributes: { pattern: '\\d{6}' } },
+  us.region ? `${us.region.slice(0, 2)}0000` : undefined);
   /** @type {(step: string, title: string) => unknown} */
-  const act = (step, title) => button(title, () => ask(title, `${title} · ${key}`, async (_, say) => {
-    say(badge('sent'));
-    const report = await call('POST', `/months/${key}/${step}`, { place: `${us.region.slice(0, 2)}0000` });
-    closeDialogs();
-    await redraw(report.refused > 0 ? { report } : {});
-  }));
+  const act = (step, title) => button(title, () => ask(title, `${title} · ${key}`,
+    async (values, say) => {
+      say(badge('sent'));
+      const report = await call('POST', `/months/${key}/${step}`, values);
+      closeDialogs();
+      await redraw({ report: report.refused > 0 ? report : undefined });
+    }, { controls: [place()] }));
   return [
     heading({
       title: `${word('month')} ${key}`,

@@ -60,7 +60,7 @@ export function paperPage() {
   const scanned = h('label', h('span', t('扫描件（第二次录入时）', 'A scan, with the second entry')), scan);
   const imported = h('div', { 'aria-live': 'polite' });
   const saveTemplate = async () =>
-    download('paper-template.xlsx', await (await request('GET', '/templates/paper')).blob());
+    download('paper-template.xlsx', await /** @type {Response} */ (await request('GET', '/templates/paper')).blob());
   /** @param {File[]} files */
   async function takeTable([file]) {
     imported.replaceChildren(h('div', await enter(file)));
@@ -71,7 +71,7 @@ export function paperPage() {
     heading({
       title: t('录入纸质票据', 'Enter a paper invoice'),
       actions: [button(t('下载模板', 'Template'), saveTemplate),
-        button(t('导入表格', 'Import a table'), () => chooseFiles(takeTable))],
+        button(t('导入表格', 'Import a table'), () => chooseFiles(takeTable, {}))],
     }),
     imported,
     section(t('照原件填写', 'From the original'), null,

@@ -1,0 +1,158 @@
+"""A policy's table is imported, a paper invoice typed twice, and a paid claim corrected."""
+
+import json
+
+import network
+from clerk import PHONE, WIDE, Story
+from network import FIXTURES
+
+HOME, FILES = network.FOLDER / "benefits", FIXTURES / "money"
+PERSON, CLAIM, POLICY = "460106201101199865", "460000:LX-1", "460000:DY"
+PAPER = {
+    "code": "46060125",
+    "number": "0000123456",
+    "issueDate": "2025-09-10",
+    "careDate": "2025-09-10",
+    "institution": "H46010000034",
+    "institutionName": "海口市人民医院",
+    "person": PERSON,
+    "name": "周伟",
+    "amountFen": "50000",
+    "fundedFen": "0",
+}
+
+
+def yilian(*lines):
+    for line in lines:
+        network.yilian(*line.split(), home=HOME)
+
+
+def pay():
+    payee, batch = "--name 周伟 --account 9900000000000201", "460000:B1"
+    account = "--account 9900000000000009"
+    yilian(
+        f"claim import {FILES}/paper-claim.csv",
+        f"claim accept {CLAIM}",
+        f"claim assess {CLAIM} --policy {POLICY}/310",
+        *(
+            f"claim payee {CLAIM} {payee} --as {one}"
+            for one in ("insurance", "review-1")
+        ),
+        f"claim review {CLAIM} --as review-1",
+        f"claim approve {CLAIM} --as review-2",
+        f"fund pick {batch} {CLAIM} --bank bank {account}",
+        f"fund accept {batch}",
+        f"fund review {batch} --as review-1",
+        f"fund recheck {batch} --as review-2",
+        f"fund approve {batch} --as review-3",
+        f"fund order {batch} {account} --out {HOME}/order.txt",
+        f"fund report {batch} --payment B1-1 --result paid",
+    )
+
+
+class Benefits(Story):
+    @classmethod
+    def setUpClass(cls):
+        yilian(
+            f"network create --nodes 1 --base-port {network.free_base()} --desks insurance,review-1 "
+            f"--participants {FIXTURES}/../../genesis/fund.json"
+        )
+        cls.addClassCleanup(yilian, "network stop")
+        yilian(
+            "network start",
+            f"publication publish {POLICY} --sort policy --title 待遇 --from 20250101",
+            f"account open --person {PERSON} --place 460100",
+            f"account set enrolment E --person {PERSON} --place 460100 --scope 310 --from 20250101",
+            f"account confirm enrolment E --person {PERSON} --as review-1",
+        )
+        super().setUpClass()
+
+    def person(self, member, language, width):
+        home = HOME / f"desk-{member}"
+        port = json.loads((home / "desk.json").read_text())["port"]
+        clerk = self.clerk(f"http://127.0.0.1:{port}", language, width)
+        return clerk.logs_in(
+            "/claim", password=(home / "first-password").read_text().strip()
+        )
+
+    def imports_policy(self, clerk, text):
+        clerk.page.goto(f"/publication/{POLICY}")
+        with clerk.page.expect_file_chooser() as chooser:
+            clerk.presses("导入政策表|Import the table")
+        chooser.value.set_files(
+            {"name": "p.csv", "mimeType": "text/csv", "buffer": text.encode()}
+        )
+        with clerk.page.expect_response("**/items?*") as answer:
+            clerk.presses("上链|Record")
+        self.assertEqual(answer.value.status, 200)
+
+    def types_paper(self, clerk):
+        clerk.page.goto("/claim")
+        clerk.presses("纸质票据|Paper invoice")
+        clerk.fills(**PAPER)
+        clerk.front.locator('[name="care"]').select_option("住院")
+        clerk.presses("录入|Enter")
+
+    def test_from_the_table_to_a_correction(self):
+        handler, second = (
+            self.person("insurance", "zh", WIDE),
+            self.person("review-1", "en", PHONE),
+        )
+        table = (FILES / "policy.csv").read_text()
+        self.imports_policy(handler, table)
+        for clerk, outcome in ((handler, "已录入"), (second, "is recorded")):
+            self.types_paper(clerk)
+            clerk.sees(outcome)
+            clerk.inspect("paper")
+        pay()
+        for clerk in (handler, second):
+            clerk.page.goto(f"/claim/{CLAIM}")
+            clerk.sees("统筹 住院 本地", "42,395.00", "1,302.50")
+            clerk.inspect("claim-steps")
+            clerk.finds(PERSON)
+            clerk.presses("个人累计|The person's year")
+            clerk.fills(year="2025")
+            clerk.presses("查询|Show")
+            clerk.sees("57,605.00 / 100,000.00")
+            clerk.inspect("year")
+        self.imports_policy(handler, table.replace("5000,,,50%", "5000,,,60%"))
+        handler.page.goto(f"/claim/{CLAIM}")
+        handler.sees("按现在的情况应差 260.50 元")
+        handler.presses("重算差额")
+        handler.sees("差额是 260.50")
+        handler.inspect("correct")
+        handler.presses("确认")
+        handler.sees(f"{CLAIM}-C1", "等初审")
+
+    def test_a_month_of_all_funds_and_provinces(self):
+        facts = {"carePlace": "460100", "enrolmentPlace": "110100", "date": 20250910}
+        facts |= {
+            "institution": "H46010000034",
+            "institutionName": "示例医院",
+            "insurance": "310",
+        }
+        facts |= {
+            "totalFen": 10_000,
+            "pooledFen": 6_000,
+            "accountFen": 1_000,
+            "cashFen": 3_000,
+        }
+        (HOME / "s.jsonl").write_text(json.dumps({"name": "460100:S1", "facts": facts}))
+        yilian(f"settlement import {HOME}/s.jsonl")
+        handler = self.person("insurance", "zh", WIDE)
+        handler.presses("月结与清算")
+        handler.fills(period="202509")
+        handler.presses("查看")
+        for step, name in (
+            ("一键月结", "YJ.account-202509"),
+            ("跨省清算", "QS-202509"),
+        ):
+            handler.presses(step)
+            handler.fills(place="460000")
+            handler.presses("确认")
+            handler.sees(name)
+        handler.inspect("month")
+        reviewer = self.person("review-1", "en", PHONE)
+        reviewer.page.goto("/month/202509")
+        reviewer.sees("-60.00", "Accounts")
+        reviewer.inspect("month")
