@@ -186,7 +186,7 @@ struct RecordView: Encodable {
     for line in [facts, further].flatMap({ OutlineText.lines($0, indent: 0) }) {
       Terminal.print("\(line)")
     }
-    Terminal.print(visits ?? [])
+    Terminal.explain(visits ?? [])
     Terminal.print("proven", proven.words)
     if let provenBy { Terminal.print("proven by", provenBy.words) }
     for outline in table.map({ [$0] }) ?? contents ?? [] {

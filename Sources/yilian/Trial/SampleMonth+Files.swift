@@ -12,7 +12,8 @@ extension SampleMonth {
   static var policy: String {
     let rows = insurances.flatMap { insurance in
       [
-        "统筹,\(insurance),门诊,,每次,\(Fen(rawValue: deductibleFen)),,20000,\(ratioBp(of: insurance) / 100)%,,",
+        "统筹,\(insurance),门诊,,每次,\(Fen(rawValue: deductibleFen)),,20000,"
+          + "\(ratioBp(of: insurance) / 100)%,,",
         "统筹,\(insurance),住院,本地,每次,800,400,260000,85%,30000,90%",
         "统筹,\(insurance),住院,异地备案,每次,800,400,260000,80%,,",
         "统筹,\(insurance),住院,异地未备案,每次,800,,260000,65%,,",

@@ -18,7 +18,7 @@ from stored_chains import (
 )
 
 SAFEGUARDS = ["payees", "custodians", "registrars", "grounds", "listing"]
-LATER_SAFEGUARDS = ["patients", "staff"]
+LATER_SAFEGUARDS = ["patients", "staff", "enrolments"]
 GOVERNORS = [f"{name}-governor" for name in ("finance", "insurance", "insurer", "audit")]
 
 

@@ -52,8 +52,8 @@ package struct ClaimCorrection: Sendable {
   package func make() async throws -> Outcome {
     guard root.state.status == .paid else {
       throw Objection(
-        "\(root.name) is \(root.state.statusName), not paid: before its payment, a reviewer ends it "
-          + "with 'claim annulReview', and a new claim takes its invoices")
+        "\(root.name) is \(root.state.statusName), not paid: before its payment, a reviewer ends "
+          + "it with 'claim annulReview', and a new claim takes its invoices")
     }
     if let open = year.claims.first(where: \.isOpenCorrection) {
       guard year.root(of: open.name) == root.name else {

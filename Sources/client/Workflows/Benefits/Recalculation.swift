@@ -24,7 +24,7 @@ extension Session {
   /// - Parameters:
   ///   - person: Opens the invoices that the member may read, as this person; `nil` opens none.
   ///   - doubt: Refuses a calculated amount, and is only shown beside a typed one.
-  /// - Returns: The call with which an approval begins, if the amount depends on the patient's year.
+  /// - Returns: The first call of an approval, if the amount depends on the patient's year.
   func recalculate(
     _ claim: ClaimState, named name: String, opensAs person: String??,
     doubt: LedgerClientFault? = nil

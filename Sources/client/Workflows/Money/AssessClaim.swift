@@ -62,7 +62,7 @@ package struct AssessClaim: Sendable {
   package var parser: InvoiceParser = InvoiceParser()
   /// Each as PLACE:NUMBER/CODE. Of several, each visit takes the one that fits it.
   package var policies: [String] = []
-  /// An amount in the place of the policies'. A claim without invoices gets what it asks by default.
+  /// Replaces the policies' amount. A claim without invoices gets what it asks by default.
   package var typedFen: Int64?
   /// The handler's word on facts that the papers and the ledger lack.
   package var care: RecordCare = .unstated
@@ -70,7 +70,7 @@ package struct AssessClaim: Sendable {
   /// Parts of the grant, by item of the budget.
   package var items: [(item: String, fen: Int64)] = []
   package var decision: Decision = Decision()
-  /// The region of insurance, if catalogues and policies are all that may apply, and nobody's choice.
+  /// The region of insurance, if catalogues and policies are candidates, and nobody's choice.
   var choosingFor: String?
   /// Whether the handler chose the policy nevertheless.
   var namesPolicy: Bool = false

@@ -265,7 +265,7 @@ extension Session {
   }
 
   /// Refuses a reviewer's step with a claim that would pay a treatment again, or a wrong amount.
-  /// - Returns: The call with which an approval begins, if the amount depends on the patient's year.
+  /// - Returns: The first call of an approval, if the amount depends on the patient's year.
   func checkVisits(
     of claim: ClaimState, named name: String, before step: String, by person: String?
   ) async throws -> Plan? {

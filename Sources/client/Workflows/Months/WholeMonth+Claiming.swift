@@ -19,8 +19,8 @@ extension WholeMonth {
     }
     if left.sum != 0, try await !ledger.standing().settings.has(.benefits) {
       session.notify(
-        "warning: accounts and other funds paid up to \(Fen(rawValue: left.sum)) yuan, which months "
-          + "claim from version 3 of the rules on")
+        "warning: accounts and other funds paid up to \(Fen(rawValue: left.sum)) yuan, which "
+          + "months claim from version 3 of the rules on")
     }
     return report
   }

@@ -4,7 +4,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Wording
 
-// CL23. The province of care has paid its hospitals for visitors, and gets that back from their home.
+// CL23. The province of care has paid its hospitals for visitors, and their home pays that back.
 
 extension WholeMonth {
   /// Claims of the other side that are looked for in one month and fund.
@@ -64,6 +64,7 @@ extension MonthRow {
   var otherSum: Words? {
     guard differsFromOtherSide, let otherSideFen else { return nil }
     return "this side asks \(Fen(rawValue: ownSideFen)) yuan, and \(institution) asks "
-      + "\(Fen(rawValue: otherSideFen)): both run 'month clear' again, or approve with 'month approve --despite-differences'"
+      + "\(Fen(rawValue: otherSideFen)): both run 'month clear' again, or approve with "
+      + "'month approve --despite-differences'"
   }
 }

@@ -86,7 +86,7 @@ extension Session {
   /// Warns a reviewer of the pairs that differ in a claim's month.
   /// - Throws: Before an approval, if an invoice's own chain does not know a fund's share in it.
   ///   Before any review, if the claim would pay a treatment again, or a wrong amount.
-  /// - Returns: The call with which an approval begins, if the amount depends on the patient's year.
+  /// - Returns: The first call of an approval, if the amount depends on the patient's year.
   @discardableResult
   func check(_ claim: ClaimState, named name: String, before step: String, by person: String?)
     async throws -> Plan?

@@ -7,7 +7,7 @@ extension WholeMonth {
   /// Counts the settlements of each party's pooled row: by their invoices, funds and regions.
   /// - Parameters:
   ///   - supplies: Adds the funds that settlements lack.
-  ///   - seen: Told each batch of pairs, with the places of their rows. It names those that it changed.
+  ///   - seen: Told each batch of pairs with their rows' places. It names those that it changed.
   /// - Returns: The places of the rows whose sums may have changed.
   func readSettlements(
     of parties: [Party], into rows: inout [MonthRow], supplies: Bool,

@@ -41,7 +41,7 @@ package struct CatalogueImport {
     (self.ledger, self.identity) = (ledger, identity)
   }
 
-  /// Reads national catalogues (1301 to 1319), a policy's table, and lines of JSON in files named `.jsonl`.
+  /// Reads national catalogues (1301 to 1319), a policy's table, and JSON lines in `.jsonl` files.
   /// - Returns: The number of entries.
   /// - Throws: At the first file or batch that is refused; batches before it stay on the ledger.
   package mutating func run(_ list: FileList) async throws -> Int {
@@ -86,8 +86,10 @@ package struct CatalogueImport {
     do { return try FileReader().read(source) } catch {
       guard isPolicy else { throw error }
       throw Objection(
-        "\(name) is no policy's table: it needs the headings 基金, 险种, 累计方式, 起付线 and 支付比例, and a cell "
-          + "under each heading in every row. 'yilian publication template policy' writes one")
+        "\(name) is no policy's table: it needs the headings 基金, 险种, 累计方式, 起付线 and 支付比例, "
+          + "and a cell under each heading in every row. "
+          + "'yilian publication template policy' writes one"
+      )
     }
   }
 

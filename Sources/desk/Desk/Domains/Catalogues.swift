@@ -14,7 +14,8 @@ extension Desk {
     method: "POST", path: "/v1/\(Publications.name)/{key}/items",
     name: "\(Publications.name)Items",
     summary:
-      "Sets the codes of a publication from catalogues (1301 to 1319), or a policy's table. Repeating is safe.",
+      "Sets the codes of a publication from catalogues (1301 to 1319), or a policy's table. "
+      + "Repeating is safe.",
     roles: [Publications.contract.method("setItems")?.roles ?? []],
     parameters: ["name": .string, "fromDate": .whole, "classBPercent": .whole, "class": .string],
     body: .file,

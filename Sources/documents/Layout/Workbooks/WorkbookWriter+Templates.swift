@@ -1,8 +1,8 @@
 package import Documents
 
 extension WorkbookWriter {
-  /// A sheet with its headings and any rows, and one that says what to write. Columns of numbers that are
-  /// names are formatted as text, so that they keep their digits.
+  /// A sheet with its headings and any rows, and one that says what to write. Columns of numbers
+  /// that are names are formatted as text, so that they keep their digits.
   package static func template(
     _ title: String, columns: [FormColumn], rows: [[String]] = []
   ) throws(WorkbookFault) -> [UInt8] {

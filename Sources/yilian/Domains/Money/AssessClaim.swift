@@ -92,7 +92,7 @@ struct AssessClaimCommand: AsyncParsableCommand {
       {
         Terminal.print("\(line)")
       }
-      if !options.json { Terminal.print(result.visits) }
+      if !options.json { Terminal.explain(result.visits) }
       try await options.run(
         plan, in: session,
         done: "granted \(Fen(rawValue: assessment.grantedFen)) yuan for \(name.record)")

@@ -64,7 +64,7 @@ struct CorrectClaim: SessionCommand {
     (correction.assessing, correction.invoice) = (assessing, invoice)
     let outcome = try await correction.make()
     guard !json else { return try Terminal.json(outcome) }
-    Terminal.print(outcome.visits)
+    Terminal.explain(outcome.visits)
     guard let made = outcome.correction else {
       return Terminal.print("\(name) has the right amount")
     }
@@ -84,25 +84,25 @@ struct CorrectClaim: SessionCommand {
 
 extension Terminal {
   /// Each visit's way from its eligible amount to its grant.
-  static func print(_ visits: [ExplainedVisit]) {
+  static func explain(_ visits: [ExplainedVisit]) {
     for visit in visits {
       let day = CalendarDate(number: visit.careDate)?.description ?? ""
-      print(
+      Terminal.print(
         "visit",
-        "\(visit.invoices.joined(separator: " ")): \(day) (\(visit.dayWords)), policy \(visit.policy), "
-          + "eligible \(Fen(rawValue: visit.eligibleFen))")
-      print(visit.steps)
+        "\(visit.invoices.joined(separator: " ")): \(day) (\(visit.dayWords)), "
+          + "policy \(visit.policy), eligible \(Fen(rawValue: visit.eligibleFen))")
+      explain(visit.steps)
       let figures: [(Words, Int64)] = [
         ("paid already", visit.paidFen), ("above the invoice", visit.cutFen),
         ("granted before", visit.earlierFen),
       ]
-      for (label, fen) in figures where fen != 0 { print(label, "\(Fen(rawValue: -fen))") }
-      if let obstacle = visit.obstacle { print("nothing is due", "\(obstacle)") }
-      print("for this visit", "\(Fen(rawValue: visit.grantedFen))")
+      for (label, fen) in figures where fen != 0 { Terminal.print(label, "\(Fen(rawValue: -fen))") }
+      if let obstacle = visit.obstacle { Terminal.print("nothing is due", "\(obstacle)") }
+      Terminal.print("for this visit", "\(Fen(rawValue: visit.grantedFen))")
     }
   }
 
-  static func print(_ steps: [ExplainedStep]) {
+  static func explain(_ steps: [ExplainedStep]) {
     guard !steps.isEmpty else { return }
     let rows: [[Words]] = steps.map { step in
       let figures = [step.baseFen, step.beforeFen, step.deductedFen].map { Fen(rawValue: $0) }
@@ -110,7 +110,7 @@ extension Terminal {
       return ["\(step.row) \(step.conditions)"] + figures.map { "\($0)" }
         + ["\(step.bands)", "\(left)", "\(Fen(rawValue: step.dueFen))"]
     }
-    print(
+    Terminal.print(
       table: [["POLICY ROW", "BASE", "BEFORE", "DEDUCTIBLE", "RATIOS", "CAP LEFT", "DUE"]] + rows)
   }
 }

@@ -90,7 +90,10 @@ struct DecideWholeMonth: AsyncParsableCommand {
   @OptionGroup var month: MonthOptions
   @Flag(
     help:
-      "Approve also the claims of institutions with settlements that differ, and of provinces with another sum."
+      """
+      Approve also the claims of institutions with settlements that differ, and of provinces with \
+      another sum.
+      """
   )
   var despiteDifferences: Bool = false
   @Option(

@@ -62,7 +62,8 @@ struct MonthOptions: ParsableArguments {
         let yuan = Fen(rawValue: row.undividedFen)
         Terminal.print(
           "to do",
-          "\(party): no fund is known for \(yuan) yuan: the settlements' owner claims the month, or imports messages with the funds' shares"
+          "\(party): no fund is known for \(yuan) yuan: the settlements' owner claims the month, "
+            + "or imports messages with the funds' shares"
         )
       }
       for finding in row.findings where !row.isFurther {

@@ -111,7 +111,7 @@ struct DivideInvoice: LedgerCommand {
     ]
     if let paid = answer.paidYuan { sums.append(["the policy pays", "\(paid) yuan"]) }
     Terminal.print(table: sums)
-    Terminal.print(answer.steps ?? [])
+    Terminal.explain(answer.steps ?? [])
     Terminal.print("proven", answer.proven.words)
   }
 }

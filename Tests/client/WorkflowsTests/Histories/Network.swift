@@ -53,7 +53,8 @@ struct Network: Sendable {
 }
 
 extension Network {
-  /// Founds the chains and opens their channels. From version 2 on, all safeguards are on.
+  /// Founds the chains and opens their channels. From version 2 on, all safeguards are on,
+  /// but for `enrolments`: the patients of a history have none.
   init(rules: UInt64) throws {
     func found(
       _ name: String, beside others: Participants? = nil,
@@ -69,7 +70,8 @@ extension Network {
         all.registers = try (all.registers ?? []) + [decoded(register)]
       }
       return try MemoryChain(
-        name, of: all, rules: rules, safeguards: Safeguard.all(in: rules), bounds: .tiny)
+        name, of: all, rules: rules,
+        safeguards: Safeguard.all(in: rules).filter { $0 != .enrolments }, bounds: .tiny)
     }
     finance = try found(
       "finance",
