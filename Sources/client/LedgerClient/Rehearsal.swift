@@ -14,6 +14,11 @@ public struct Rehearsal: Sendable {
   /// Stands for whom the node does not name to this member. Without a tag it is in no list.
   private static let somebody = RecordSubjects.with { $0.subjects = [RecordSubject()] }.encoded
 
+  /// Only keepers may read these, and the calls of other members are rehearsed without them.
+  private static let ofKeepers: [String] = [
+    InvoiceContract.paper("").namespace, SettlementContract.betweenLists,
+  ]
+
   private let ledger: RemoteLedger
   private let caller: Member
   private let standing: Standing
@@ -72,6 +77,7 @@ public struct Rehearsal: Sendable {
   private mutating func load(_ wanted: [AssetID]) async throws(LedgerClientFault) {
     // Malformed arguments name assets that cannot be: the contract says what is wrong with them.
     let missing = wanted.filter { assets[$0] == nil && AssetID(named: "\($0)") == $0 }
+      .filter { !caller.wrappedIndexKey.isEmpty || !Self.ofKeepers.contains($0.namespace) }
     for (asset, value) in zip(missing, try await ledger.allValues(of: missing)) {
       assets[asset] = .some(
         value.map {

@@ -590,7 +590,8 @@ class Intruders(unittest.TestCase):
 
     def test_files_that_one_operator_never_sends_stop_no_other(self):
         staller = finance.program("staller", "reader")
-        for _ in range(64):
+        # More than one operator's slots and places in the queue.
+        for _ in range(8 + 128 + 8):
             self.begin_upload(staller, "/v1/files", 32 << 20).send(b"x")
         eventually(lambda: staller.ask("/v1/files", INVOICE).status == 429)
         recorded()

@@ -19,7 +19,10 @@ def settlement(number, institution, date, pooled=6000, insurance="310", **more):
 
 
 def rows(report):
-    return {(row["institution"], row["insurance"]): row for row in report["rows"]}
+    def key(row):
+        return (row["institution"], row["insurance"], *{row["fund"]} - {"POOLED"})
+
+    return {key(row): row for row in report["rows"]}
 
 
 class Month(unittest.TestCase):
@@ -81,6 +84,7 @@ class Month(unittest.TestCase):
             {key: (row["status"], row["grantedFen"]) for key, row in rows(made).items()},
             {
                 ("H46010000012", "390"): ("ASSESSED", 16109),
+                ("H46010000012", "390", "ACCOUNT"): ("ASSESSED", 2069),
                 ("H46020000005", "310"): ("ASSESSED", 700),
                 differing: ("ASSESSED", 6000),
             },
@@ -93,14 +97,14 @@ class Month(unittest.TestCase):
         self.assertEqual(self.handler.done(f"{month}/claim", {"place": "460100"})["changed"], 0)
         self.assertEqual(self.handler.refusal(f"{month}/review", {})[0], 403)
         self.assertEqual(self.first.refusal(f"{month}/review", {"totalFen": 1})[0], 422)
-        self.assertEqual(self.first.done(f"{month}/review", {"totalFen": 22809})["changed"], 3)
-        self.assertEqual(self.first.done(f"{month}/approve", {})["refused"], 3)
+        self.assertEqual(self.first.done(f"{month}/review", {"totalFen": 24878})["changed"], 4)
+        self.assertEqual(self.first.done(f"{month}/approve", {})["refused"], 4)
 
         single = self.command("claim", "approve", rows(made)[differing]["claim"], "--rehearse")
         warned = subprocess.run([*single, "--as", "review-2"], capture_output=True, text=True)
         self.assertIn("warning: settlement 460000:4600202540855208204489", warned.stderr)
         approved = self.second.done(f"{month}/approve", {})
-        self.assertEqual((approved["changed"], approved["refused"]), (2, 1))
+        self.assertEqual((approved["changed"], approved["refused"]), (3, 1))
         self.assertIn("1 settlements differ", rows(approved)[differing]["refusal"])
         self.second.done(f"{month}/approve", {"despiteDifferences": True})
         shown = self.first.done(month)["rows"]
