@@ -16,23 +16,17 @@ class Benefits(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         participants = ROOT / "genesis/fund.json"
-        cls.world = World(
-            "--participants", participants, "--desks", "insurance,review-1"
-        )
+        cls.world = World("--participants", participants, "--desks", "insurance,review-1")
         cls.addClassCleanup(cls.world.end)
         cls.world.start()
-        cls.handler, cls.second = (
-            cls.world.desk(one) for one in ("insurance", "review-1")
-        )
+        cls.handler, cls.second = (cls.world.desk(one) for one in ("insurance", "review-1"))
         cls.run_lines(
             f"publication publish {POLICY} --sort policy --title 待遇 --from 20250101",
             f"account open --person {PERSON} --place 460100",
             f"account set enrolment E --person {PERSON} --place 460100 --scope 310 --from 20250101",
             f"account confirm enrolment E --person {PERSON} --as review-1",
         )
-        cls.handler.done(
-            f"/v1/publication/{POLICY}/items", (FILES / "policy.csv").read_bytes()
-        )
+        cls.handler.done(f"/v1/publication/{POLICY}/items", (FILES / "policy.csv").read_bytes())
 
     @classmethod
     def run_lines(cls, *lines):
@@ -41,10 +35,7 @@ class Benefits(unittest.TestCase):
     def pay(self):
         payee, batch = "--name 周伟 --account 9900000000000201", "460000:B1"
         self.run_lines(
-            *(
-                f"claim payee {CLAIM} {payee} --as {one}"
-                for one in ("insurance", "review-1")
-            ),
+            *(f"claim payee {CLAIM} {payee} --as {one}" for one in ("insurance", "review-1")),
             f"claim review {CLAIM} --as review-1",
             f"claim approve {CLAIM} --as review-2",
             f"fund pick {batch} {CLAIM} --bank bank --account {ACCOUNT}",
@@ -59,9 +50,7 @@ class Benefits(unittest.TestCase):
     def test_a_paper_is_paid_explained_and_corrected(self):
         paper = {"table": base64.b64encode((FILES / "paper.csv").read_bytes()).decode()}
         entries = [one.done("/v1/papers", paper) for one in (self.handler, self.second)]
-        self.assertEqual(
-            [one["invoices"][0]["entry"] for one in entries], ["entered", "recorded"]
-        )
+        self.assertEqual([one["invoices"][0]["entry"] for one in entries], ["entered", "recorded"])
         self.run_lines(
             f"claim import {FILES}/paper-claim.csv",
             f"claim accept {CLAIM}",
@@ -83,9 +72,7 @@ class Benefits(unittest.TestCase):
         self.assertEqual((listed["claim"], listed["differenceFen"]), (CLAIM, 26_050))
         for _ in range(2):
             made = self.handler.done(f"/v1/claim/{CLAIM}/correct", {})
-            self.assertEqual(
-                (made["correction"], made["differenceFen"]), (f"{CLAIM}-C1", 26_050)
-            )
+            self.assertEqual((made["correction"], made["differenceFen"]), (f"{CLAIM}-C1", 26_050))
 
     def test_an_exported_table_is_read_again(self):
         table = self.handler.done(f"/v1/publication/{POLICY}/table")
@@ -98,9 +85,7 @@ class Benefits(unittest.TestCase):
         self.run_lines(
             "publication publish 460000:ML --sort catalogue --title 目录 --from 20250101"
         )
-        self.handler.done(
-            "/v1/publication/460000:ML/items", "目录编码,甲乙类\nA1,甲\n".encode()
-        )
+        self.handler.done("/v1/publication/460000:ML/items", "目录编码,甲乙类\nA1,甲\n".encode())
         charge = {"code": "A1", "amountFen": 150_000, "quantity": 1}
         body = {"date": 20250910, "policy": f"{POLICY}/310", "charges": [charge]}
         route = "/v1/publication/460000:ML/assess"
@@ -124,21 +109,15 @@ class Benefits(unittest.TestCase):
         line = json.dumps({"name": "460100:S1", "facts": facts}).encode()
         self.handler.done("/v1/settlement?name=a.jsonl", line)
         region = {"place": "460000"}
-        claimed = self.handler.done(
-            "/v1/months/202509/claim", region | {"fund": "account"}
-        )
+        claimed = self.handler.done("/v1/months/202509/claim", region | {"fund": "account"})
         self.assertEqual(
             [(one["fund"], one["askedFen"]) for one in claimed["rows"]],
             [("ACCOUNT", 1_000)],
         )
-        self.assertEqual(
-            self.handler.done("/v1/months/202509/clear", region)["changedFen"], -7_000
-        )
+        self.assertEqual(self.handler.done("/v1/months/202509/clear", region)["changedFen"], -7_000)
 
     def test_fifty_requests_of_one_operator_wait_their_turn(self):
         question = {"person": PERSON, "year": 2024}
         with concurrent.futures.ThreadPoolExecutor(50) as pool:
-            answers = pool.map(
-                lambda _: self.handler.ask("/v1/years", question), range(50)
-            )
+            answers = pool.map(lambda _: self.handler.ask("/v1/years", question), range(50))
         self.assertEqual({answer.status for answer in answers}, {200})

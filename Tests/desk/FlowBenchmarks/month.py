@@ -40,9 +40,7 @@ def settlements(period, institutions, each):
             facts |= {"date": period * 100 + 1 + number % 28}
             facts |= {"totalFen": 10_000, "pooledFen": 6_000, "cashFen": 3_000}
             facts |= {"accountFen": 600, "otherFen": 400}
-            funds = dict.fromkeys(
-                ("seriousFen", "civilFen", "aidFen", "otherFundsFen"), 100
-            )
+            funds = dict.fromkeys(("seriousFen", "civilFen", "aidFen", "otherFundsFen"), 100)
             particulars = {
                 "careDate": facts["date"],
                 "eligibleFen": 10_000,
@@ -63,17 +61,13 @@ def main(institutions=2_000, each=10, months=3):
             world.yilian("settlement", "import", file)
             for name, (step, *options) in STEPS.items():
                 start = time.monotonic()
-                report = json.loads(
-                    world.yilian("month", step, period, *options, "--json")
-                )
+                report = json.loads(world.yilian("month", step, period, *options, "--json"))
                 seconds[name].append(time.monotonic() - start)
                 expected = 0 if name == "claim again" else institutions * each * 7_000
                 assert report["changedFen"] == expected, (name, report["changedFen"])
     finally:
         world.end()
-    print(
-        f"{institutions} institutions with {each} settlements each; medians of {months} months"
-    )
+    print(f"{institutions} institutions with {each} settlements each; medians of {months} months")
     for name, times in seconds.items():
         print(f"month {name}: {statistics.median(times):.1f} s")
 

@@ -44,19 +44,13 @@ def update(desk, body):
 
 
 def peak_mib(desk):
-    status = pathlib.Path(
-        "/proc", (desk.home / "desk.pid").read_text().strip(), "status"
-    )
-    (line,) = (
-        one for one in status.read_text().splitlines() if one.startswith("VmHWM")
-    )
+    status = pathlib.Path("/proc", (desk.home / "desk.pid").read_text().strip(), "status")
+    (line,) = (one for one in status.read_text().splitlines() if one.startswith("VmHWM"))
     return int(line.split()[1]) // 1024
 
 
 def main(rounds=3):
-    world = World(
-        "--participants", ROOT / "genesis/systems.json", "--desks", "insurance"
-    )
+    world = World("--participants", ROOT / "genesis/systems.json", "--desks", "insurance")
     try:
         world.start()
         desk = world.desk("insurance")
@@ -65,10 +59,7 @@ def main(rounds=3):
         for users in USERS:
             answers = []
             for turn in range(rounds):
-                bodies = [
-                    archive(number, f"示例单位{users}-{turn}")
-                    for number in range(users)
-                ]
+                bodies = [archive(number, f"示例单位{users}-{turn}") for number in range(users)]
                 with concurrent.futures.ThreadPoolExecutor(users) as pool:
                     answers += pool.map(lambda body: update(desk, body), bodies)
             times = [seconds for _, seconds in answers]

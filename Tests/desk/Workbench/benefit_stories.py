@@ -34,10 +34,7 @@ def pay():
         f"claim import {FILES}/paper-claim.csv",
         f"claim accept {CLAIM}",
         f"claim assess {CLAIM} --policy {POLICY}/310",
-        *(
-            f"claim payee {CLAIM} {payee} --as {one}"
-            for one in ("insurance", "review-1")
-        ),
+        *(f"claim payee {CLAIM} {payee} --as {one}" for one in ("insurance", "review-1")),
         f"claim review {CLAIM} --as review-1",
         f"claim approve {CLAIM} --as review-2",
         f"fund pick {batch} {CLAIM} --bank bank {account}",
@@ -71,17 +68,13 @@ class Benefits(Story):
         home = HOME / f"desk-{member}"
         port = json.loads((home / "desk.json").read_text())["port"]
         clerk = self.clerk(f"http://127.0.0.1:{port}", language, width)
-        return clerk.logs_in(
-            "/claim", password=(home / "first-password").read_text().strip()
-        )
+        return clerk.logs_in("/claim", password=(home / "first-password").read_text().strip())
 
     def imports_policy(self, clerk, text):
         clerk.page.goto(f"/publication/{POLICY}")
         with clerk.page.expect_file_chooser() as chooser:
             clerk.presses("导入政策表|Import the table")
-        chooser.value.set_files(
-            {"name": "p.csv", "mimeType": "text/csv", "buffer": text.encode()}
-        )
+        chooser.value.set_files({"name": "p.csv", "mimeType": "text/csv", "buffer": text.encode()})
         with clerk.page.expect_response("**/items?*") as answer:
             clerk.presses("上链|Record")
         self.assertEqual(answer.value.status, 200)

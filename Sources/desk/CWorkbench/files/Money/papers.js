@@ -63,7 +63,7 @@ export function paperPage() {
     download('paper-template.xlsx', await /** @type {Response} */ (await request('GET', '/templates/paper')).blob());
   /** @param {File[]} files */
   async function takeTable([file]) {
-    imported.replaceChildren(h('div', await enter(file)));
+    imported.replaceChildren(h('div', await enter(file, undefined)));
   }
   /** @type {(values: any, say: import('./work.js').Say) => Promise<void>} */
   const send = async (values, say) => say(await enter(tableOf(values), scan.files?.[0]));
