@@ -208,7 +208,7 @@ struct VisitGrants {
         grantedFen: granted))
   }
 
-  /// Of the policies with a matching row, that of the smallest region.
+  /// The smallest region's policy among those with a matching row.
   private func policy(for visit: Visit, _ first: Bill) throws -> (Policy, VisitConditions) {
     let enrolled = books.standings.enrolment(in: insurance, of: claim.placeOfRecord, on: visit.day)
     let institution = first.invoice.facts.institution

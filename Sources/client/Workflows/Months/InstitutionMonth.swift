@@ -12,7 +12,7 @@ package struct InstitutionMonth: Sendable {
   let facts: ClaimFacts
   /// The lists of the days that have any.
   let days: [(list: AssetID, totals: RecordTotals)]
-  /// What approved monthly claims have asked for.
+  /// The sum that approved monthly claims have asked for.
   var claimedFen: Int64
   /// The list of the settlements that are held back; `nil` if none ever was.
   let held: (list: AssetID, totals: RecordTotals)?
@@ -72,7 +72,7 @@ package struct InstitutionMonth: Sendable {
     return facts.business == .between && !facts.isAtHome ? 0 &- fen : fen
   }
 
-  /// What a further monthly claim asks for; below zero after settlements were revoked.
+  /// The amount of a further monthly claim; below zero after settlements were revoked.
   package var unclaimedFen: Int64 { dueFen &- claimedFen }
 }
 

@@ -109,7 +109,7 @@ extension PublicationCharge {
 }
 
 extension String {
-  /// Of a region code, or a name that begins with one: 1 for a province, 3 for a county.
+  /// The level of the region code at the start: 1 for a province, 3 for a county.
   var regionDepth: Int {
     (0..<3).last { dropFirst(2 * $0).prefix(2) != "00" }.map { $0 + 1 } ?? 0
   }

@@ -293,9 +293,9 @@ package struct StatedFigures: Encodable, Sendable {
   package let key: String
   package let sort: String
   package let lines: [Line]
-  /// Of a gap: expenditure that has no smaller region yet. Only the province's gap counts it.
+  /// A gap's expenditure that has no smaller region yet. Only the province's gap counts it.
   package var unassignedFen: Int64?
-  /// Of a gap: money for visitors that their provinces have not paid back. It is no expenditure.
+  /// The money for visitors that their provinces have not paid back. It is no expenditure.
   package var advancedFen: Int64?
 
   init(_ name: String, _ facts: StatementFacts) {
