@@ -111,10 +111,15 @@ struct TrialCommand: AsyncParsableCommand {
     for patient in patients {
       let (owner, entry) = ("--person \(patient.identityNumber)", "enrolment CB-\(patient.phone)")
       let region = "\(owner) --place \(patient.region)"
-      try await perform("account open \(region) --insurance \(patient.insurance)", on: chain)
-      try await perform(
-        "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101", on: chain)
-      try await perform("account confirm \(entry) \(owner) --as review-1", on: chain)
+      do {
+        try await perform("account open \(region) --insurance \(patient.insurance)", on: chain)
+        try await perform(
+          "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101", on: chain)
+        try await perform("account confirm \(entry) \(owner) --as review-1", on: chain)
+      } catch let fault as LedgerClientFault where fault.refusalCode == "record.conflict" {
+        // An earlier run has made the account.
+        continue
+      }
     }
   }
 

@@ -145,6 +145,14 @@ class Applications(Stories):
         self.claim(self.beijing, name)
         self.settle(person(15), invoice, "S1500")
         eventually(lambda: "copyLink" in self.beijing.done(f"/v1/invoice/{invoice}")["value"])
+        reviewer, path = self.nation.desk("beijing", "review-1"), f"/v1/claim/{name}"
+        version = int(reviewer.done(path)["value"]["head"]["version"])
+        refusal = reviewer.refusal(f"{path}/review", {"version": version})
+        self.assertEqual(refusal, (409, "claim.year_changed"))
+        # No calculation is compared with a typed amount, and the ledger stops that one.
+        reviewer.done(f"{path}/return", {"version": version, "reason": "核对"})
+        self.nation.yilian("beijing", "claim", "accept", name)
+        self.nation.yilian("beijing", "claim", "assess", name, "--granted", 40, "--reason", "手填")
         deciding.review_claim(self.nation, "beijing", name)
         todo = self.todo(self.beijing, "460000:S1500", "claim.invoice_differs")
         declined = self.beijing.refusal(f"/v1/todos/{todo['id']}/decline", {})

@@ -123,6 +123,9 @@ package struct PolicyTable: Sendable {
   private mutating func add(_ cells: HeadedRow, from day: CalendarDate) throws(DocumentFault) {
     let row = try row(in: cells)
     let insurance = try cells.need(Self.insurance, cells.insurance(Self.insurance))
+    guard insurance.wholeMatch(of: /[0-9]{1,8}/) != nil else {
+      throw cells.unknown(insurance, in: Self.insurance, accepted: "a code such as 310")
+    }
     let from = try (cells.date(Self.first) ?? day).number
     let index = parts.firstIndex { $0.insurance == insurance && $0.from == from } ?? parts.count
     if index == parts.count { parts.append(Part(insurance: insurance, from: from)) }
