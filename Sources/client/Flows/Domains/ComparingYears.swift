@@ -27,7 +27,9 @@ extension FlowContext {
     Settlements.name: [
       "put", "adopt", "attribute", "supply", "receive", "revoke", "refund", "annul",
     ],
-    Claims.name: ["approve", "complete", "annulReview", "annul", "assess", "refuse", "withdraw"],
+    Claims.name: [
+      "approve", "complete", "annulReview", "annul", "assess", "refuse", "withdraw", "debt",
+    ],
     Accounts.name: [
       "setStanding", "confirmStanding", "endStanding", "moveEnrolment", "adoptFiling",
     ],
@@ -55,8 +57,8 @@ extension FlowContext {
           Job(.correctClaim, [Claims.asset(outcome.claim)]),
           because: Obstacle(fault: LedgerClientFault(BenefitCause.differs, "difference", yuan)))
       }
-      let corrected = values.filter { $0.asset.namespace == Claims.name }.compactMap {
-        ClaimState(own: $0.value)?.facts.corrects
+      let corrected = values.filter { $0.asset.namespace == Claims.name }.flatMap {
+        [$0.asset.key, ClaimState(own: $0.value)?.facts.corrects ?? ""]
       }
       for name in corrected where !name.isEmpty {
         let job = Job(.correctClaim, [Claims.asset(name)])

@@ -252,7 +252,11 @@ extension Session {
       var books = try await PatientBooks(of: [tag], on: ledger)
       try await books.readYears(from: years.lowerBound, in: self)
       guard !books.year.claims.contains(where: \.isOpenCorrection) else { continue }
-      found += [try await nextDifference(in: books.year)].compactMap(\.self)
+      // A debt has its own to-do, and is collected first.
+      guard let next = try await nextDifference(in: books.year),
+        !books.year.family(of: next.claim).contains(where: { $0.lapsedFen > 0 })
+      else { continue }
+      found.append(next)
     }
     return found
   }
