@@ -88,7 +88,7 @@ struct TrialCommand: AsyncParsableCommand {
       try await perform("\(publish) --sort policy --title 门诊待遇", terms, on: chain)
       let hasTables = try await rulesVersion(of: chain) > 2
       try await perform("publication items", terms, hasTables ? policy : benefits, on: chain)
-      try await enrol(month.applicants(in: region), on: chain)
+      try await enrol(month.applicants(in: region), on: chain, byStaff: hasTables)
     }
     try await perform("invoice import", sample.path + "/invoices", on: "finance")
     try await perform("settlement import", sample.path + "/settlements", on: "hainan")
@@ -107,15 +107,19 @@ struct TrialCommand: AsyncParsableCommand {
   }
 
   /// A registrar proposes each enrolment, and a reviewer confirms it.
-  private func enrol(_ patients: [SampleMonth.Patient], on chain: String) async throws {
+  private func enrol(_ patients: [SampleMonth.Patient], on chain: String, byStaff: Bool)
+    async throws
+  {
+    let (first, second) = byStaff ? ("--operator staff:H1", "--operator staff:R1") : ("", "")
     for patient in patients {
       let (owner, entry) = ("--person \(patient.identityNumber)", "enrolment CB-\(patient.phone)")
       let region = "\(owner) --place \(patient.region)"
       do {
         try await perform("account open \(region) --insurance \(patient.insurance)", on: chain)
         try await perform(
-          "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101", on: chain)
-        try await perform("account confirm \(entry) \(owner) --as review-1", on: chain)
+          "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101 \(first)",
+          on: chain)
+        try await perform("account confirm \(entry) \(owner) --as review-1 \(second)", on: chain)
       } catch let fault as LedgerClientFault where fault.refusalCode == "record.conflict" {
         // An earlier run has made the account.
         continue

@@ -121,7 +121,10 @@ extension Play {
     if !hasEnded, causes.isEmpty { note(.lost, words) }
     // A debt is a to-do of a claim that has ended.
     let isOwed = try lateFundsFen(of: matter) > 0 && Set(causes) == ["claim.owed"]
-    if hasEnded && !causes.isEmpty && !matter.isCorrected && !isOwed
+    // So is a settlement that came after the patient was paid its share too.
+    let hasShare = receipts(of: matter).patient > Visit.benefitFen - Visit.shareFen
+    let differs = try hasShare && causes == ["claim.differs"] && !settlements(of: matter).isEmpty
+    if hasEnded && !causes.isEmpty && !matter.isCorrected && !isOwed && !differs
       || causes.contains(ApplicationCause.waiting.name)
     {
       note(.unfinished, words)
