@@ -120,7 +120,7 @@ struct TrialCommand: AsyncParsableCommand {
           "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101 \(first)",
           on: chain)
         try await perform("account confirm \(entry) \(owner) --as review-1 \(second)", on: chain)
-      } catch let fault as LedgerClientFault where fault.refusalCode == "record.conflict" {
+      } catch let failure as Failure where "\(failure)".contains("record.conflict") {
         // An earlier run has made the account.
         continue
       }
