@@ -1,4 +1,4 @@
-"""Times the commands that close a month of many institutions with all six funds, on one node.
+"""Times the commands that close a month of many institutions, on one node.
 
 usage: month.py [INSTITUTIONS [SETTLEMENTS_OF_EACH [MONTHS]]]
 """
@@ -28,26 +28,11 @@ STEPS = {
 def settlements(period, institutions, each):
     for institution in range(institutions):
         for number in range(each):
-            facts = {
-                "carePlace": "460100",
-                "enrolmentPlace": "460100",
-                "insurance": "310",
-            }
-            facts |= {
-                "institution": f"H46{institution:09}",
-                "institutionName": "示例医院",
-            }
+            facts = {"carePlace": "460100", "enrolmentPlace": "460100", "insurance": "310"}
+            facts |= {"institution": f"H46{institution:09}", "institutionName": "示例医院"}
             facts |= {"date": period * 100 + 1 + number % 28}
-            facts |= {"totalFen": 10_000, "pooledFen": 6_000, "cashFen": 3_000}
-            facts |= {"accountFen": 600, "otherFen": 400}
-            funds = dict.fromkeys(("seriousFen", "civilFen", "aidFen", "otherFundsFen"), 100)
-            particulars = {
-                "careDate": facts["date"],
-                "eligibleFen": 10_000,
-                "funds": funds,
-            }
-            name = f"460100:{period}-{institution}-{number}"
-            yield json.dumps({"name": name, "facts": facts, "particulars": particulars})
+            facts |= {"totalFen": 10_000, "pooledFen": 6_000, "cashFen": 4_000}
+            yield json.dumps({"name": f"460100:{period}-{institution}-{number}", "facts": facts})
 
 
 def main(institutions=2_000, each=10, months=3):
@@ -63,7 +48,7 @@ def main(institutions=2_000, each=10, months=3):
                 start = time.monotonic()
                 report = json.loads(world.yilian("month", step, period, *options, "--json"))
                 seconds[name].append(time.monotonic() - start)
-                expected = 0 if name == "claim again" else institutions * each * 7_000
+                expected = 0 if name == "claim again" else institutions * each * 6_000
                 assert report["changedFen"] == expected, (name, report["changedFen"])
     finally:
         world.end()

@@ -16,9 +16,10 @@ sys.path[:0] = [
 ]
 
 from applicants import invoice_file, person  # noqa: E402
-from world import FIXTURES, ROOT, World  # noqa: E402
+from world import ROOT, World  # noqa: E402
 
 POLICY = "460000:DY"
+TABLE = "基金,险种,累计方式,起付线,年度限额,支付比例\n统筹,310,年度,1800,20000,70%\n"
 
 
 def settlement(patient, number):
@@ -31,9 +32,8 @@ def settlement(patient, number):
     }
     facts |= {"institution": "H46010000099", "institutionName": "示例医院"}
     facts |= {"totalFen": 1_000, "pooledFen": 500, "cashFen": 500}
-    particulars = {"care": "OUTPATIENT", "careDate": day, "eligibleFen": 1_000}
     name = f"460100:{patient}-{number}"
-    return {"name": name, "person": patient, "facts": facts, "particulars": particulars}
+    return {"name": name, "person": patient, "facts": facts}
 
 
 def record(world, kind, lines):
@@ -72,7 +72,9 @@ def main(counts):
         world.start()
         options = ["--sort", "policy", "--title", "待遇", "--from", 20250101]
         world.yilian("publication", "publish", POLICY, *options)
-        world.yilian("publication", "items", POLICY, FIXTURES / "money/policy.csv")
+        table = world.folder.with_name("policy.csv")
+        table.write_text(TABLE, "utf-8")
+        world.yilian("publication", "items", POLICY, table)
         names = []
         for index, visits in enumerate(counts, 1):
             names.append(claim(world, index, visits))
