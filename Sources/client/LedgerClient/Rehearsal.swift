@@ -15,9 +15,7 @@ public struct Rehearsal: Sendable {
   private static let somebody = RecordSubjects.with { $0.subjects = [RecordSubject()] }.encoded
 
   /// Only keepers may read these, and the calls of other members are rehearsed without them.
-  private static let ofKeepers: [String] = [
-    InvoiceContract.paper("").namespace, SettlementContract.betweenLists,
-  ]
+  private static let ofKeepers: [String] = ["invoice.paper", "settlement.between"]
 
   private let ledger: RemoteLedger
   private let caller: Member

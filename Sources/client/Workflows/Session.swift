@@ -57,7 +57,7 @@ package struct Session: Sendable {
   @discardableResult
   package func submit(_ plan: Plan) async throws -> Receipt {
     var (plan, receipts) = (plan, try await receipts(of: plan))
-    for _ in 0..<Self.renewalsMax where receipts.all.refusal?.code == ClaimContract.yearMoved.name {
+    for _ in 0..<Self.renewalsMax where receipts.all.refusal?.code == Plan.staleCode {
       guard let renew = plan.renew else { break }
       plan = try await renew()
       receipts = try await self.receipts(of: plan)

@@ -41,7 +41,7 @@ struct Kind: Sendable {
     columns += head.filter { $0.name == "owner" }.map { ($0.name, $0, ["head", $0.name]) }
     // A further column would rebuild every stored projection, which opens all indexed texts again.
     let unsearched =
-      contract.name == ClaimContract.name ? ["fund", "careRegion", "homeRegion"] : []
+      contract.name == "claim" ? ["fund", "careRegion", "homeRegion"] : []
     for fact in contract.facts where !fact.isRepeated && !unsearched.contains(fact.name) {
       columns.append((fact.name, fact, ["facts", fact.name]))
       for part in fact.parts where fact.isMessage {

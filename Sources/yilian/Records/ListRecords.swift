@@ -87,7 +87,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
     var sums = BuiltinContracts.assets(in: list.namespace)?.sums ?? []
     var totals = listed.totals
     // The sums of further funds are in no record's facts, and most lists lack them.
-    let ofFacts = Kind.name == Settlements.name ? SettlementContract.factSums.count : sums.count
+    let ofFacts = Kind.name == Settlements.name ? Settlements.factSums : sums.count
     sums = Array(sums.prefix(max(ofFacts, totals.fen.count)))
     if totals.fen.isEmpty { totals.fen = sums.map { _ in 0 } }
     let records = listed.records.compactMap { value in

@@ -123,6 +123,9 @@ extension Session {
 }
 
 extension Plan {
+  /// The refusal after which a plan is renewed.
+  static let staleCode: String = ClaimContract.yearMoved.name
+
   /// The plan after the check of a patient's year, if there is one.
   func after(_ year: Plan?, renew: @escaping @Sendable () async throws -> Plan) -> Plan {
     guard let year else { return self }

@@ -186,3 +186,8 @@ extension Session {
     return changed
   }
 }
+
+extension Settlements {
+  /// The number of sums in a list that follow from the facts alone.
+  package static var factSums: Int { SettlementContract.factSums.count }
+}
