@@ -164,7 +164,7 @@ extension ClaimAssessment {
 }
 
 extension ClaimState {
-  /// What is granted by item of the budget. Without items the business is the only one, or
+  /// The grant by item of the budget. Without items the business is the only one, or
   /// the fund if that is not the pooled one.
   public var items: [StatementLine] {
     let item = facts.fund == .pooled ? "\(facts.business)" : "\(facts.fund)"
