@@ -27,7 +27,7 @@ public enum AccountContract {
         AccountOpen.self, named: "open", by: registrar, to: .open, again: [.closed], check: check
       ).replacingWhatRecordsSaid, openForRecord,
       addTag, endTag, checkAtCounter, setOrCorrectStanding.proposingEntry,
-      confirmStandingOrChange.confirmingEntry, endStandingAndChange.endingEntry,
+      confirmAnyStanding.confirmingEntry, endStandingAndChange.endingEntry,
       moveEnrolment.confirmingEntry,
       accounts.attach(by: registrar, in: [.open], newestCounts: true),
       accounts.step(

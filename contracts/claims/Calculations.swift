@@ -60,12 +60,12 @@ extension Method {
   /// `assess`, which divides the grant.
   var keepingCalculation: Method {
     widened(in: RuleChange.benefits.since) { (call: ClaimAssess) in
-      call.hasCalculation || !call.shares.isEmpty || !call.regions.isEmpty || call.yearly
+      call.hasCalculation || !call.sharesFen.isEmpty || !call.regions.isEmpty || call.yearly
     }.amended(in: RuleChange.benefits.since, ClaimAssess.self) {
       (call, scope, assess) throws(Refusal) in
       try assess(&scope)
       var (asset, claim) = try scope.record(call.record, of: ClaimContract.claims)
-      (claim.shares, claim.regions, claim.yearly) = (call.shares, call.regions, call.yearly)
+      (claim.sharesFen, claim.regions, claim.yearly) = (call.sharesFen, call.regions, call.yearly)
       try claim.checkShares()
       try claim.checkRegions()
       try scope.check(call.calculation, of: claim)
@@ -95,20 +95,20 @@ extension Method {
 extension ClaimState {
   /// The invoices that need a posting: all but those that are granted nothing.
   package var postedInvoices: [String] {
-    guard shares.count == facts.invoices.count else { return facts.invoices }
-    return zip(facts.invoices, shares).filter { $1 > 0 }.map(\.0)
+    guard sharesFen.count == facts.invoices.count else { return facts.invoices }
+    return zip(facts.invoices, sharesFen).filter { $1 > 0 }.map(\.0)
   }
 
   fileprivate func checkShares() throws(Refusal) {
-    guard !shares.isEmpty else { return }
+    guard !sharesFen.isEmpty else { return }
     let isRecovery = facts.business == .recovery
     let amounts = isRecovery ? -Records.Limit.amountFen...0 : 0...Records.Limit.amountFen
     guard
       isRecovery
-        ? shares.count <= ClaimContract.Limit.records : shares.count == facts.invoices.count,
-      shares.allSatisfy(amounts.contains)
-    else { throw Refusal(Records.malformed, field: "shares", value: "\(shares.count)") }
-    try check(shares, make: coveredFen, "shares")
+        ? sharesFen.count <= ClaimContract.Limit.records : sharesFen.count == facts.invoices.count,
+      sharesFen.allSatisfy(amounts.contains)
+    else { throw Refusal(Records.malformed, field: "shares_fen", value: "\(sharesFen.count)") }
+    try check(sharesFen, make: coveredFen, "shares_fen")
   }
 
   fileprivate func checkRegions() throws(Refusal) {

@@ -147,7 +147,7 @@ public enum ClaimContract {
   static let ledgerDiffers = Refusal.Code(
     "claim.ledger_differs",
     "request the amount that the ledger shows now: return the claim and update it")
-  static let cleared = Refusal.Code(
+  package static let cleared = Refusal.Code(
     "claim.cleared", "the institution's year is cleared: change it by a further CLEARING")
 
   /// CL1. Only `assess` says what is granted.

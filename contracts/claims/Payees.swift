@@ -191,7 +191,7 @@ extension ClaimState: Worked {
   /// Whether it has a field that version 1 of the rules does not know.
   public var hasLaterFields: Bool {
     hasPayee || !basisConfirmedBy.isEmpty || !workers.isEmpty || !overpaid.isEmpty || hasDecision
-      || hasDebt || !setOffs.isEmpty || !shares.isEmpty || !regions.isEmpty || yearly
+      || hasDebt || !setOffs.isEmpty || !sharesFen.isEmpty || !regions.isEmpty || yearly
       || !recovery.returned.isEmpty || !recovery.freed.isEmpty
   }
 

@@ -8,7 +8,7 @@ extension ClaimState {
   /// with one invoice.
   /// - Parameter sign: 1 as it comes, -1 as it bounces.
   mutating func countReturn(of other: ClaimState, sign: Int64) {
-    let shares = other.shares.isEmpty ? [other.grantedFen] : other.shares
+    let shares = other.sharesFen.isEmpty ? [other.grantedFen] : other.sharesFen
     guard sign != 0, shares.count == facts.invoices.count else { return }
     recovery.returned = shares.enumerated().map { max(0, recovery.returned[sum: $0] - sign * $1) }
   }

@@ -55,6 +55,11 @@ extension ClaimYear {
     try claimedFen[Self.place(of: facts.period)].add(fen, of: facts.year)
   }
 
+  fileprivate func checkNotCleared() throws(Refusal) {
+    guard let clearing = clearings.last else { return }
+    throw Refusal(ClaimContract.cleared, field: "facts.period", value: clearing)
+  }
+
   private static func place(of month: UInt32) -> Int { max(0, Int(month % 100) - 1) }
 }
 
@@ -71,6 +76,8 @@ extension ClaimFacts {
 
   /// Whether it asks what lists of settlements make.
   package var isMonthly: Bool { business == .month || business == .between }
+
+  fileprivate var mayPayVisitors: Bool { business == .month || !corrects.isEmpty }
 
   /// Whether the patients' province makes this BETWEEN claim, and so pays.
   package var isAtHome: Bool { institution == careRegion }
@@ -110,11 +117,24 @@ extension RecordFund {
 }
 
 extension Holding {
+  /// CL9. The part of a grant that is for the own insured of its own month; `nil` if no line says.
+  fileprivate var ownFen: Int64? {
+    guard facts.mayPayVisitors, !claim.regions.isEmpty else { return nil }
+    return claim.regions.filter { $0.period == 0 && $0.code.province == name.province }
+      .reduce(0) { $0 + $1.fen }
+  }
+
+  /// Whether a cleared year takes it: it moves visitors' money, or takes a month's debt back.
+  fileprivate var passesClearing: Bool {
+    guard let ownFen else { return facts.business == .clearing }
+    return ownFen == 0 || ownFen < 0 && facts.business == .month
+  }
+
   /// CL9. The parts of the grant that are not the pooled money of the province's own insured, each
   /// with the year that it belongs to.
   fileprivate var outside: [(year: AssetID, fen: Int64)] {
     guard facts.fund == .pooled else { return [(facts.pooledYear, claim.grantedFen)] }
-    guard facts.business == .month else { return [] }
+    guard facts.mayPayVisitors else { return [] }
     return claim.regions.filter { $0.code.province != name.province }.map { line in
       var month = facts
       if line.period != 0 { month.period = line.period }
@@ -130,8 +150,9 @@ extension CallScope {
       try checkRegister(Standing.agency, facts.institution, field: "facts.institution")
     }
     let year = value(of: facts.year, as: ClaimYear.self) ?? ClaimYear()
-    if facts.business != .clearing, let clearing = year.clearings.last {
-      throw Refusal(ClaimContract.cleared, field: "facts.period", value: clearing)
+    // Only its assessment tells whether a claim's money is for visitors.
+    if facts.business != .clearing, !facts.mayPayVisitors || !has(.benefits) {
+      try year.checkNotCleared()
     }
     guard facts.isMonthly else { return year }
     let open = unclaimed(facts, in: year)
@@ -157,6 +178,7 @@ extension CallScope {
     let facts = held.facts
     guard !facts.institution.isEmpty else { return }
     var year = try openYear(for: facts)
+    if !held.passesClearing { try year.checkNotCleared() }
     if has(.benefits), facts.business == .month, year.claimed(in: facts.period) == 0,
       !year.withFunds.contains(facts.period)
     {
@@ -188,8 +210,10 @@ extension CallScope {
     guard !facts.institution.isEmpty, var year = value(of: facts.year, as: ClaimYear.self) else {
       return
     }
-    if let clearing = year.clearings.popLast(), clearing != held.name {
-      throw Refusal(ClaimContract.cleared, field: "facts.period", value: clearing)
+    if year.clearings.last == held.name {
+      year.clearings.removeLast()
+    } else if held.ownFen != 0 || !held.claim.setOffs.isEmpty {
+      try year.checkNotCleared()
     }
     try year.claim(-facts.askedFen, of: facts)
     try append(to: facts.year, "unclaim", value: year, details: RecordListed(held.name))

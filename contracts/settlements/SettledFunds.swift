@@ -129,6 +129,8 @@ extension CallScope {
     var new = closed.particulars(as: SettlementParticulars.self) ?? call.particulars
     if !new.hasFunds, call.particulars.hasFunds { new.funds = call.particulars.funds }
     if new.care == .unstated { new.care = call.particulars.care }
+    // Most messages have no day of care, which the invoice then tells.
+    if new.careDate == before.facts.date { new.careDate = call.particulars.careDate }
     guard new.encoded != closed.particulars.octets else {
       let code = new == call.particulars ? Records.duplicate : Records.conflict
       throw Refusal(code, field: "record", value: call.record)

@@ -270,6 +270,9 @@ class Month(unittest.TestCase):
         later = cash | {"year": 2025, "reports": ["460000:R2025"]}
         self.assertEqual([each["gap"] for each in figures(shared | cash, "?rehearse=true")], [5000])
         self.assertEqual(figures(gap | later, "?rehearse=true")[0]["gap"], -95003)
+        for region, fen in [("4601", -95003), ("460100", -95003), ("460200", 5000)]:
+            city = gap | later | {"region": region}
+            self.assertEqual(figures(city, "?rehearse=true")[0]["gap"], fen, region)
         self.assertEqual(
             figures(shared | {"own": True, "baseFen": 3}, "?rehearse=true")[1]["gap"], 105000
         )

@@ -1,4 +1,4 @@
-"""Times the commands that close a month of many institutions, on one node.
+"""Times the commands that close a month of many institutions with all six funds, on one node.
 
 usage: month.py [INSTITUTIONS [SETTLEMENTS_OF_EACH [MONTHS]]]
 """
@@ -9,6 +9,7 @@ import pathlib
 import statistics
 import sys
 import time
+import zipfile
 
 sys.path[:0] = [
     str(pathlib.Path(__file__).resolve().parents[1] / "DeskStories"),
@@ -20,19 +21,24 @@ from world import ROOT, World  # noqa: E402
 STEPS = {
     "claim": ["claim", "--place", "460000"],
     "claim again": ["claim", "--place", "460000"],
+    "payees": ["payees", "{payees}"],
+    "confirm payees": ["payees", "{payees}", "--as", "review-1"],
     "review": ["review", "--as", "review-1"],
     "approve": ["approve", "--as", "review-2"],
+    "pay": ["pay", "460000:B{period}", "--fund", "pooled", "--bank", "bank", "--account", "9900"],
 }
+# Of 100 yuan the funds and the account pay 90. One yuan is of a fund without a field.
+AMOUNTS = {"medfee_sumamt": 100, "fund_pay_sumamt": 80, "acct_pay": 10, "psn_cash_pay": 10}
+AMOUNTS |= {"hifp_pay": 60, "hifob_pay": 9, "cvlserv_pay": 6, "maf_pay": 4, "oth_pay": 1}
 
 
-def settlements(period, institutions, each):
-    for institution in range(institutions):
-        for number in range(each):
-            facts = {"carePlace": "460100", "enrolmentPlace": "460100", "insurance": "310"}
-            facts |= {"institution": f"H46{institution:09}", "institutionName": "示例医院"}
-            facts |= {"date": period * 100 + 1 + number % 28}
-            facts |= {"totalFen": 10_000, "pooledFen": 6_000, "cashFen": 4_000}
-            yield json.dumps({"name": f"460100:{period}-{institution}-{number}", "facts": facts})
+def settlement(period, institution, number):
+    """The reply to a hospital's settlement (2207)."""
+    info = {"setl_id": f"{period}-{institution}-{number}", "insutype": "310", "med_type": "11"}
+    info |= {"mdtrtarea_admvs": "460100", "insuplc_admdvs": f"460{1 + number % 3}00"}
+    info |= {"fixmedins_code": f"H46{institution:09}", "fixmedins_name": "示例医院"}
+    info |= {"setl_time": f"{period // 100}-{period % 100:02}-{1 + number % 28:02} 09:00:00"}
+    return json.dumps({"infcode": 0, "output": {"setlinfo": info | AMOUNTS}})
 
 
 def main(institutions=2_000, each=10, months=3):
@@ -40,16 +46,22 @@ def main(institutions=2_000, each=10, months=3):
     seconds = collections.defaultdict(list)
     try:
         world.start()
+        payees = world.folder.with_name("payees.csv")
+        rows = [f"H46{number:09},示例医院,99{number:014}" for number in range(institutions)]
+        payees.write_text("\n".join(["医疗机构,收款人,收款账号", *rows]), "utf-8")
         for period in range(202501, 202501 + months):
-            file = world.folder.with_name("settlements.jsonl")
-            file.write_text("\n".join(settlements(period, institutions, each)))
+            file = world.folder.with_name("settlements.zip")
+            with zipfile.ZipFile(file, "w") as archive:
+                for index in range(institutions * each):
+                    archive.writestr(f"{index}.json", settlement(period, *divmod(index, each)))
             world.yilian("settlement", "import", file)
             for name, (step, *options) in STEPS.items():
+                options = [one.format(payees=payees, period=period) for one in options]
                 start = time.monotonic()
                 report = json.loads(world.yilian("month", step, period, *options, "--json"))
                 seconds[name].append(time.monotonic() - start)
-                expected = 0 if name == "claim again" else institutions * each * 6_000
-                assert report["changedFen"] == expected, (name, report["changedFen"])
+                fen = institutions * each * {"claim again": 0, "pay": 6_000}.get(name, 9_000)
+                assert report["changedFen"] == fen, (name, report["changedFen"])
     finally:
         world.end()
     print(f"{institutions} institutions with {each} settlements each; medians of {months} months")

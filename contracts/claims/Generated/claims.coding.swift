@@ -91,7 +91,7 @@ extension ClaimAssess: WireMessage {
     if let value = reader.message(5, ClaimAssessment.self) { self.assessment = value }
     while let value = reader.message(6, ClaimSetOff.self) { self.setOffs.append(value) }
     if let value = reader.message(7, ClaimCalculation.self) { self.calculation = value }
-    if let value = reader.packed(8, WireReader.sint64(of:)) { self.shares = value }
+    if let value = reader.packed(8, WireReader.sint64(of:)) { self.sharesFen = value }
     while let value = reader.message(9, ClaimRegion.self) { self.regions.append(value) }
     if let value = reader.bool(10) { self.yearly = value }
   }
@@ -104,7 +104,7 @@ extension ClaimAssess: WireMessage {
     if self.hasAssessment { writer.message(5, self.assessment) }
     for value in self.setOffs { writer.message(6, value) }
     if self.hasCalculation { writer.message(7, self.calculation) }
-    writer.packed(8, self.shares, WireWriter.varint(of:))
+    writer.packed(8, self.sharesFen, WireWriter.varint(of:))
     for value in self.regions { writer.message(9, value) }
     writer.bool(10, self.yearly)
   }
@@ -121,6 +121,7 @@ extension ClaimCalculation: WireMessage {
     if let value = reader.enumeration(7, Swift.type(of: self.care)) { self.care = value }
     if let value = reader.bool(8) { self.typed = value }
     if let value = reader.string(9) { self.insurance = value }
+    if let value = reader.sint64(10) { self.yearFen = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -133,6 +134,7 @@ extension ClaimCalculation: WireMessage {
     writer.enumeration(7, self.care)
     writer.bool(8, self.typed)
     writer.string(9, self.insurance)
+    writer.sint64(10, self.yearFen)
   }
 }
 
@@ -253,7 +255,7 @@ extension ClaimState: WireMessage {
     if let value = reader.message(11, ClaimDecision.self) { self.decision = value }
     if let value = reader.message(12, ClaimDebt.self) { self.debt = value }
     while let value = reader.message(13, ClaimSetOff.self) { self.setOffs.append(value) }
-    if let value = reader.packed(14, WireReader.sint64(of:)) { self.shares = value }
+    if let value = reader.packed(14, WireReader.sint64(of:)) { self.sharesFen = value }
     while let value = reader.message(15, ClaimRegion.self) { self.regions.append(value) }
     if let value = reader.bool(16) { self.yearly = value }
   }
@@ -272,7 +274,7 @@ extension ClaimState: WireMessage {
     if self.hasDecision { writer.message(11, self.decision) }
     if self.hasDebt { writer.message(12, self.debt) }
     for value in self.setOffs { writer.message(13, value) }
-    writer.packed(14, self.shares, WireWriter.varint(of:))
+    writer.packed(14, self.sharesFen, WireWriter.varint(of:))
     for value in self.regions { writer.message(15, value) }
     writer.bool(16, self.yearly)
   }

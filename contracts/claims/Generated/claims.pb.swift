@@ -382,9 +382,9 @@ public nonisolated struct ClaimAssess: @unchecked Sendable {
   public mutating func clearCalculation() {_uniqueStorage()._calculation = nil}
 
   /// 各票据金额
-  public var shares: [Int64] {
-    get {_storage._shares}
-    set {_uniqueStorage()._shares = newValue}
+  public var sharesFen: [Int64] {
+    get {_storage._sharesFen}
+    set {_uniqueStorage()._sharesFen = newValue}
   }
 
   /// 参保地明细
@@ -437,6 +437,9 @@ public nonisolated struct ClaimCalculation: Sendable {
 
   /// that the papers state, if it is not the claim's
   public var insurance: String = String()
+
+  /// a sum over the patient's lists; it shows that they have changed
+  public var yearFen: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -794,9 +797,9 @@ public nonisolated struct ClaimState: @unchecked Sendable {
   }
 
   /// 各票据金额: in the order of its invoices, or of the corrected claim's
-  public var shares: [Int64] {
-    get {_storage._shares}
-    set {_uniqueStorage()._shares = newValue}
+  public var sharesFen: [Int64] {
+    get {_storage._sharesFen}
+    set {_uniqueStorage()._sharesFen = newValue}
   }
 
   /// 参保地明细: they make the grant
@@ -1618,7 +1621,7 @@ nonisolated extension ClaimSubmit: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Assess"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0\u{1}assessment\0\u{3}set_offs\0\u{1}calculation\0\u{1}shares\0\u{1}regions\0\u{1}yearly\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}version\0\u{1}reason\0\u{1}operator\0\u{1}assessment\0\u{3}set_offs\0\u{1}calculation\0\u{3}shares_fen\0\u{1}regions\0\u{1}yearly\0")
 
   fileprivate class _StorageClass {
     var _record: String = String()
@@ -1628,7 +1631,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _assessment: ClaimAssessment? = nil
     var _setOffs: [ClaimSetOff] = []
     var _calculation: ClaimCalculation? = nil
-    var _shares: [Int64] = []
+    var _sharesFen: [Int64] = []
     var _regions: [ClaimRegion] = []
     var _yearly: Bool = false
 
@@ -1648,7 +1651,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
       _assessment = source._assessment
       _setOffs = source._setOffs
       _calculation = source._calculation
-      _shares = source._shares
+      _sharesFen = source._sharesFen
       _regions = source._regions
       _yearly = source._yearly
     }
@@ -1676,7 +1679,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
         case 5: try { try decoder.decodeSingularMessageField(value: &_storage._assessment) }()
         case 6: try { try decoder.decodeRepeatedMessageField(value: &_storage._setOffs) }()
         case 7: try { try decoder.decodeSingularMessageField(value: &_storage._calculation) }()
-        case 8: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._shares) }()
+        case 8: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._sharesFen) }()
         case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._regions) }()
         case 10: try { try decoder.decodeSingularBoolField(value: &_storage._yearly) }()
         default: break
@@ -1712,8 +1715,8 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
       try { if let v = _storage._calculation {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
       } }()
-      if !_storage._shares.isEmpty {
-        try visitor.visitPackedSInt64Field(value: _storage._shares, fieldNumber: 8)
+      if !_storage._sharesFen.isEmpty {
+        try visitor.visitPackedSInt64Field(value: _storage._sharesFen, fieldNumber: 8)
       }
       if !_storage._regions.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._regions, fieldNumber: 9)
@@ -1737,7 +1740,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._assessment != rhs_storage._assessment {return false}
         if _storage._setOffs != rhs_storage._setOffs {return false}
         if _storage._calculation != rhs_storage._calculation {return false}
-        if _storage._shares != rhs_storage._shares {return false}
+        if _storage._sharesFen != rhs_storage._sharesFen {return false}
         if _storage._regions != rhs_storage._regions {return false}
         if _storage._yearly != rhs_storage._yearly {return false}
         return true
@@ -1751,7 +1754,7 @@ nonisolated extension ClaimAssess: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimCalculation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Calculation"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}bills\0\u{1}policies\0\u{1}catalogues\0\u{1}codes\0\u{1}tags\0\u{1}grade\0\u{1}care\0\u{1}typed\0\u{1}insurance\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}bills\0\u{1}policies\0\u{1}catalogues\0\u{1}codes\0\u{1}tags\0\u{1}grade\0\u{1}care\0\u{1}typed\0\u{1}insurance\0\u{3}year_fen\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1768,6 +1771,7 @@ nonisolated extension ClaimCalculation: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 7: try { try decoder.decodeSingularEnumField(value: &self.care) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self.typed) }()
       case 9: try { try decoder.decodeSingularStringField(value: &self.insurance) }()
+      case 10: try { try decoder.decodeSingularSInt64Field(value: &self.yearFen) }()
       default: break
       }
     }
@@ -1801,6 +1805,9 @@ nonisolated extension ClaimCalculation: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.insurance.isEmpty {
       try visitor.visitSingularStringField(value: self.insurance, fieldNumber: 9)
     }
+    if self.yearFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.yearFen, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1814,6 +1821,7 @@ nonisolated extension ClaimCalculation: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.care != rhs.care {return false}
     if lhs.typed != rhs.typed {return false}
     if lhs.insurance != rhs.insurance {return false}
+    if lhs.yearFen != rhs.yearFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2180,7 +2188,7 @@ nonisolated extension ClaimCheckYear.List: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0\u{1}decision\0\u{1}debt\0\u{3}set_offs\0\u{1}shares\0\u{1}regions\0\u{1}yearly\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}payment\0\u{1}shared\0\u{1}recovery\0\u{1}payee\0\u{3}basis_confirmed_by\0\u{1}workers\0\u{1}overpaid\0\u{1}decision\0\u{1}debt\0\u{3}set_offs\0\u{3}shares_fen\0\u{1}regions\0\u{1}yearly\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -2196,7 +2204,7 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _decision: ClaimDecision? = nil
     var _debt: ClaimDebt? = nil
     var _setOffs: [ClaimSetOff] = []
-    var _shares: [Int64] = []
+    var _sharesFen: [Int64] = []
     var _regions: [ClaimRegion] = []
     var _yearly: Bool = false
 
@@ -2222,7 +2230,7 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _decision = source._decision
       _debt = source._debt
       _setOffs = source._setOffs
-      _shares = source._shares
+      _sharesFen = source._sharesFen
       _regions = source._regions
       _yearly = source._yearly
     }
@@ -2256,7 +2264,7 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 11: try { try decoder.decodeSingularMessageField(value: &_storage._decision) }()
         case 12: try { try decoder.decodeSingularMessageField(value: &_storage._debt) }()
         case 13: try { try decoder.decodeRepeatedMessageField(value: &_storage._setOffs) }()
-        case 14: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._shares) }()
+        case 14: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._sharesFen) }()
         case 15: try { try decoder.decodeRepeatedMessageField(value: &_storage._regions) }()
         case 16: try { try decoder.decodeSingularBoolField(value: &_storage._yearly) }()
         default: break
@@ -2310,8 +2318,8 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       if !_storage._setOffs.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._setOffs, fieldNumber: 13)
       }
-      if !_storage._shares.isEmpty {
-        try visitor.visitPackedSInt64Field(value: _storage._shares, fieldNumber: 14)
+      if !_storage._sharesFen.isEmpty {
+        try visitor.visitPackedSInt64Field(value: _storage._sharesFen, fieldNumber: 14)
       }
       if !_storage._regions.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._regions, fieldNumber: 15)
@@ -2341,7 +2349,7 @@ nonisolated extension ClaimState: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._decision != rhs_storage._decision {return false}
         if _storage._debt != rhs_storage._debt {return false}
         if _storage._setOffs != rhs_storage._setOffs {return false}
-        if _storage._shares != rhs_storage._shares {return false}
+        if _storage._sharesFen != rhs_storage._sharesFen {return false}
         if _storage._regions != rhs_storage._regions {return false}
         if _storage._yearly != rhs_storage._yearly {return false}
         return true

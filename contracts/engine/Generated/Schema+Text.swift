@@ -340,7 +340,7 @@ extension Schema {
       5 assessment yilian.claims.v1.Assessment 核定
       6 setOffs *yilian.claims.v1.SetOff 抵扣; from version 3 of the rules on
       7 calculation yilian.claims.v1.Calculation 计算明细: it goes into the closed part, and into no trail
-      8 shares *sint64 各票据金额
+      8 sharesFen *sint64 各票据金额
       9 regions *yilian.claims.v1.Region 参保地明细
       10 yearly bool 涉及年度累计
     message yilian.claims.v1.Calculation
@@ -353,6 +353,7 @@ extension Schema {
       7 care yilian.records.v1.Care the same
       8 typed bool the handler granted another amount than the policies give
       9 insurance string that the papers state, if it is not the claim's
+      10 yearFen sint64 a sum over the patient's lists; it shows that they have changed
     message yilian.claims.v1.Calculation.Policy
       1 name string PLACE:NUMBER/CODE
       2 version uint64
@@ -405,7 +406,7 @@ extension Schema {
       11 decision yilian.claims.v1.Decision 终审决定: the newest; it holds while the claim has its version
       12 debt yilian.claims.v1.Debt 欠款
       13 setOffs *yilian.claims.v1.SetOff 抵扣: debts that its approval ends, in place of money
-      14 shares *sint64 各票据金额: in the order of its invoices, or of the corrected claim's
+      14 sharesFen *sint64 各票据金额: in the order of its invoices, or of the corrected claim's
       15 regions *yilian.claims.v1.Region 参保地明细: they make the grant
       16 yearly bool 涉及年度累计: the amount depends on the patient's other visits
     enum yilian.claims.v1.State.Status

@@ -252,6 +252,12 @@ extension AssessClaim {
     (result.calculation.bills, result.calculation.policies) = (outcome.bills, outcome.policies)
     result.isYearly = outcome.isYearly || setting.root != nil
     result.lists = setting.books.lists
+    result.calculation.yearFen = result.lists.fen
+    result.notes += outcome.notes
+    if result.calculation.catalogues.isEmpty, setting.root == nil, typedFen == nil {
+      let yuan = "\(Fen(rawValue: result.assessment.eligibleFen))"
+      result.notes.append(LedgerClientFault(BenefitCause.undivided, "eligible", yuan))
+    }
     guard typedFen == nil else { return }
     try result.place(
       outcome.fen, of: facts,
@@ -304,7 +310,9 @@ extension AssessClaim {
     let first = (papers.bills.map(\.stored.careDate).min() ?? 0) / 10_000
     let from = setting.books.lists.map(\.year).min()
     if first < from ?? .max { try await setting.books.readYears(from: first, in: session) }
-    if isDetailed, stored == nil, try await !session.supply(setting.books.bareSettlements).isEmpty {
+    if stored == nil,
+      try await setting.books.supply(isDetailed: isDetailed, for: "claim/\(claim)", in: session)
+    {
       try await setting.books.readYears(from: min(first, from ?? first), in: session)
     }
     setting.books.leaveOut(claim)

@@ -32,8 +32,8 @@ package enum BenefitCause {
     "claim.no_group", "of the patient's aid identities none is chosen: 'account set aid --chosen'")
   static let noPlace: Refusal.Code = Refusal.Code(
     "claim.no_place",
-    "neither its code nor the invoice says whether the institution is in the policy's region: "
-      + "type the amount, with a reason")
+    "the papers do not say the institution's region, or the patient's filing names none: set the "
+      + "filing with a region code as its --scope, or type the amount with a reason")
   static let yearOpen: Refusal.Code = Refusal.Code(
     "claim.year_open",
     "the amount depends on the kind of care or the funds of the named record, and the ledger "
@@ -62,6 +62,18 @@ package enum BenefitCause {
     "claim.typed", "the handler typed the amount, and the policy gives the named one")
   static let statedFact: Refusal.Code = Refusal.Code(
     "claim.stated_fact", "the handler stated the named value: check it against the papers")
+  static let unconfirmedEntry: Refusal.Code = Refusal.Code(
+    "claim.unconfirmed_entry",
+    "one person made the named entry, and the policy's row depends on it: check it against its "
+      + "papers, and confirm it with 'account confirm'")
+  static let unmatchedEntry: Refusal.Code = Refusal.Code(
+    "claim.unmatched_entry",
+    "no row of the policy has the named entry's word: if a row means it, correct the word in the "
+      + "entry or the table")
+  static let undivided: Refusal.Code = Refusal.Code(
+    "claim.undivided",
+    "no catalogue divided the bills, and the named yuan count as eligible: check that against the "
+      + "papers")
   static let noScan: Refusal.Code = Refusal.Code(
     "claim.no_scan", "two people typed this paper invoice, and it has no scan: see the original")
   static let likePaper: Refusal.Code = Refusal.Code(

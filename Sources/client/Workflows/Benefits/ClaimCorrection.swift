@@ -50,7 +50,14 @@ package struct ClaimCorrection: Sendable {
 
   /// Makes, accepts and assesses the correction. Repeating it resumes it.
   package func make() async throws -> Outcome {
-    guard root.state.status == .paid else {
+    let owing = invoice == nil ? year.family(of: root.name).first { $0.lapsedFen > 0 } : nil
+    if root.state.status == .recovered, owing == nil,
+      !year.claims.contains(where: \.isOpenCorrection)
+    {
+      guard invoice != nil else { return Outcome(claim: root.name) }
+      throw Objection("\(root.name) is paid back: make a new claim for the invoice")
+    }
+    guard [.paid, .recovered].contains(root.state.status) else {
       throw Objection(
         "\(root.name) is \(root.state.statusName), not paid: before its payment, a reviewer ends "
           + "it with 'claim annulReview', and a new claim takes its invoices")
@@ -65,7 +72,7 @@ package struct ClaimCorrection: Sendable {
       }
       return try await assess(open.name, open.state.facts)
     }
-    if invoice == nil, let owing = year.family(of: root.name).first(where: { $0.lapsedFen > 0 }) {
+    if let owing {
       return try await submit(facts(.recovery, of: owing.name, -owing.lapsedFen))
     }
     for claim in year.family(of: root.name) {
@@ -307,10 +314,7 @@ extension Session {
 extension ClaimCorrection {
   /// `nil`, with a warning, for a claim whose calculation lacks a fact or its policy now.
   fileprivate func knownDifference() async throws -> Outcome? {
-    do { return try await difference() } catch {
-      guard error is Objection || (error as? LedgerClientFault)?.refusalCode != nil else {
-        throw error
-      }
+    do { return try await difference() } catch  where error.stopsCalculation {
       session.notify("warning: \(root.name) is not compared: \("\(error)")")
       return nil
     }

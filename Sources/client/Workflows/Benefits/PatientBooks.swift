@@ -32,12 +32,13 @@ struct PatientBooks: Sendable {
     (standings, self.tags) = try await ledger.standings(of: tags)
   }
 
-  /// Reads the lists from a year to today's.
-  mutating func readYears(from first: UInt32, in session: Session) async throws {
-    let last = session.today.number / 10_000
-    let years = min(last, max(first, last - Self.yearsMax))...last
-    lists = [Settlements.name, Claims.name].flatMap { kind in
-      years.flatMap { year in
+  /// A patient's lists from a year on, without their totals.
+  static func lists(of tags: [Digest], from first: UInt32, to today: CalendarDate)
+    -> [ClaimCheckYear.List]
+  {
+    let last = today.number / 10_000
+    return [Settlements.name, Claims.name].flatMap { kind in
+      (min(last, max(first, last - yearsMax))...last).flatMap { year in
         tags.map { tag in
           var list = ClaimCheckYear.List()
           (list.kind, list.tag, list.year) = (kind, tag.bytes.data, year)
@@ -45,6 +46,11 @@ struct PatientBooks: Sendable {
         }
       }
     }
+  }
+
+  /// Reads the lists from a year to today's.
+  mutating func readYears(from first: UInt32, in session: Session) async throws {
+    lists = Self.lists(of: tags, from: first, to: session.today)
     let events = try await readLists(in: session)
     let records = try await session.visible(events.keys.sorted { $0.key < $1.key })
     proofs += records.bundles
@@ -87,14 +93,22 @@ struct PatientBooks: Sendable {
       invoices: invoices)
   }
 
-  /// The settlements in force that lack their particulars.
-  var bareSettlements: [KeptSettlement] {
-    settlements.map(\.settlement).filter { $0.state.isInForce && $0.particulars == nil }
+  /// Has the ledger keep the facts that its settlements lack.
+  /// - Parameter isDetailed: Also their kinds of care and funds.
+  /// - Returns: Whether one has changed.
+  func supply(isDetailed: Bool, for purpose: String, in session: Session) async throws -> Bool {
+    let all = settlements.map(\.settlement)
+    let changed = try await isDetailed ? session.supply(all) : []
+    let kept =
+      try await all.filter { !changed.contains($0.name) }
+      + session.ledger.settlements(named: changed.sorted())
+    return try await !session.supplyDays(of: kept, for: purpose).union(changed).isEmpty
   }
 
   /// Takes the particulars that the ledger lacks from the messages that the member can open.
   mutating func openSettlements(for purpose: String, in session: Session) async throws {
-    let found = try await session.particulars(of: bareSettlements, for: purpose)
+    let bare = settlements.map(\.settlement).filter { $0.state.isInForce && $0.particulars == nil }
+    let found = try await session.particulars(of: bare, for: purpose)
     guard !found.isEmpty else { return }
     for index in settlements.indices {
       guard let particulars = found[settlements[index].settlement.name] else { continue }
@@ -123,6 +137,13 @@ struct PatientBooks: Sendable {
       }
     }
     return found
+  }
+}
+
+extension [ClaimCheckYear.List] {
+  /// The settlements' sums and the claims' grants together. It only shows whether they changed.
+  var fen: Int64 {
+    flatMap { $0.kind == Claims.name ? $0.totals.fen.suffix(1) : $0.totals.fen[...] }.reduce(0, &+)
   }
 }
 

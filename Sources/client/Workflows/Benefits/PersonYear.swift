@@ -137,7 +137,7 @@ struct PersonYear: Sendable {
     let left = Set(
       granted.filter { $0.state.status == .recovered && !calculated.contains($0.name) }.map(\.name))
     var (lines, places) = ([Line](), [[String]: Int]())
-    func take(_ fen: Int64, from name: String) {
+    func take(_ fen: Int64, from name: String, isDebt: Bool) {
       guard let facts = named[name]?.state.facts, !left.contains(name) else { return }
       let own = facts.invoices.reversed().compactMap { places[[$0, facts.insurance]] }
       let order = own.filter { !lines[$0].invoice.counts } + own.filter { lines[$0].invoice.counts }
@@ -145,7 +145,7 @@ struct PersonYear: Sendable {
         let held = lines[index].bill.granted
         lines[index].bill.granted = held - held.prefix(part)
         // No later calculation pays back what a person decided to recover.
-        if part > 0, lines[index].invoice.counts { lines[index].policy = "" }
+        if part > 0, lines[index].invoice.counts || !isDebt { lines[index].policy = "" }
       }
     }
     for claim in granted where !left.contains(claim.name) {
@@ -153,7 +153,10 @@ struct PersonYear: Sendable {
       let root = facts.corrects.isEmpty ? claim.name : root(of: claim.name)
       let isTyped = claim.calculation.bills.isEmpty
       if facts.business == .recovery, isTyped {
-        take(-claim.state.grantedFen, from: facts.corrects)
+        let (fen, debt) = (
+          -claim.state.grantedFen, named[facts.corrects]?.state.debt ?? ClaimDebt()
+        )
+        take(fen, from: facts.corrects, isDebt: fen >= debt.lapsedFen - debt.setOffFen)
       }
       for bill in isTyped ? claim.typedBills(invoices) : claim.calculation.bills {
         let (key, policy) = ([bill.invoice, facts.insurance], claim.calculation.policy(of: bill))
@@ -170,7 +173,7 @@ struct PersonYear: Sendable {
         (lines[index].bill.granted, lines[index].root, lines[index].policy) = (held, root, policy)
         if bill.replaces.isEmpty { lines[index].bill.replaces = before.replaces }
       }
-      for setOff in claim.state.setOffs { take(setOff.fen, from: setOff.claim) }
+      for setOff in claim.state.setOffs { take(setOff.fen, from: setOff.claim, isDebt: true) }
     }
     return lines
   }

@@ -76,13 +76,46 @@ extension Session {
     return result
   }
 
+  /// The approved claims that their patients' years now give less. Only those are calculated again
+  /// whose lists have got more than their own grant since the assessment.
+  func dueLess(among values: [ProvenValue]) async throws -> Set<String> {
+    var names: Set<String> = []
+    for part in values.chunks(of: WholeMonth.claimsAtOnce) {
+      let claims = part.compactMap { value -> (ProvenValue, ClaimState, [ClaimCheckYear.List])? in
+        guard let claim = ClaimState(own: value.value), claim.yearly, claim.grantedFen > 0,
+          !value.calculation.typed, let day = value.calculation.bills.map(\.careDate).min()
+        else { return nil }
+        let lists = PatientBooks.lists(of: value.patientTags, from: day / 10_000, to: today)
+        return (value, claim, lists)
+      }
+      let totals = try await Dictionary(
+        visible(claims.flatMap(\.2).map(\.asset)).values.map { ($0.asset, $0.value) }
+      ) { first, _ in first }
+      for (value, claim, var lists) in claims {
+        for index in lists.indices {
+          lists[index].totals = RecordTotals(stored: totals[lists[index].asset]) ?? RecordTotals()
+        }
+        guard lists.fen != value.calculation.yearFen &+ claim.grantedFen else { continue }
+        let work = AssessClaim(repeating: value.calculation, of: value.asset.key)
+        do {
+          let dueFen = try await work.calculate(claim.facts, in: self).coveredFen
+          if dueFen < claim.coveredFen { names.insert(work.claim) }
+        } catch  where error.stopsCalculation {
+          notify("warning: \(work.claim) is not compared: \("\(error)")")
+        }
+      }
+    }
+    return names
+  }
+
   /// A typed amount needs no policy: one that gives no amount any more is only named.
   private func calculateAgain(_ work: AssessClaim, _ facts: ClaimFacts) async throws
     -> AssessedClaim
   {
     do { return try await work.calculate(facts, in: self) } catch {
-      let isRefusal = error is Objection || (error as? LedgerClientFault)?.refusalCode != nil
-      guard isRefusal, work.typedFen != nil, !work.policies.isEmpty else { throw error }
+      guard error.stopsCalculation, work.typedFen != nil, !work.policies.isEmpty else {
+        throw error
+      }
       var plain = work
       (plain.policies, plain.costs) = ([], .whole)
       return try await plain.calculate(facts, in: self)
@@ -156,6 +189,13 @@ extension Session {
     }
     let assets = names.map { Publications.asset(String($0.prefix { $0 != "/" })) }
     return try await ledger.bytes(of: assets).contains(nil) ? [] : names
+  }
+}
+
+extension Error {
+  /// Whether a calculation lacks a fact or its policy, and did not merely fail to read the ledger.
+  var stopsCalculation: Bool {
+    self is Objection || (self as? LedgerClientFault)?.refusalCode != nil
   }
 }
 

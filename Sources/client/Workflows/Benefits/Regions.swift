@@ -14,6 +14,8 @@ struct RegionSums: Equatable, Sendable {
     for line in lines { add(line.fen, to: line.code) }
   }
 
+  private init(fen: [String: Int64]) { self.fen = fen }
+
   mutating func add(_ amount: Int64, to code: String) { fen[code, default: 0] &+= amount }
 
   mutating func add(_ settlement: KeptSettlement, _ fund: RecordFund) {
@@ -26,16 +28,25 @@ struct RegionSums: Equatable, Sendable {
   }
 
   /// Divides an amount in these proportions.
-  /// - Returns: `nil` if they make 0.
+  /// - Returns: `nil` if they make 0, and the amount does not.
   func dividing(_ amount: Int64, period: UInt32 = 0) -> [ClaimRegion]? {
     let sorted = fen.filter { $1 != 0 }.sorted { $0.key < $1.key }
-    return amount.apportioned(by: sorted.map(\.value)).map { parts in
+    let weights = sorted.map(\.value)
+    return (amount == total && !sorted.isEmpty ? weights : amount.apportioned(by: weights)).map {
+      parts in
       zip(sorted, parts).filter { $1 != 0 }.map { ClaimRegion($0.key, fen: $1, period: period) }
     }
   }
 
-  func hasVisitors(of province: String) -> Bool {
-    fen.contains { $1 != 0 && $0.province != province }
+  var total: Int64 { fen.values.reduce(0, &+) }
+
+  /// Whether no city and no other province has any money.
+  var isEmpty: Bool {
+    Dictionary(fen.map { ($0.prefix(4), $1) }, uniquingKeysWith: &+).values.allSatisfy { $0 == 0 }
+  }
+
+  func visitors(of province: String) -> RegionSums {
+    RegionSums(fen: fen.filter { $0.key.province != province })
   }
 }
 
@@ -117,92 +128,5 @@ extension Session {
       sums.add(fen, to: enrolment?.place ?? name.placeOfRecord)
     }
     return sums.dividing(claim.grantedFen)
-  }
-}
-
-extension RemoteLedger {
-  /// - Parameter place: The region code of the claim's name.
-  fileprivate func regions(ofInstitution claim: ClaimState, in place: String) async throws
-    -> [ClaimRegion]?
-  {
-    let (facts, province) = (claim.facts, place.province)
-    guard facts.isMonthly else {
-      return try await proportions(of: facts, in: province)?.dividing(claim.grantedFen)
-    }
-    guard facts.business == .month || facts.isAtHome else {
-      return [ClaimRegion(facts.homeRegion, fen: claim.grantedFen)]
-    }
-    func lines(_ fen: Int64, of period: UInt32?) async throws -> [ClaimRegion] {
-      let month = facts.month(of: facts.fund, in: period)
-      let sums =
-        claim.isGranted
-        ? try await settled(in: month, province) : try await unclaimed(in: month, province)
-      return sums.dividing(fen, period: period ?? 0) ?? [
-        ClaimRegion(place, fen: fen, period: period ?? 0)
-      ]
-    }
-    var all = try await lines(claim.coveredFen, of: nil)
-    for setOff in claim.setOffs { all += try await lines(-setOff.fen, of: setOff.period) }
-    return all
-  }
-
-  /// The own insured's money of a claim's month, or else of its year.
-  private func proportions(of facts: ClaimFacts, in province: String) async throws -> RegionSums? {
-    let months = try await grantedClaims(of: facts.debtor, inYears: [facts.period / 100])
-      .map(\.value).filter { $0.facts.business == .month }
-    for claims in [months.filter { $0.facts.period == facts.period }, months] {
-      var lines = claims.flatMap(\.regions)
-      for claim in claims where claim.regions.isEmpty {
-        lines += try await settled(in: claim.facts, province).dividing(claim.grantedFen) ?? []
-      }
-      let sums = RegionSums(lines.filter { $0.code.province == province })
-      if sums.dividing(1) != nil { return sums }
-    }
-    return nil
-  }
-
-  /// The fund's share of a month's settlements that count.
-  private func settled(in month: ClaimFacts, _ province: String) async throws -> RegionSums {
-    var sums = RegionSums()
-    for names in try await listed(in: month.days).chunks(of: WholeMonth.settlementsAtOnce) {
-      for settlement in try await settlements(named: Array(names))
-      where settlement.counts(in: month) {
-        sums.add(settlement, month.fund)
-      }
-    }
-    return sums.seen(from: province)
-  }
-
-  /// The same less the lines of the claims that have asked for it, or have set its debt off.
-  func unclaimed(in month: ClaimFacts, _ province: String) async throws -> RegionSums {
-    let settled = try await settled(in: month, province)
-    let years = [month.period / 100, month.period / 100 + 1]
-    var open = settled
-    for (_, claim) in try await grantedClaims(of: month.debtor, inYears: years)
-    where claim.facts.month(of: month.fund, in: month.period) == month && claim.facts.isMonthly {
-      var lines = claim.regions.filter { $0.period == month.period }
-      if claim.facts.period == month.period {
-        let (own, asked) = (
-          RegionSums(claim.regions.filter { $0.period == 0 }), claim.facts.askedFen
-        )
-        lines += own.dividing(asked) ?? settled.dividing(asked) ?? []
-      }
-      for line in lines { open.add(0 &- line.fen, to: line.code) }
-    }
-    return open
-  }
-}
-
-extension KeptSettlement {
-  /// Whether a month's claims pay it. An annulled settlement's name may have gone to another month.
-  func counts(in month: ClaimFacts) -> Bool {
-    let facts = state.facts
-    guard facts.insurance == month.insurance, facts.date / 100 == month.period else { return false }
-    guard month.business == .month else {
-      return state.isInClearing && facts.carePlace.province == month.careRegion
-        && facts.enrolmentPlace.province == month.homeRegion
-    }
-    return state.isInForce && !state.isLeftOut && !state.head.hasOrigin
-      && facts.institution == month.institution
   }
 }

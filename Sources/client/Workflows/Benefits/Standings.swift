@@ -17,6 +17,7 @@ struct Standings: Sendable {
     "320": "310", "330": "310", "510": "310", "392": "390",
   ]
 
+  /// One that waits for a second person has the status `proposed`, and the first one as `by`.
   private var entries: [AccountStanding] = []
   private var proposed: [AccountStanding] = []
 
@@ -55,6 +56,12 @@ struct Standings: Sendable {
     return isEnrolled ? nil : BenefitCause.notEnrolled
   }
 
+  /// The entries that name a person's groups: the benefits, and the chosen or only aid identity.
+  func groups(on day: UInt32) -> [AccountStanding] {
+    let aid = entries(.aid, on: day)
+    return entries(.benefit, on: day) + (aid.count == 1 ? aid : aid.filter(\.chosen).suffix(1))
+  }
+
   /// The conditions that follow from a person's entries.
   /// - Parameters:
   ///   - careRegion: The institution's.
@@ -65,20 +72,22 @@ struct Standings: Sendable {
     -> VisitConditions
   {
     var conditions = VisitConditions()
-    let aid = entries(.aid, on: day)
-    let chosen = aid.count == 1 ? aid : aid.filter(\.chosen).suffix(1)
-    conditions.groups = (entries(.benefit, on: day) + chosen).map(\.scope)
-    conditions.doubtfulGroups = chosen.isEmpty ? aid.map(\.scope) : []
+    let known = groups(on: day)
+    conditions.groups = known.map(\.scope)
+    if !known.contains(where: { $0.kind == .aid }) {
+      conditions.doubtfulGroups = entries(.aid, on: day).map(\.scope)
+    }
     if policy.regionContains(careRegion) {
       conditions.place = .local
     } else if !careRegion.regionContains(String(policy.prefix(6))) {
-      let isFiled = entries(.filing, on: day).contains { filing in
+      // `nil` for a filing that does not say where it holds.
+      let covers = entries(.filing, on: day).map { filing -> Bool? in
         guard filing.institution.isEmpty else { return filing.institution == institution }
         return filing.careRegion.map {
           $0.regionContains(careRegion) || careRegion.regionContains($0)
-        } ?? false
+        }
       }
-      conditions.place = isFiled ? .filed : .unfiled
+      conditions.place = covers.contains(true) ? .filed : covers.contains(nil) ? nil : .unfiled
     }
     return conditions
   }
@@ -88,13 +97,22 @@ struct Standings: Sendable {
     let step = AccountStandingStep(stored: event.details) ?? AccountStandingStep()
     switch event.operation {
     case "setStanding":
-      guard let entry = AccountSetStanding(stored: event.details)?.standing else { return }
+      guard let call = AccountSetStanding(stored: event.details) else { return }
+      let entry = call.standing
       _ = takeProposal(entry.kind, entry.number)
-      if entry.kind.needsAnother { proposed.append(entry) } else { enter(entry) }
+      guard !entry.kind.needsAnother else { return proposed.append(entry) }
+      // Any patient can have a filing for days to come.
+      let isAlone = entry.kind.choosesRow && (entry.kind != .filing || entry.fromDate < today)
+      enter(entry, aloneBy: isAlone ? call.operator : nil)
     case "adoptFiling":
       if let filing = AccountAdoptFiling(stored: event.details)?.standing { enter(filing) }
     case "confirmStanding":
-      if let entry = takeProposal(step.kind, step.number) { enter(entry) }
+      if let entry = takeProposal(step.kind, step.number) { return enter(entry) }
+      guard
+        let last = entries.lastIndex(where: { $0.kind == step.kind && $0.number == step.number }),
+        step.operator.isEmpty || step.operator.lowercased() != entries[last].by.lowercased()
+      else { return }
+      entries[last].status = .inForce
     case "endStanding":
       _ = takeProposal(step.kind, step.number)
       end(on: today) { $0.kind == step.kind && $0.number == step.number }
@@ -113,7 +131,7 @@ struct Standings: Sendable {
   }
 
   /// An entry corrects one of its number and scope. With another scope it follows that one.
-  private mutating func enter(_ entry: AccountStanding) {
+  private mutating func enter(_ entry: AccountStanding, aloneBy person: String? = nil) {
     func isSame(_ other: AccountStanding) -> Bool {
       other.kind == entry.kind && other.number == entry.number
         && other.overlaps(entry.fromDate, entry.untilDate == 0 ? .max : entry.untilDate)
@@ -121,7 +139,8 @@ struct Standings: Sendable {
     entries.removeAll { isSame($0) && $0.scope == entry.scope }
     end(on: Self.day(before: entry.fromDate), where: isSame)
     entries.append(entry)
-    entries[entries.count - 1].status = .inForce
+    entries[entries.count - 1].status = person == nil ? .inForce : .proposed
+    entries[entries.count - 1].by = person ?? ""
   }
 
   private mutating func end(on day: UInt32, where ends: (AccountStanding) -> Bool) {

@@ -48,8 +48,18 @@ struct VisitGrants {
     var policies: [ClaimCalculation.Policy] = []
     var visits: [ExplainedVisit] = []
     var isYearly: Bool = false
+    /// Entries that one person made and a row depends on, and entries that no row names.
+    var unconfirmed: [AccountStanding] = []
+    var unmatched: [AccountStanding] = []
 
     var fen: Int64 { bills.map(\.granted.fen).sum }
+
+    var notes: [LedgerClientFault] {
+      [(BenefitCause.unconfirmedEntry, unconfirmed), (BenefitCause.unmatchedEntry, unmatched)]
+        .flatMap { cause, entries in
+          entries.map { LedgerClientFault(cause, "\($0.kind)", "\($0.number) \($0.scope)") }
+        }
+    }
   }
 
   let claim: String
@@ -181,6 +191,7 @@ struct VisitGrants {
       ($0.name, $0.version) = (policy.name, policy.version)
     }
     if !outcome.policies.contains(used) { outcome.policies.append(used) }
+    note(entries(for: visit, conditions), under: policy.table, in: &outcome)
     var (earlier, granted) = (Int64(0), Int64(0))
     let parts = left.fen.spread(over: visit.bills)
     for (bill, fen) in zip(visit.bills, parts) {
@@ -208,12 +219,28 @@ struct VisitGrants {
         grantedFen: granted))
   }
 
+  /// The entries that the conditions of a visit come from.
+  private func entries(for visit: Visit, _ conditions: VisitConditions) -> [AccountStanding] {
+    let unit = visit.bills.first.flatMap { units[$0.invoice.facts.institution] }
+    return books.standings.groups(on: visit.day) + (unit?.entries(.licence, on: visit.day) ?? [])
+      + (conditions.place == .filed ? books.standings.entries(.filing, on: visit.day) : [])
+  }
+
+  private func note(
+    _ entries: [AccountStanding], under table: BenefitTable, in outcome: inout Outcome
+  ) {
+    for entry in entries where !(outcome.unconfirmed + outcome.unmatched).contains(entry) {
+      if entry.status == .proposed, table.asks(for: entry) { outcome.unconfirmed.append(entry) }
+      if entry.kind != .filing, table.misses(entry) { outcome.unmatched.append(entry) }
+    }
+  }
+
   /// The smallest region's policy among those with a matching row.
   private func policy(for visit: Visit, _ first: Bill) throws -> (Policy, VisitConditions) {
     let enrolled = books.standings.enrolment(in: insurance, of: claim.placeOfRecord, on: visit.day)
     let institution = first.invoice.facts.institution
     let grades = units[institution]?.entries(.licence, on: visit.day).map(\.scope) ?? []
-    var found: [(Policy, VisitConditions)] = []
+    var (found, words) = ([(Policy, VisitConditions)](), [String]())
     for name in first.policies.sorted(by: { ($1.regionDepth, $0) < ($0.regionDepth, $1) }) {
       guard name.regionDepth >= found.first?.0.name.regionDepth ?? 0,
         let policy = policies[name, on: visit.day]
@@ -226,8 +253,9 @@ struct VisitGrants {
       guard first.isPolicyNamed || name.regionContains(first.homeRegion) else { continue }
       var conditions = books.standings.conditions(
         at: institution, in: first.invoice.careRegion, under: name, on: visit.day)
-      conditions.care = visit.care
-      conditions.grades = policy.table.grades(licensed: grades, stated: grade)
+      (conditions.care, conditions.grades) = (visit.care, grades)
+      words = [visit.care.label] + grades + conditions.groups + [conditions.place?.label ?? ""]
+      conditions = policy.table.spell(conditions, grade: grade)
       do throws(BenefitGap) {
         if try policy.table.row(of: .pooled, for: conditions) != nil {
           found.append((policy, conditions))
@@ -235,8 +263,9 @@ struct VisitGrants {
       } catch { throw first.fault(error, under: name) }
     }
     guard let chosen = found.first else {
+      let facts = [insurance, visit.day.dayWords] + words
       throw LedgerClientFault(
-        ApplicationCause.noPolicy, "policy", "\(insurance), \(visit.day.dayWords)")
+        ApplicationCause.noPolicy, "policy", facts.filter { !$0.isEmpty }.joined(separator: ", "))
     }
     guard found.count == 1 else {
       throw LedgerClientFault(
@@ -260,22 +289,6 @@ extension VisitGrants.Bill {
     case .group: LedgerClientFault(BenefitCause.noGroup, "invoice", stored.invoice)
     case .place: LedgerClientFault(BenefitCause.noPlace, "institution", invoice.facts.institution)
     }
-  }
-}
-
-extension BenefitTable {
-  /// The rows' grades that an institution has: 三级甲等 is 三级. `nil` if nothing says.
-  /// - Parameter stated: The handler's word, which counts only if no licence names a grade.
-  fileprivate func grades(licensed scopes: [String], stated: String) -> [String]? {
-    func fitting(_ words: [String]) -> [String] {
-      rows.map(\.grade).filter { grade in
-        words.contains { $0 == grade || grade.hasSuffix("级") && $0.hasPrefix(grade) }
-      }
-    }
-    guard fitting(scopes).isEmpty, !scopes.contains(where: { $0.contains("级") }) else {
-      return fitting(scopes)
-    }
-    return !stated.isEmpty ? fitting([stated]) : scopes.isEmpty ? nil : []
   }
 }
 

@@ -106,9 +106,9 @@ extension Session {
           at: visit.institution, in: region, under: name, on: day)
         conditions.care = visit.care
         conditions.grades = units[visit.institution]?.entries(.licence, on: day).map(\.scope)
-        guard
-          let steps = try? policies[name, on: day]?.table.steps(
-            for: conditions, eligibleFen: 0, beside: all)
+        guard let table = policies[name, on: day]?.table,
+          let steps = try? table.steps(
+            for: table.spell(conditions), eligibleFen: 0, beside: all)
         else { continue }
         limits += steps.compactMap { YearReport.Limit($0, of: name) }.filter { new in
           !limits.contains { $0.policy == new.policy && $0.conditions == new.conditions }

@@ -2,6 +2,7 @@ package import BuiltinContracts
 package import Documents
 package import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import Wording
 
 extension ClaimAssess: StepArguments {}
@@ -99,7 +100,7 @@ package struct AssessClaim: Sendable {
       }
       guard keepsVisits else { return }
       if !result.calculation.bills.isEmpty { $0.calculation = result.calculation }
-      ($0.shares, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
+      ($0.sharesFen, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
     }
     return (plan, result)
   }
@@ -122,8 +123,10 @@ package struct AssessClaim: Sendable {
     var result = AssessedClaim()
     if case .catalogues = costs { throw Objection.usage("\(claim) names no invoices") }
     guard policies.isEmpty else { throw Objection.usage("\(claim) names no invoices") }
+    try await checkFund(of: facts, in: session)
     if case .figures = costs { result.assessment = typedParts(of: facts.totalFen) }
-    let fen = typedFen ?? facts.askedFen
+    let fen =
+      if let typedFen { typedFen } else { try await session.ledger.dueFen(of: facts, named: claim) }
     if facts.business == .month {
       let entries = try await session.checkDebts(of: [facts.debtor], before: facts.period)
       result.setOffs = entries[facts.debtor]?.setOffs(in: facts.period, due: fen) ?? []
@@ -135,6 +138,15 @@ package struct AssessClaim: Sendable {
     state.facts.assessment = result.assessment
     result.regions = try await session.regions(of: state, named: claim) ?? []
     return result
+  }
+
+  private func checkFund(of facts: ClaimFacts, in session: Session) async throws {
+    guard !facts.institution.isEmpty, !facts.corrects.isEmpty,
+      let value = try await session.visible([Claims.asset(facts.corrects)]).values.first,
+      let fund = ClaimState(stored: value.value)?.facts.fund, fund != facts.fund
+    else { return }
+    throw Objection(
+      "\(facts.corrects) is of the fund \(fund.label): return this claim, and give it that 基金")
   }
 
   /// The parts of a total by the handler's figures.

@@ -15,7 +15,7 @@ package struct BatchReview: Sendable {
   /// Why a payment needs a second look.
   package enum Mark: String, Sendable {
     case unconfirmed, sharedAccount, overridden, suspended, outOfRange, overclaimed
-    case changedPayee, otherHolder, uncomparedHolder
+    case changedPayee, otherHolder, uncomparedHolder, dueLess
   }
 
   package struct Line: Sendable {
@@ -92,6 +92,7 @@ extension Session {
       holders[row.account, default: []].insert(tag + payment.state.facts.institution + row.name)
     }
     let overclaimed = try await ledger.overclaimed(among: claims)
+    let dueLess = try await dueLess(among: values)
     let changed = try await ledger.withChangedPayee(among: claims)
       .union(withChangedAccount(live.map(\.0), of: name, claims))
     // An invoice's owner can shut the reviewers out, so the safeguard shows what they missed.
@@ -106,6 +107,7 @@ extension Session {
         .overridden: !state.overrideBy.isEmpty || !state.overrideReviewer.isEmpty,
         .suspended: state.suspended, .outOfRange: state.outOfRange,
         .overclaimed: state.facts.claims.contains(where: overclaimed.contains),
+        .dueLess: state.facts.claims.contains(where: dueLess.contains),
         .changedPayee: state.facts.claims.contains(where: changed.contains),
         .otherHolder: state.facts.claims.contains(where: others.contains),
         .uncomparedHolder: state.facts.claims.contains(where: uncompared.contains),
@@ -232,6 +234,7 @@ extension BatchReview.Mark {
     case .suspended: "payee suspended"
     case .outOfRange: "amount out of range"
     case .overclaimed: "settlements revoked or held back since the approval"
+    case .dueLess: "due less by the patient's year"
     case .changedPayee: "payee changed"
     case .otherHolder: "holder is not the patient"
     case .uncomparedHolder: "holder not compared with the invoice"

@@ -161,7 +161,7 @@ extension ClaimState {
     let invoices = invoices.filter { needed.contains($0.asset.key) }
     guard !invoices.isEmpty else { return [] }
     let open = invoices.filter { $0.postedFen(for: name) == 0 }
-    let assessed = Dictionary(zip(facts.invoices, shares)) { first, _ in first }
+    let assessed = Dictionary(zip(facts.invoices, sharesFen)) { first, _ in first }
     // Postings by hand may divide the grant in another way than the assessment.
     let isAsAssessed = invoices.allSatisfy { invoice in
       assessed[invoice.asset.key].map { [0, $0].contains(invoice.postedFen(for: name)) } ?? false

@@ -102,7 +102,8 @@ extension Session {
         }
         var call = ClaimAssess()
         decision.fill(&call, name, claim.head, isTaken: isTaken)
-        call.grant(claim.facts, owing: debts[claim.facts.debtor])
+        let fen = try await ledger.dueFen(of: claim.facts, named: name)
+        call.grant(fen, of: claim.facts, owing: debts[claim.facts.debtor])
         if known != nil, keepsRegions {
           call.regions = try await regions(of: claim.assessed(by: call), named: name) ?? []
         }

@@ -26,6 +26,7 @@ enum ClaimTable {
   private static let unit: TableColumn = TableColumn("单位编号", "统一社会信用代码", "unit")
   private static let applicant: TableColumn = TableColumn("代办人身份证号", "applicant")
   private static let payee: TableColumn = TableColumn("收款人身份证号", "payee")
+  private static let fund: TableColumn = TableColumn("基金", "fund")
   private static let currency: TableColumn = TableColumn("币种", "currency")
   private static let businesses: String = "\(ClaimFacts.protoMessageName).Business"
 
@@ -53,6 +54,7 @@ enum ClaimTable {
       .init(column: unit, guidance: "参保单位的代码"),
       .init(column: applicant, guidance: "由他人代办时填写"),
       .init(column: payee, guidance: "收款人不是参保人时填写"),
+      .init(column: fund, guidance: "医疗机构的补差或追回所属的基金，如 大病；不填则为统筹"),
     ], checks: [currency], marks: [[number], [business, asked]],
     assumptions: { table, defaults in
       table.has(agency)
@@ -116,6 +118,10 @@ enum ClaimTable {
     facts.corrects = try row.name(corrects)?.inPlace(of: name) ?? ""
     facts.period = try row.month(period) ?? 0
     facts.institution = try row.code(institution) ?? ""
+    if !facts.institution.isEmpty {
+      facts.fund =
+        try row.choice(fund, in: "yilian.records.v1.Fund").flatMap(RecordFund.init) ?? .pooled
+    }
     facts.application = try row.text(application) ?? ""
     return facts
   }

@@ -108,7 +108,7 @@ extension Session {
     var months: [InstitutionMonth] = []
     for part in names.chunks(of: WholeMonth.claimsAtOnce) {
       let facts = try await ledger.read(ClaimState.self, part.map(Claims.asset)).map(\.value.facts)
-      months += try await ledger.months(facts.filter { $0.business == .month })
+      months += try await ledger.months(facts.filter(\.isMonthly))
     }
     return months
   }
@@ -136,7 +136,7 @@ private struct Owing {
   /// so that claim goes into a batch before any further month is paid.
   func forbids(_ other: ClaimFacts) -> Bool {
     guard facts.business == other.business, facts.debtor == other.debtor else { return false }
-    guard facts.business == .month else {
+    guard facts.isMonthly else {
       return facts.basis == other.basis && facts.corrects == other.corrects
     }
     return facts.period == other.period || facts.askedFen < 0

@@ -27,9 +27,11 @@ extension MoneyCheck {
   }
 
   /// The amount that the claims of an institution's other months have set off against this one.
-  func setOffFen(in year: AssetID) async throws -> Int64 {
+  func setOffFen(in year: AssetID, of fund: RecordFund) async throws -> Int64 {
     try await books.read(ClaimState.self, books.listed(in: [year]).map(Claims.asset))
-      .filter(\.value.isGranted).flatMap(\.value.setOffs).filter { $0.period == period }.fen
+      .filter { $1.isGranted && $1.facts.fund == fund }.flatMap(\.value.setOffs).filter {
+        $0.period == period
+      }.fen
   }
 
   /// A payment besides the claim's own differs until a claim with it as basis has the money back.

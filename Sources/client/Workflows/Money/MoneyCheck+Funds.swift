@@ -85,10 +85,13 @@ extension MoneyCheck {
           AssetID(namespace: InvoiceContract.name, key: $0)
         }))
     for (name, claim) in posted {
-      let valid = claim.facts.invoices.compactMap { invoices[$0] }.filter { $0.status == .recorded }
+      let own = claim.facts.invoices.compactMap { invoices[$0] }
+      let valid = own.filter { $0.status == .recorded }
+      // The posting of an invoice that has ended stays, also when its debt is settled.
+      let counted = claim.debt.lapsedFen > 0 && claim.owedFen == 0 ? own : valid
       compare(
         "claim/\(name)", "granted", claim.postedFen, from: InvoiceContract.name,
-        valid.reduce(0) { $0 + $1.postedFen(for: name) })
+        counted.reduce(0) { $0 + $1.postedFen(for: name) })
       checkTransfers(of: valid, for: name)
     }
   }

@@ -177,7 +177,7 @@ extension MoneyCheck {
       let monthly = claims.filter { $1.facts.business == .month && $1.facts.fund == own.facts.fund }
       let year = own.facts.year
       var asked = monthly.tally(\.facts.askedFen).fen
-      if asked != own.claimedFen { asked -= try await setOffFen(in: year) }
+      if asked != own.claimedFen { asked -= try await setOffFen(in: year, of: own.facts.fund) }
       compare("\(year)", "claimed", own.claimedFen, from: Claims.name, asked)
       // Such money may have been paid outside the ledger.
       let isLeftOut = month.isClaimedWithoutFunds && own.facts.fund != .pooled && monthly.isEmpty

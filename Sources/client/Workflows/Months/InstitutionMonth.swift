@@ -18,6 +18,8 @@ package struct InstitutionMonth: Sendable {
   let held: (list: AssetID, totals: RecordTotals)?
   /// Whether it was claimed under rules that knew only the pooled fund.
   let isClaimedWithoutFunds: Bool
+  /// The newest CLEARING of its year.
+  let clearing: String?
 
   /// - Parameter period: As yyyymm.
   package init(_ institution: String, insurance: String, period: UInt32, in books: some Books)
@@ -40,7 +42,7 @@ package struct InstitutionMonth: Sendable {
     facts = claim.month(of: claim.fund)
     held = try totals(heldLists, values.dropFirst()).first
     days = try totals(claim.days, values.dropFirst(1 + heldLists.count))
-    claimedFen = year.claimed(in: claim.period)
+    (claimedFen, clearing) = (year.claimed(in: claim.period), year.clearings.last)
     isClaimedWithoutFunds =
       claim.business == .month && claimedFen != 0 && !year.withFunds.contains(claim.period)
   }

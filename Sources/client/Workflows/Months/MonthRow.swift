@@ -54,6 +54,10 @@ package struct MonthRow: Sendable {
   var settled: [RecordFund: RegionSums] = [:]
   /// The lines that its open claim is due; `nil` if they are not known.
   var regions: [ClaimRegion]?
+  /// The amount that its claim is granted in a cleared year.
+  var clearedFen: Int64?
+  /// Whether its sum is claimed, and is of other regions now. A claim of 0 moves it.
+  var hasMoved: Bool = false
   /// Money of settlements whose messages do not say which funds paid it. No month pays it.
   package internal(set) var undividedFen: Int64 = 0
   /// Between provinces: what the other side's claims ask; `nil` if none has arrived.
@@ -72,6 +76,7 @@ package struct MonthRow: Sendable {
 
   /// `nil` for the pooled fund.
   package var fund: String? { month.facts.fund == .pooled ? nil : "\(month.facts.fund)" }
+  package var fundLabel: String { month.facts.fund.label }
   package var isBetween: Bool { month.facts.business == .between }
   /// Between provinces: what this side's claims ask, the open one too.
   package var ownSideFen: Int64 { month.claimedFen &+ (open?.value.facts.askedFen ?? 0) }
@@ -91,6 +96,10 @@ package struct MonthRow: Sendable {
   }
   /// The debts of other months that its claim sets off.
   package var setOffFen: Int64 { claim?.value.setOffs.fen ?? 0 }
+
+  var needsClaim: Bool { unclaimedFen != 0 || hasMoved }
+
+  func dueFen(of claim: ClaimState) -> Int64 { clearedFen ?? claim.facts.askedFen }
 
   package var unclaimedFen: Int64 { month.unclaimedFen }
   /// Whether settlements or debts changed after the open claim was made, which bars its approval.

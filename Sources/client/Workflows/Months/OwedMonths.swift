@@ -165,11 +165,9 @@ extension Session {
 }
 
 extension ClaimAssess {
-  /// Grants what a claim asks, less what a month sets off.
-  mutating func grant(_ facts: ClaimFacts, owing entry: ClaimDebtor?) {
-    if facts.business == .month {
-      setOffs = entry?.setOffs(in: facts.period, due: facts.askedFen) ?? []
-    }
-    assessment.grantedFen = facts.askedFen - setOffs.fen
+  /// Grants an amount, less what a month sets off.
+  mutating func grant(_ fen: Int64, of facts: ClaimFacts, owing entry: ClaimDebtor?) {
+    if facts.business == .month { setOffs = entry?.setOffs(in: facts.period, due: fen) ?? [] }
+    assessment.grantedFen = fen - setOffs.fen
   }
 }

@@ -38,7 +38,7 @@ extension RemoteLedger {
   /// The monthly claims of whose settlements some were revoked or held back after the approval,
   /// and are not claimed back yet. None for a member who may not read the sums.
   func overclaimed(among claims: [String: ClaimState]) async throws -> Set<String> {
-    let monthly = claims.filter { $1.facts.business == .month && $1.grantedFen > 0 }
+    let monthly = claims.filter { $1.facts.isMonthly && $1.grantedFen > 0 }
     var names: Set<String> = []
     do {
       for part in Array(monthly).chunks(of: WholeMonth.claimsAtOnce) {

@@ -31,6 +31,7 @@ extension WholeMonth {
       let debtors = rows.filter { !$0.isBetween }.map(\.month.debtor)
       let debts = try await session.checkDebts(of: debtors, before: period)
       for place in rows.indices { rows[place].debts = debts[rows[place].month.debtor] }
+      try await readDues(into: &rows, in: place.province)
       try await submit(&rows) { try draft(for: $0, in: place, of: agency) }
       try await submit(&rows) { row in
         guard let (name, claim) = row.open, claim.status == .submitted else { return nil }
@@ -41,7 +42,7 @@ extension WholeMonth {
         guard let (name, claim) = row.open, claim.status == .accepted else { return nil }
         let plan = ClaimMethods.assess {
           decision.fill(&$0, name, claim.head)
-          $0.grant(claim.facts, owing: row.debts)
+          $0.grant(row.dueFen(of: claim), of: claim.facts, owing: row.debts)
           $0.regions = row.regions ?? []
         }
         return (name, plan)
@@ -95,7 +96,7 @@ extension WholeMonth {
     -> (claim: String, plan: Plan)?
   {
     guard let (name, claim) = row.open else {
-      guard row.unclaimedFen != 0 else { return nil }
+      guard row.needsClaim else { return nil }
       // A further claim would ask again for what the reviewers refused.
       if let (name, claim) = row.claims.last, claim.status == .refused {
         throw Objection("\(name) was refused: to claim the month again, run 'claim month'")
@@ -104,12 +105,12 @@ extension WholeMonth {
       return (name, session.plan(claiming: row.month, as: name, of: agency, nil, updates: false))
     }
     let isUnassessed = [.submitted, .accepted].contains(claim.status)
-    if isUnassessed, claim.facts.hasAssessment, claim.coveredFen != claim.facts.askedFen {
+    if isUnassessed, claim.facts.hasAssessment, claim.coveredFen != row.dueFen(of: claim) {
       throw Objection("\(name) was granted another amount than it asks: run 'claim assess' again")
     }
     guard row.isStale else { return nil }
     guard claim.status == .submitted else { throw row.staleness }
-    guard row.unclaimedFen != 0 else {
+    guard row.needsClaim else {
       throw Objection("nothing is left to claim: run 'claim withdraw \(name)'")
     }
     return (name, session.plan(claiming: row.month, as: name, of: agency, claim, updates: true))

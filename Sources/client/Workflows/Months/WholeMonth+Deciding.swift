@@ -126,34 +126,11 @@ extension Session {
     var found = due.map { $0.flatMap { reasons[$0] } }
     for case (let place, let claim?) in claims.enumerated() {
       if let reason = try await objection(toRecovery: claim.facts) { found[place] = reason }
+      if let reason = try await objection(toPeriodOf: claim.facts) { found[place] = reason }
       guard found[place] == nil else { continue }
       found[place] = try await objection(toRegionsOf: claim, named: named[place].0)
     }
     return found
-  }
-
-  /// A month's lines decide what a year's clearing leaves out as visitors' money. CL9
-  private func objection(toRegionsOf claim: ClaimState, named name: String) async throws -> Words? {
-    let (facts, province) = (claim.facts, name.placeOfRecord.province)
-    if facts.isMonthly, !claim.regions.isEmpty {
-      // A claim with another amount is the contract's to refuse.
-      guard let lines = try await regions(of: claim, named: name), lines != claim.regions,
-        try await InstitutionMonth(facts, in: ledger).unclaimedFen == facts.askedFen
-      else { return nil }
-      return "\("\(LedgerClientFault(BenefitCause.otherRegions, "regions", "\(lines.count)"))")"
-    }
-    guard facts.business == .clearing, try await ledger.standing().settings.has(.benefits),
-      try await !member().wrappedIndexKey.isEmpty
-    else { return nil }
-    for (month, _) in try await ledger.months(owedBy: [facts.debtor])
-    where month.unclaimedFen < 0 && month.period / 100 == facts.period / 100 {
-      guard try await ledger.unclaimed(in: month.facts, province).hasVisitors(of: province) else {
-        continue
-      }
-      return "claim.month_owed: visitors' settlements of \(month.period) have ended, and a year's "
-        + "clearing takes none of their money back: claim that month again first"
-    }
-    return nil
   }
 
   /// Only monthly claims take a month's debt back, so a RECOVERY would repeat them. One with a

@@ -43,20 +43,31 @@ extension WholeMonth {
 
   /// Makes one batch of the month's approved claims, as `generate(batch:paying:_:)` does.
   /// - Returns: The rows; those whose claims are left out say why.
-  package func pay(batch name: String, _ terms: BatchTerms) async throws -> MonthReport {
+  package func pay(
+    batch name: String, _ terms: BatchTerms,
+    atMost paymentsMax: Int = Int(FundContract.Limit.payments)
+  ) async throws -> MonthReport {
     let needsPayee = try await ledger.standing().settings.safeguards.contains(.payees)
     var rows = try await report().rows
     var picked: [String] = []
     for place in rows.indices {
       let obstacle = rows[place].obstacleToPayment(needsPayee: needsPayee)
       rows[place].refusal = obstacle
-      for (claim, state) in rows[place].claims {
-        // A batch that was interrupted has some of its claims already.
-        let isIn = state.payment.hasPrefix("\(name)-") && state.isGranted
-        guard isIn || state.status == .approved && obstacle == nil else { continue }
-        picked.append(claim)
-        if !isIn { rows[place].isChanged = true }
+      // A batch that was interrupted has some of its claims already.
+      let isIn = { (claim: ClaimState) in claim.payment.hasPrefix("\(name)-") && claim.isGranted }
+      let own = rows[place].claims.filter { isIn($1) || $1.status == .approved && obstacle == nil }
+      guard own.isEmpty || picked.count + own.count <= paymentsMax else {
+        rows[place].refusal = "the batch is full: run 'month pay' again, with a further batch"
+        continue
       }
+      picked += own.map(\.name)
+      if own.contains(where: { !isIn($1) }) { rows[place].isChanged = true }
+    }
+    let insurances = Set(rows.filter(\.isChanged).map(\.insurance)).sorted()
+    guard insurances.count <= 1 else {
+      throw LedgerClientFault.refused(
+        code: "fund.other_insurance", field: "insurance", value: insurances.joined(separator: " "),
+        remedy: "a batch has one insurance: make one for each, with --insurance")
     }
     guard !picked.isEmpty else {
       let reason = rows.compactMap(\.refusal).first

@@ -210,11 +210,12 @@ package struct WholeMonth: Sendable {
     for (place, row) in rows.enumerated() {
       guard case (let name, var claim)? = row.open, claim.status != .submitted else { continue }
       if claim.status == .accepted {
-        claim = claim.assessed(by: .with { $0.grant(claim.facts, owing: row.debts) })
+        claim = claim.assessed(
+          by: .with { $0.grant(row.dueFen(of: claim), of: claim.facts, owing: row.debts) })
       }
       // The usual month has one claim, and needs no further request.
       let isFirst = row.month.claimedFen == 0 && !row.claims.contains(where: \.value.isGranted)
-      let isPlain = isFirst && claim.setOffs.isEmpty && !row.isBetween
+      let isPlain = isFirst && claim.setOffs.isEmpty && !row.isBetween && row.month.clearing == nil
       let settled = row.settled[claim.facts.fund]?.seen(from: name.placeOfRecord.province)
       if isPlain, let lines = settled?.dividing(claim.grantedFen) {
         rows[place].regions = lines.bounded

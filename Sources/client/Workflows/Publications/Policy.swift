@@ -104,8 +104,10 @@ package struct PolicyQuestion: Sendable {
       care: conditions.care, eligibleFen: earlierEligibleFen > 0 ? earlierEligibleFen : nil,
       holds: ClaimAmounts(earlierPaid), isEarlier: true)
     do throws(BenefitGap) {
-      return try table.steps(for: conditions, eligibleFen: eligibleFen, beside: [earlier])
-        .map(ExplainedStep.init)
+      return try table.steps(
+        for: table.spell(conditions), eligibleFen: eligibleFen, beside: [earlier]
+      )
+      .map(ExplainedStep.init)
     } catch .noRow {
       throw Objection("no row of \(policy) for the pooled fund matches these conditions")
     } catch {

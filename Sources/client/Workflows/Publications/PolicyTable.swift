@@ -219,7 +219,7 @@ package struct PolicyTable: Sendable {
   private static func word(_ column: TableColumn, _ cells: HeadedRow) throws(DocumentFault)
     -> String
   {
-    let words = try cells.list(column).filter { $0 != "不限" }
+    let words = try cells.list(column).filter { !["不限", "全部", "所有"].contains($0) }
     guard words.count < 2, (words.first?.utf8.count ?? 0) <= Records.Limit.textBytes else {
       throw cells.unknown(
         words.joined(separator: " "), in: column, accepted: "one word, and one row for each")

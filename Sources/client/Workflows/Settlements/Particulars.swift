@@ -164,19 +164,64 @@ extension Session {
   @discardableResult
   func supply(_ settlements: [KeptSettlement]) async throws -> Set<String> {
     let open = settlements.filter { $0.state.isInForce && $0.particulars == nil }
-    guard !open.isEmpty, try await ledger.standing().settings.has(.benefits) else { return [] }
+    let own = try await suppliable(among: open)
+    return try await supply(particulars(of: own, for: "settlement supply"))
+  }
+
+  /// Gives stays that were settled early in a year their invoices' days of discharge, which may lie
+  /// in the year before.
+  /// - Returns: The names of those that have changed.
+  func supplyDays(of settlements: [KeptSettlement], for purpose: String) async throws -> Set<String>
+  {
+    let stays = try await suppliable(
+      among: settlements.filter { settlement in
+        let (state, known) = (settlement.state, settlement.particulars)
+        return state.isInForce && !state.paidInvoice.isEmpty && known?.care == .inpatient
+          && known?.careDate == state.facts.date && state.facts.date % 10_000 <= Self.lateStayDay
+      })
+    let readable = try await visible(stays.map { InvoiceRelease.asset($0.state.paidInvoice) })
+      .values.filter {
+        Records.head(of: $0.value)?.contents(readableBy: identity.member).isEmpty == false
+      }
+    var found: [String: SettlementParticulars] = [:]
+    for part in readable.map(\.asset).chunks(of: AuthorisationContract.Limit.records) {
+      let use = try await open(part, for: purpose, by: nil)
+      for invoice in part {
+        let files = try await ledger.invoiceFiles(
+          of: invoice, under: use, by: identity, timeMs: clock.nowMs())
+        guard let day = await onThread({ InvoiceVisit(of: files.original).discharged }) else {
+          continue
+        }
+        for stay in stays where stay.state.paidInvoice == invoice.key && day < stay.careDate {
+          found[stay.name] = stay.particulars
+          found[stay.name]?.careDate = day
+        }
+      }
+    }
+    return try await supply(found)
+  }
+
+  /// As mmdd: the last day of a year on which a stay of the year before is looked for.
+  private static let lateStayDay: UInt32 = 630
+
+  private func suppliable(among settlements: [KeptSettlement]) async throws -> [KeptSettlement] {
+    guard !settlements.isEmpty, try await ledger.standing().settings.has(.benefits) else {
+      return []
+    }
     let settles = try await member().roles.contains(SettlementContract.settler)
     var seen: Set<String> = []
-    let own = open.filter { settlement in
+    return settlements.filter { settlement in
       let head = settlement.state.head
       guard seen.insert(settlement.name).inserted else { return false }
       return head.hasOrigin
         ? head.owner == identity.member
         : settles && (head.hands + [head.owner]).contains(identity.member)
     }
-    let found = try await particulars(of: own, for: "settlement supply").sorted { $0.key < $1.key }
+  }
+
+  private func supply(_ found: [String: SettlementParticulars]) async throws -> Set<String> {
     var changed: Set<String> = []
-    for part in found.chunks(of: Self.reservationsAtOnce) {
+    for part in found.sorted(by: { $0.key < $1.key }).chunks(of: Self.reservationsAtOnce) {
       let calls = part.flatMap { name, particulars in
         SettlementMethods.supply { ($0.record, $0.particulars) = (name, particulars) }.calls
       }

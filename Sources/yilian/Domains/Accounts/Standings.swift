@@ -27,8 +27,8 @@ struct SetStanding: AsyncParsableCommand {
       "Sets a status entry of a person or unit: an enrolment, a filing, a list entry (登记).",
     discussion: """
       Enrolments, benefits and entries of the black and the white list wait for another member: \
-      'yilian account confirm'. Setting a benefit or list entry that is in force changes it (修改) \
-      in the same way: it holds as it was until the change is confirmed.
+      'yilian account confirm'. Setting one of them again changes it (修改) in the same way: it \
+      holds as it was until the change is confirmed.
       """)
 
   @OptionGroup var standing: StandingName
@@ -81,7 +81,8 @@ struct ConfirmStanding: AsyncParsableCommand {
 struct EndStanding: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "end",
-    abstract: "Ends a status entry: a prescription is dispensed, an entry is lifted.")
+    abstract: "Ends a status entry: a prescription is dispensed, an entry is lifted.",
+    discussion: "It ends today. For an earlier last day, set the entry again with --to.")
 
   @OptionGroup var standing: StandingName
   @OptionGroup var staff: StaffOption
@@ -90,9 +91,13 @@ struct EndStanding: AsyncParsableCommand {
   var reason = ""
 
   func run() async throws {
+    let entry = try standing.entry()
     try await account.run(
-      .end(standing.entry(), reason: reason), by: staff.person,
+      .end(entry, reason: reason), by: staff.person,
       done: "ended \(standing.kind) \(standing.number)")
+    if entry.kind.choosesRow || [.enrolment, .benefit].contains(entry.kind) {
+      Terminal.error("it counts for care until today: for an earlier last day, set it with --to")
+    }
   }
 }
 

@@ -111,7 +111,7 @@ struct MonthOptions: ParsableArguments {
 }
 
 extension MonthRow {
-  fileprivate var fundWords: String { fund.map { "\(insurance) \($0)" } ?? insurance }
+  fileprivate var fundWords: String { fund.map { "\(insurance) \($0) \(fundLabel)" } ?? insurance }
 }
 
 extension Terminal {

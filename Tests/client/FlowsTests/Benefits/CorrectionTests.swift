@@ -69,6 +69,12 @@ import Testing
     let claims = try province.nation["hainan"].records(ClaimState.self, Claims.name)
     #expect(claims.map(\.state.grantedFen).sum == due)
     #expect(try await province.handler.debts().isEmpty)
+    var check = MoneyCheck(
+      province.handler.ledger, insurance: "310",
+      month: try #require(
+        CalendarDate(number: province.handler.today.number / 100 * 100 + 1)), readsRecords: true)
+    try await check.check(bank: "bank", form: nil)
+    #expect(check.differences.map(\.record) == [])
   }
 
   @Test("A further invoice of one stay has no second deductible")
@@ -128,13 +134,35 @@ import Testing
     #expect(try await province.settleDifference(of: newer) == 0)
   }
 
+  @Test("A reversed invoice takes back the claim and its make-up")
+  func reversedFamily() async throws {
+    let province = try await Province()
+    let bill = try await province.bill(1_000_000)
+    let name = try await province.pay(bill)
+    try await province.nation.publish(rows: ["统筹,310,,,,,每次,0,,,90%"])
+    try await province.settleDifference(of: name)
+    try await province.nation.record(invoice: bill.redFile)
+    try await province.nation.settle()
+    for fen: Int64 in [-800_000, -100_000, 0] {
+      #expect(try await province.settleDifference(of: name) == fen)
+    }
+  }
+
   @Test("A recovery that a person decided is not paid back by a later calculation")
   func typedRecovery() async throws {
     let province = try await Province()
-    let name = try await province.pay(province.bill(1_000_000))
+    let old = try await province.bill(1_000_000)
+    let name = try await province.pay(old)
     try await province.bureau.recover(100_000, of: name, from: province.person, as: "460000:Z1")
     try await province.nation.settle()
     await #expect(throws: Objection.self) { try await province.correct(name) }
     #expect(try await province.year().visits.map(\.pooledFen) == [700_000])
+    try await province.bureau.namePayee(of: "460000:Z1")
+    try await province.bureau.pay(["460000:Z1"], in: province.nation)
+    try await province.nation.record(invoice: old.redFile)
+    let new = try await province.bill(1_000_000) {
+      ($0.visit, $0.issued) = (old.number, 20_251_001)
+    }
+    await #expect(throws: Objection.self) { try await province.correct(name, invoice: new.key) }
   }
 }

@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Clocks
 import Documents
 import LedgerClient
 import LedgerModel
@@ -8,8 +9,8 @@ import Testing
 @testable import Workflows
 
 @Suite struct MonthFundTests {
-  private let province: Province
-  private var bills: [Bill] = []
+  let province: Province
+  var bills: [Bill] = []
 
   /// Patients of two cities, and a visitor.
   init() async throws {
@@ -44,11 +45,21 @@ import Testing
     #expect(
       try claims().map(\.state.grantedFen).sum + rest.map(\.cashFen).sum == rest.map(\.totalFen).sum
     )
-    var check = MoneyCheck(
-      province.handler.ledger, insurance: "310",
-      month: try province.bureau.month(as: "insurance").first, readsRecords: true)
-    try await check.check(institution: bills[0].hospital, today: province.handler.today)
-    #expect(check.differences.map(\.record) == [])
+    #expect(try await differences() == [])
+  }
+
+  @Test("Claims for which a batch has no room go into the next")
+  func fullBatch() async throws {
+    try await claimMonth()
+    let terms = BatchTerms(
+      bank: "bank", payer: Bureau.fundAccount, person: Bureau.staff("treasurer"))
+    var left: [Int] = []
+    for batch in ["460000:B1", "460000:B1", "460000:B2"] {
+      let month = try province.bureau.month(as: "treasurer")
+      left.append(try await month.pay(batch: batch, terms, atMost: 3).refused)
+    }
+    #expect(left == [2, 2, 0])
+    #expect(try Set(claims().map(\.state.payment)).count == 5)
   }
 
   @Test("The regions make the province, also when a later month sets a debt off")
@@ -63,6 +74,7 @@ import Testing
     try await claimMonth(10)
     #expect(try sums() == ["460100": 4_450_000, "460200": 0, "110000": 1_600_000])
     #expect(try sums().values.reduce(0, +) == claims().map(\.state.grantedFen).sum)
+    #expect(try await differences() == [])
   }
 
   @Test("Both sides of a clearing add up to zero, also after a refund")
@@ -94,6 +106,16 @@ import Testing
     #expect(try await clear() == [-1_600_000, 1_600_000])
   }
 
+  @Test("Home orders no payment for a settlement that it knows is refunded")
+  func refundBeforeOrder() async throws {
+    let beijing = Bureau(province.nation["beijing"])
+    _ = try await beijing.month(as: "insurance").clear(in: "110000", .of("insurance"))
+    let names = try await beijing.approveMonth().rows.compactMap(\.claimName)
+    try await refund(bills[2])
+    #expect(await code { try await beijing.pay(names, in: province.nation) } == "fund.not_approved")
+    #expect(beijing.lines.isEmpty)
+  }
+
   @Test("A side whose sum differs from the other's is approved only despite differences")
   func differingSides() async throws {
     let beijing = Bureau(province.nation["beijing"])
@@ -109,7 +131,7 @@ import Testing
 
   /// - Returns: The funds whose claims were approved.
   @discardableResult
-  private func claimMonth(_ number: Int = 9) async throws -> [String?] {
+  func claimMonth(_ number: Int = 9) async throws -> [String?] {
     let made = try await province.bureau.month(number, as: "insurance").claim(
       in: "460000", .of("insurance"))
     let approved = try await province.bureau.approveMonth(number)
@@ -117,16 +139,24 @@ import Testing
     return approved.rows.filter(\.isChanged).map(\.fund)
   }
 
-  private func refund(_ bill: Bill) async throws {
+  private func differences() async throws -> [String] {
+    var check = MoneyCheck(
+      province.handler.ledger, insurance: "310",
+      month: try province.bureau.month(as: "insurance").first, readsRecords: true)
+    try await check.check(institution: bills[0].hospital, today: province.handler.today)
+    return check.differences.map(\.record)
+  }
+
+  func refund(_ bill: Bill) async throws {
     try await province.bureau.step("refund", Settlements.asset(bill.settlement), as: "insurance")
     try await province.nation.settle()
   }
 
-  private func claims() throws -> [(name: String, state: ClaimState)] {
+  func claims() throws -> [(name: String, state: ClaimState)] {
     try province.nation["hainan"].records(ClaimState.self, Claims.name)
   }
 
-  private func sums() throws -> [String: Int64] {
+  func sums() throws -> [String: Int64] {
     Dictionary(try claims().flatMap(\.state.regions).map { ($0.code, $0.fen) }, uniquingKeysWith: +)
   }
 }

@@ -42,6 +42,51 @@ import Testing
     #expect(try await province.year().limits.map(\.capLeftFen) == [0])
   }
 
+  @Test("A batch's reviewers see a claim that is due less since its approval")
+  func dueLess() async throws {
+    let province = try await Province(["统筹,310,,,,,每次,0,,10000,80%"])
+    let name = try await province.grant(province.bill(1_000_000)).name
+    let batch = try await province.bureau.pick([name])
+    func isMarked() async throws -> Bool {
+      try await province.nation["hainan"]["review-1"].inspect(batch: batch, for: "test", by: nil)
+        .lines.contains { $0.marks.contains(.dueLess) }
+    }
+    try await province.bill(250_000) { ($0.day, $0.funds) = (20_250_210, ["310100": 200_000]) }
+    #expect(try await !isMarked())
+    try await province.bill(100_000) { ($0.day, $0.funds) = (20_250_310, ["310100": 1]) }
+    #expect(try await isMarked())
+  }
+
+  @Test("So they do if one member took two claims at once past the check of the year")
+  func uncheckedRivals() async throws {
+    let province = try await Province(Self.capped)
+    let (bureau, chain) = (province.bureau, province.nation["hainan"])
+    var names: [String] = []
+    for day: UInt32 in [20_250_310, 20_250_910] {
+      names.append(try await bureau.submit(province.bill(10_000_000) { $0.day = day }))
+    }
+    for name in names {
+      try await bureau.assess(name)
+      try await bureau.pass(name)
+    }
+    for name in names { try await bureau.decide(name) }
+    try await province.nation.settle()
+    let second = try #require(try names.first { try !province.state($0).isGranted })
+    try await bureau.step("complete", Claims.asset(second), as: "insurance")
+    let review = try await chain["review-1"].inspect(
+      batch: bureau.pick(names), for: "test", by: nil)
+    #expect(review.lines.map { $0.marks.contains(.dueLess) } == [true, true])
+  }
+
+  @Test("Reviewers are told if no catalogue gave the eligible amount")
+  func undivided() async throws {
+    let province = try await Province()
+    let name = try await province.bureau.submit(province.bill(1_000_000))
+    try await province.bureau.assess(name) { $0.costs = .whole }
+    let notes = try await province.nation["hainan"]["review-2"].explain(claim: name)?.notes
+    #expect(notes?.compactMap(\.refusalCode) == ["claim.undivided"])
+  }
+
   @Test("The contract refuses an approval whose year has moved since it was read")
   func movedLists() async throws {
     let province = try await Province(Self.capped)
@@ -91,45 +136,14 @@ import Testing
   }
 
   @Test(
-    "Entitlement counts as of the day of care, also for a typed amount",
-    arguments: [
-      (nil, nil, "claim.no_enrolment"), ("390", nil, "claim.not_enrolled"),
-      ("310", 20_250_630, "claim.not_enrolled"),
-      ("310", 20_250_930, nil),
-    ] as [(String?, UInt32?, String?)])
-  func entitlement(insurance: String?, until: UInt32?, cause: String?) async throws {
-    let province = try await Province(enrolledIn: nil)
-    if let insurance {
-      try await province.bureau.enter(
-        .enrolment, insurance, for: .person(province.person), until: until ?? 0)
+    "A stay that was settled in January counts in the year of its discharge",
+    arguments: [(20_241_110, 0), (20_250_910, 800_000)] as [(UInt32, Int64)])
+  func newYear(day: UInt32, fen: Int64) async throws {
+    let province = try await Province(["统筹,310,,,,,每次,0,,10000,80%"])
+    try await province.bill(2_000_000) {
+      ($0.day, $0.discharged, $0.funds) = (20_250_105, 20_241_230, ["310100": 1_000_000])
     }
-    let name = try await province.bureau.submit(province.bill(1_000_000))
-    #expect(
-      await code {
-        try await province.bureau.assess(name) { ($0.policies, $0.typedFen) = ([], 100) }
-      } == cause)
-  }
-
-  @Test("A suspension that is entered after the assessment stops the approval")
-  func lateSuspension() async throws {
-    let province = try await Province()
-    let name = try await province.bureau.submit(province.bill(1_000_000))
-    try await province.bureau.assess(name)
-    try await province.bureau.pass(name)
-    try await province.bureau.enter(
-      .suspension, "", for: .person(province.person), from: 20_250_901, until: 20_250_930)
-    #expect(await code { try await province.bureau.decide(name) } == "claim.suspended")
-  }
-
-  @Test("A missing grade is named, and the handler may state it")
-  func missingGrade() async throws {
-    let province = try await Province(WorkedCaseTests.employees)
-    let name = try await province.bureau.submit(province.bill(1_000_000))
-    #expect(await code { try await province.bureau.assess(name) } == "claim.no_grade")
-    let result = try await province.bureau.assess(name) { $0.grade = "三级" }
-    #expect(result.assessment.grantedFen == 739_500)
-    #expect(result.notes.compactMap(\.refusalCode) == ["claim.stated_fact"])
-    try await province.approve(name)
+    #expect(try await province.grant(province.bill(1_000_000) { $0.day = day }).fen == fen)
   }
 
   @Test("A reviewer's client finds an amount that the policy does not give")

@@ -70,6 +70,11 @@ import Testing
     try await province.bureau.assess(name) { $0.costs = .whole }
     try await province.approve(name)
     #expect(try province.state(name).grantedFen == 800_000)
+    let head = try nation["hainan"].value(InvoiceState.self, InvoiceRelease.asset(bill.key))?.head
+    let readers = ["review-2", "treasurer"].filter {
+      head?.contents(readableBy: $0).isEmpty == false
+    }
+    #expect(readers == ["review-2"])
 
     let beijing = Bureau(nation["beijing"])
     try await nation.publish(rows: ["统筹,310,,,,,每次,0,,,80%"], in: "beijing")

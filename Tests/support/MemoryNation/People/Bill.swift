@@ -21,6 +21,8 @@ struct Bill {
   var funds: [String: Int64] = [:]
   var accountFen: Int64 = 0
   var issued: UInt32?
+  /// If it is before the day of its settlement.
+  var discharged: UInt32?
   var lines: [Line]?
   /// The number of the first invoice of its visit.
   var visit: Int?
@@ -82,7 +84,7 @@ struct Bill {
     }
     let further = tags([
       "BusinessNumber": "V\(visit ?? number)", "MedicalType": care,
-      care == "住院" ? "OutHospitalDate" : "MedicalDate": day,
+      care == "住院" ? "OutHospitalDate" : "MedicalDate": discharged ?? day,
       "SettlementID": isSettled ? "S\(visit ?? number)" : nil,
       "SettlementDate": isSettled ? day : nil,
       "FundPayAmount": yuan(pooledFen), "AccountPayAmount": yuan(accountFen),

@@ -37,12 +37,13 @@ extension Nation {
 // Claims from a table, as a handler imports them, and whole months.
 extension Bureau {
   /// Opens the account if it is new, and enters a standing with a second member.
+  /// - Returns: The entry's number.
+  @discardableResult
   func enter(
     _ kind: AccountStanding.Kind, _ scope: String, for owner: AccountOwner,
-    from: UInt32 = 20_240_101,
-    until: UInt32 = 0, region: String = "460100"
-  ) async throws {
-    let (registrar, reviewer) = (chain["insurance"], chain["review-1"])
+    from: UInt32 = 20_240_101, until: UInt32 = 0, region: String = "460100", confirms: Bool = true
+  ) async throws -> String {
+    let registrar = chain["insurance"]
     if try await chain.stored.asset(Accounts.asset(registrar.account(of: owner))) == nil {
       try await registrar.submit(
         registrar.change(accountOf: owner, .open(region: region, insurance: "")))
@@ -53,10 +54,19 @@ extension Bureau {
       isChosen: false)
     try await registrar.submit(
       registrar.naming(Self.staff("insurance"), in: registrar.change(accountOf: owner, change)))
-    guard kind.needsAnother else { return }
+    if confirms, kind.needsAnother || [.aid, .licence, .filing].contains(kind) {
+      try await confirm(entry, of: owner)
+    }
+    return entry.1
+  }
+
+  func confirm(
+    _ entry: (AccountStanding.Kind, String), of owner: AccountOwner,
+    by person: String = staff("review-1")
+  ) async throws {
+    let reviewer = chain["review-1"]
     try await reviewer.submit(
-      reviewer.naming(
-        Self.staff("review-1"), in: reviewer.change(accountOf: owner, .confirm(entry, reason: ""))))
+      reviewer.naming(person, in: reviewer.change(accountOf: owner, .confirm(entry, reason: ""))))
   }
 
   /// Submits and accepts a claim.
@@ -90,13 +100,18 @@ extension Bureau {
     return result
   }
 
-  /// Two members enter the patient's account, and the second one's client checks the claim.
-  func pass(_ name: String) async throws {
+  /// Two members enter the patient's account.
+  func namePayee(of name: String) async throws {
     let entry = try PayeeEntry(claim: name, name: Visit.patientName, account: "9900000000000201")
     for member in ["insurance", "review-1"] {
       try await chain[member].submit(
         chain[member].namePayee(entry, .of(member), replaces: false).plan)
     }
+  }
+
+  /// The same, and the second one's client checks the claim.
+  func pass(_ name: String) async throws {
+    try await namePayee(of: name)
     try await chain["review-1"].check(
       claim(name) ?? ClaimState(), named: name, before: "review", by: Self.staff("review-1"))
     try await step("review", Claims.asset(name), as: "review-1")

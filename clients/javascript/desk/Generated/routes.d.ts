@@ -362,7 +362,7 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt.
    */
-  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'reason'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'shares'?: Array<number>; 'version'?: number; 'yearly'?: boolean }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'reason'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'sharesFen'?: Array<number>; 'version'?: number; 'yearly'?: boolean }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
    * claim without making it.
@@ -1427,12 +1427,12 @@ export type AuthorisationsUse = { 'authorisation'?: string; 'name'?: string; 're
 export type AuthorisationsUseState = { 'contents'?: Array<string>; 'keys'?: Array<AuthorisationsKey>; 'member'?: string; 'owners'?: Array<string>; 'registrar'?: string; 'status'?: AuthorisationsUseStateStatus; 'timeMs'?: number; 'use'?: AuthorisationsUse };
 export type AuthorisationsUseStateStatus = 'ASKED' | 'ANSWERED' | 'DENIED';
 export type ClaimsAmounts = { 'aidFen'?: number; 'pooledFen'?: number; 'seriousFen'?: number };
-export type ClaimsAssess = { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'operator'?: string; 'reason'?: string; 'record'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'shares'?: Array<number>; 'version'?: number; 'yearly'?: boolean };
+export type ClaimsAssess = { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'operator'?: string; 'reason'?: string; 'record'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'sharesFen'?: Array<number>; 'version'?: number; 'yearly'?: boolean };
 export type ClaimsAssessment = { 'catalogue'?: string; 'classBFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'items'?: Array<StatementsLine>; 'overLimitFen'?: number; 'uncoveredFen'?: number; 'version'?: number };
 export type ClaimsBasis = { 'claim'?: string };
 export type ClaimsBill = { 'care'?: RecordsCare; 'careDate'?: number; 'eligibleFen'?: number; 'granted'?: ClaimsAmounts; 'invoice'?: string; 'limited'?: boolean; 'policy'?: number; 'region'?: string; 'replaces'?: string; 'rows'?: Array<number>; 'settlement'?: string; 'source'?: ClaimsBillSource; 'stated'?: ClaimsAmounts; 'visit'?: string };
 export type ClaimsBillSource = 'ISSUE' | 'DISCHARGE' | 'VISIT' | 'SETTLEMENT';
-export type ClaimsCalculation = { 'bills'?: Array<ClaimsBill>; 'care'?: RecordsCare; 'catalogues'?: Array<string>; 'codes'?: Array<string>; 'grade'?: string; 'insurance'?: string; 'policies'?: Array<ClaimsCalculationPolicy>; 'tags'?: Array<string>; 'typed'?: boolean };
+export type ClaimsCalculation = { 'bills'?: Array<ClaimsBill>; 'care'?: RecordsCare; 'catalogues'?: Array<string>; 'codes'?: Array<string>; 'grade'?: string; 'insurance'?: string; 'policies'?: Array<ClaimsCalculationPolicy>; 'tags'?: Array<string>; 'typed'?: boolean; 'yearFen'?: number };
 export type ClaimsCalculationPolicy = { 'name'?: string; 'version'?: number };
 export type ClaimsCheckDebt = { 'fund'?: RecordsFund; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'record'?: string };
 export type ClaimsCheckYear = { 'lists'?: Array<ClaimsCheckYearList> };
@@ -1450,7 +1450,7 @@ export type ClaimsPayeeStateStatus = 'ENTERED' | 'ANNULLED';
 export type ClaimsRecovery = { 'approvedFen'?: number; 'freed'?: Array<number>; 'orderedFen'?: number; 'paidFen'?: number; 'returned'?: Array<number> };
 export type ClaimsRegion = { 'code'?: string; 'fen'?: number; 'period'?: number };
 export type ClaimsSetOff = { 'claim'?: string; 'fen'?: number; 'period'?: number };
-export type ClaimsState = { 'basisConfirmedBy'?: string; 'debt'?: ClaimsDebt; 'decision'?: ClaimsDecision; 'facts'?: ClaimsFacts; 'head'?: RecordsHead; 'overpaid'?: Array<string>; 'payee'?: ClaimsPayee; 'payment'?: string; 'recovery'?: ClaimsRecovery; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'shared'?: Array<string>; 'shares'?: Array<number>; 'status'?: ClaimsStateStatus; 'workers'?: Array<ClaimsWorker>; 'yearly'?: boolean };
+export type ClaimsState = { 'basisConfirmedBy'?: string; 'debt'?: ClaimsDebt; 'decision'?: ClaimsDecision; 'facts'?: ClaimsFacts; 'head'?: RecordsHead; 'overpaid'?: Array<string>; 'payee'?: ClaimsPayee; 'payment'?: string; 'recovery'?: ClaimsRecovery; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'shared'?: Array<string>; 'sharesFen'?: Array<number>; 'status'?: ClaimsStateStatus; 'workers'?: Array<ClaimsWorker>; 'yearly'?: boolean };
 export type ClaimsStateStatus = 'SUBMITTED' | 'ACCEPTED' | 'ASSESSED' | 'REVIEWED' | 'APPROVED' | 'PAYING' | 'PAID' | 'RECOVERED' | 'REFUSED' | 'WITHDRAWN' | 'ANNULLED';
 export type ClaimsSubmit = { 'draft'?: RecordsDraft; 'facts'?: ClaimsFacts };
 export type ClaimsWorker = { 'member'?: string; 'reviews'?: boolean; 'staff'?: string };

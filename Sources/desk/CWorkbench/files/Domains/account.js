@@ -197,7 +197,8 @@ export const account = {
   keys: { setStanding: 'S', confirmStanding: 'A' },
   offers: (step, { value }) => ({
     addTag: false, endTag: false, // Nobody can type a tag.
-    confirmStanding: value.standings.some(({ status }) => status === 'PROPOSED'),
+    confirmStanding: [...value.standings, ...value.changes].some(({ kind, status }) =>
+      status === 'PROPOSED' || ['AID', 'FILING', 'LICENCE'].includes(kind)),
   })[step],
   proposes: () => ({ standing: { status: null, by: null }, check: { timeMs: null } }),
   recognise(text) {

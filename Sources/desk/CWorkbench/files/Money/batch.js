@@ -35,6 +35,7 @@ const MARKS = {
   otherHolder: ['户名不是本人', 'Holder is not the patient'],
   uncomparedHolder: ['户名未与票据核对', 'Holder not compared with the invoice'],
   overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
+  dueLess: ['按年度累计应少付', "Due less by the patient's year"],
 };
 
 /**

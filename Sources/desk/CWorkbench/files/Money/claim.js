@@ -134,7 +134,7 @@ function dueButton(record, papers) {
     record.kind.steps.find((/** @type {any} */ one) => one.name === wanted);
   // Under older rules no approval takes a claim that leaves an invoice without a fen.
   const grantsNothing = record.value.facts.invoices.length > 0 && grantedOf(record) === 0
-    && setOffOf(record) === 0 && record.value.shares.length === 0;
+    && setOffOf(record) === 0 && record.value.sharesFen.length === 0;
   if (grantsNothing && ['review', 'decide', 'approve'].includes(step ?? '')) {
     return mainButton(word('claim.refuse'), () => stepDialog(record, named('refuse')));
   }
