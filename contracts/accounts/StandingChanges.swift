@@ -24,7 +24,11 @@ extension AccountContract {
     guard let known = account.standing(next.kind, next.number), known.status != .proposed else {
       return try former(&scope)
     }
-    if next.kind == .enrolment || next.kind == .benefit, next.scope == known.scope,
+    // Callers know an entry that is there already by its conflict.
+    let isChange =
+      !next.hasTerms(of: known)
+      || account.changes.contains { $0.kind == next.kind && $0.number == next.number }
+    if isChange, next.kind == .enrolment || next.kind == .benefit, next.scope == known.scope,
       known.status == .inForce || next.isOver(on: scope.today)
     {
       return try scope.propose(call, changing: known)

@@ -94,10 +94,8 @@ import Testing
           entry, region: "460100", from: 20_240_101, until: until, scope: "310", institution: "",
           isChosen: false))
     }
-    if hasEnded {
-      try await take(.end(entry, reason: ""))
-      #expect(await code { try await set(until: 0) } == "record.conflict")
-    }
+    if hasEnded { try await take(.end(entry, reason: "")) }
+    #expect(await code { try await set(until: 0) } == "record.conflict")
     try await set(until: 20_250_630)
     let name = try await bureau.submit(province.bill(1_000_000))
     #expect(try await bureau.assess(name).assessment.grantedFen == 800_000)
