@@ -11,6 +11,7 @@ import itertools
 import json
 import re
 import secrets
+import select
 import signal
 import sqlite3
 import threading
@@ -591,9 +592,11 @@ class Intruders(unittest.TestCase):
     def test_files_that_one_operator_never_sends_stop_no_other(self):
         staller = finance.program("staller", "reader")
         # More than one operator's slots and places in the queue.
-        for _ in range(8 + 128 + 8):
-            self.begin_upload(staller, "/v1/files", 32 << 20).send(b"x")
-        eventually(lambda: staller.ask("/v1/files", INVOICE).status == 429)
+        uploads = [self.begin_upload(staller, "/v1/files", 32 << 20) for _ in range(8 + 128 + 8)]
+        # Until one is refused, a further request might take a place in the queue and be served.
+        sockets = {upload.sock: upload for upload in uploads}
+        first = select.select(list(sockets), [], [], 90)[0][0]
+        self.assertEqual((sockets[first].getresponse().status, staller.ask("/v1/files", INVOICE).status), (429, 429))
         recorded()
 
     def test_a_registrar_learns_nothing_of_a_person_whose_identity_was_not_checked(self):
