@@ -18,6 +18,7 @@ sys.path[:0] = [
 
 from world import ROOT, World  # noqa: E402
 
+PAYER = ["--bank", "bank", "--account", "9900000000000009"]
 STEPS = {
     "claim": ["claim", "--place", "460000"],
     "claim again": ["claim", "--place", "460000"],
@@ -25,7 +26,7 @@ STEPS = {
     "confirm payees": ["payees", "{payees}", "--as", "review-1"],
     "review": ["review", "--as", "review-1"],
     "approve": ["approve", "--as", "review-2"],
-    "pay": ["pay", "460000:B{period}", "--fund", "pooled", "--bank", "bank", "--account", "9900"],
+    "pay": ["pay", "460000:B{period}", "--fund", "pooled", *PAYER],
 }
 # Of 100 yuan the funds and the account pay 90. One yuan is of a fund without a field.
 AMOUNTS = {"medfee_sumamt": 100, "fund_pay_sumamt": 80, "acct_pay": 10, "psn_cash_pay": 10}
