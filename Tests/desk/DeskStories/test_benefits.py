@@ -93,6 +93,15 @@ class Benefits(unittest.TestCase):
         body |= {"care": "门诊", "earlierEligibleFen": 100_000}
         self.assertEqual(self.handler.done(route, body)["paidFen"], 49_000)
 
+    def test_a_table_names_the_fund_of_a_recovery(self):
+        table = (
+            "受理单号,医疗机构,业务类别,险种,申请日期,所属期,申请金额,依据,所属基金,基金(元)\n"
+            "460000:Z9,H9,追回,310,2026-01-20,202512,-5,task/460000:T9,大病,100.00\n"
+        )
+        self.handler.done("/v1/claim?name=a.csv", table.encode())
+        claim = self.handler.done("/v1/claim/460000:Z9")["value"]
+        self.assertEqual(claim["facts"]["fund"], "SERIOUS")
+
     def test_a_month_with_a_visitor_is_cleared(self):
         facts = {"carePlace": "460100", "enrolmentPlace": "110100", "date": 20250910}
         facts |= {

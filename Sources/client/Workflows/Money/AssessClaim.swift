@@ -146,7 +146,7 @@ package struct AssessClaim: Sendable {
       let fund = ClaimState(stored: value.value)?.facts.fund, fund != facts.fund
     else { return }
     throw Objection(
-      "\(facts.corrects) is of the fund \(fund.label): return this claim, and give it that 基金")
+      "\(facts.corrects) is of the fund \(fund.label): return this claim, and give it that 所属基金")
   }
 
   /// The parts of a total by the handler's figures.

@@ -26,7 +26,7 @@ enum ClaimTable {
   private static let unit: TableColumn = TableColumn("单位编号", "统一社会信用代码", "unit")
   private static let applicant: TableColumn = TableColumn("代办人身份证号", "applicant")
   private static let payee: TableColumn = TableColumn("收款人身份证号", "payee")
-  private static let fund: TableColumn = TableColumn("基金", "fund")
+  private static let fund: TableColumn = TableColumn("所属基金", "fundKind")
   private static let currency: TableColumn = TableColumn("币种", "currency")
   private static let businesses: String = "\(ClaimFacts.protoMessageName).Business"
 
