@@ -13,6 +13,8 @@ extension PublicationContract {
     public static let tiers = 16
     /// Rows of a policy's table for one insurance.
     public static let rows = 256
+    /// Rows of national pages about one code.
+    public static let sources = 64
   }
 
   /// The namespace of codes.
@@ -59,7 +61,7 @@ extension PublicationContract {
         after.publication = call.record
         after.code = item.code
         try after.set(item, field)
-        guard after != before, before != nil || !after.terms.isEmpty else { continue }
+        guard after != before, before != nil || !after.terms.isEmpty || after.hasSources else { continue }
         after.version += 1
         changed = true
         try scope.append(to: code, "setItems", value: after, details: item)
@@ -94,6 +96,11 @@ extension PublicationItemState {
   }
 
   fileprivate mutating func set(_ item: PublicationItem, _ field: String) throws(Refusal) {
+    if item.hasSources {
+      try item.sources.check("\(field).sources")
+      sources = item.sources
+      guard item.hasTerm || item.endedDate != 0 else { return }
+    }
     guard item.hasTerm else {
       try item.endedDate.checkDate("\(field).ended_date")
       end(on: item.endedDate)
@@ -150,6 +157,23 @@ extension PublicationTerm {
 
 extension PublicationTerm {
   var isScheme: Bool { if case .scheme = what { true } else { false } }
+}
+
+extension PublicationSources {
+  fileprivate func check(_ field: String) throws(Refusal) {
+    guard rows.count <= PublicationContract.Limit.sources else {
+      throw Refusal(.tooLarge, field: field, value: "\(rows.count) rows")
+    }
+    for row in rows {
+      guard PublicationSource.Property.allCases.contains(row.property) else {
+        throw Refusal(Records.malformed, field: "\(field).property", value: "\(row.property.rawValue)")
+      }
+      try row.fromDate.checkPeriod(until: row.untilDate, field)
+      try row.value.checkAmount("\(field).value")
+      try row.classBBp.checkShare("\(field).class_b_bp")
+      for word in [row.id, row.sort, row.region, row.group] where !word.isEmpty { try word.checkText(field) }
+    }
+  }
 }
 
 extension PublicationScheme {

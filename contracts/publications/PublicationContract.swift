@@ -35,7 +35,7 @@ public enum PublicationContract {
           scope.add(call.operator, to: &persons, for: RecordPerson.steps)
         }
       }.widened(in: RuleChange.benefits.since) { (call: PublicationSetItems) in
-        call.items.contains(where: \.term.isScheme)
+        call.items.contains { $0.term.isScheme || $0.hasSources }
       },
       publications.step("withdraw", by: .role(publisher), [.proposed, .inForce], to: .withdrawn),
       publications.adopt,

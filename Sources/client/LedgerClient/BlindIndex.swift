@@ -67,7 +67,7 @@ public struct BlindIndex: Sendable {
       return nil
     }
     let long = digits[..<6] + [1, 9] + digits[6...]
-    return long.map(String.init).joined() + checkDigit(of: Array(long))
+    return long.map(String.init).joined() + IdentityNumber.checkDigit(of: Array(long))
   }
 
   /// Whether a text has the form of an identity number, but not its check digit.
@@ -77,13 +77,7 @@ public struct BlindIndex: Sendable {
     guard digits.count == 17, digits.allSatisfy({ 0...9 ~= $0 }),
       18...20 ~= digits[6] * 10 + digits[7]
     else { return false }
-    return !text.hasSuffix(checkDigit(of: digits))
-  }
-
-  private static func checkDigit(of digits: [Int]) -> String {
-    let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2]
-    let rest = zip(digits, weights).reduce(0) { $0 + $1.0 * $1.1 } % 11
-    return ["1", "0", "X", "9", "8", "7", "6", "5", "4", "3", "2"][rest]
+    return !text.hasSuffix(IdentityNumber.checkDigit(of: digits))
   }
 
   /// C7. The identifier without blanks and what cannot be seen, in upper case, and with ordinary

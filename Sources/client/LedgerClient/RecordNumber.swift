@@ -30,7 +30,7 @@ public enum RecordNumber {
 
 extension String {
   /// A name as facts have it: not longer than the ledger takes.
-  var asFact: String {
+  package var asFact: String {
     var text = self
     while text.utf8.count > Records.Limit.textBytes { text.removeLast() }
     return text

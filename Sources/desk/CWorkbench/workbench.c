@@ -186,6 +186,9 @@ static const unsigned char file_static_Pages_rules_js[] = {
 static const unsigned char file_static_Pages_staff_js[] = {
 #embed "files/Pages/staff.js"
 };
+static const unsigned char file_static_Pages_tables_js[] = {
+#embed "files/Pages/tables.js"
+};
 static const unsigned char file_static_Pages_todo_js[] = {
 #embed "files/Pages/todo.js"
 };
@@ -429,6 +432,7 @@ static const struct {
     {"/static/Pages/reports.js", file_static_Pages_reports_js, sizeof file_static_Pages_reports_js},
     {"/static/Pages/rules.js", file_static_Pages_rules_js, sizeof file_static_Pages_rules_js},
     {"/static/Pages/staff.js", file_static_Pages_staff_js, sizeof file_static_Pages_staff_js},
+    {"/static/Pages/tables.js", file_static_Pages_tables_js, sizeof file_static_Pages_tables_js},
     {"/static/Pages/todo.js", file_static_Pages_todo_js, sizeof file_static_Pages_todo_js},
     {"/static/Pages/transaction.js", file_static_Pages_transaction_js, sizeof file_static_Pages_transaction_js},
     {"/static/Pages/votes.js", file_static_Pages_votes_js, sizeof file_static_Pages_votes_js},

@@ -4,3 +4,4 @@
 // the encoding handlers differ by it, and nobody here looks inside those.
 #undef LIBXML_ICU_ENABLED
 #include <libxml/xmlreader.h>
+#include <libxml/HTMLparser.h>

@@ -20,12 +20,16 @@ struct ReadCommand: ParsableCommand {
   var paths: [String]
 
   @OptionGroup var dialects: DialectOptions
+  @OptionGroup var table: TableOptions
 
   @Flag(help: .json) var json = false
 
   func run() throws {
     let reader = FileReader(invoices: try dialects.parser())
-    let list = try FileList(paths)
+    var choices = try table.choices()
+    // Nothing is written, and notes name what is hidden.
+    choices.cells = choices.cells ?? .all
+    let list = try FileList(paths, choices: choices)
     guard !list.files.isEmpty else {
       throw Failure.usage("there is no file in \(paths.joined(separator: ", "))")
     }

@@ -46,7 +46,7 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
     var outcome = RecordImport<Kind>.Outcome()
     try await withLedger(connection) { ledger in
       let identity = try connection.identity(default: Kind.recorder)
-      let list = try FileList(paths)
+      let list = try FileList(paths, choices: flags.choices())
       guard !list.files.isEmpty else {
         throw Failure.usage("there is no file in \(paths.joined(separator: ", "))")
       }

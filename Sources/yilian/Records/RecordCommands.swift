@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Documents
 internal import LedgerModel
 internal import Workflows
 
@@ -12,6 +13,11 @@ protocol ImportedDomain: RecordDomain {
 protocol ImportOptions: ParsableArguments {
   associatedtype Reading: RecordReading
   var reading: Reading { get }
+  func choices() throws -> TableChoices
+}
+
+extension ImportOptions {
+  func choices() throws -> TableChoices { TableChoices() }
 }
 
 struct NoImportOptions: ImportOptions {

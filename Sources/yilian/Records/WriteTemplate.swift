@@ -51,6 +51,9 @@ extension ParsableCommand {
 struct TableImportOptions: ImportOptions {
   @Option(help: "The region code of a table's rows that have none.")
   var place: String?
+  @OptionGroup var table: TableOptions
+
+  func choices() throws -> TableChoices { try table.choices() }
 
   var reading: LinesAndTables {
     var reading = LinesAndTables()

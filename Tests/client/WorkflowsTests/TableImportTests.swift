@@ -67,6 +67,33 @@ import Workflows
     for part in ["“停保”", "an earlier row", "not a national code"] { #expect(said.contains(part)) }
   }
 
+  @Test("A text that identifies nobody becomes no person, by any way", arguments: ["460106********9865", "460106201101199000"])
+  func nobody(_ text: String) async throws {
+    let line = #"{"name": "460000:C1", "person": "\#(text)", "facts": {}}"#
+    let runs = try await [
+      run(Claims.self, Self.claims.replacing("990101198001010110", with: text)).said,
+      run(Claims.self, line, ending: "jsonl").said,
+      run(Accounts.self, "身份证号,统筹区,开始日期,登记类别\n\(text),460000,2025-01-01,黑名单\n").said,
+    ]
+    #expect(try await chain.ledger.record(Claims.asset("460000:C1")).record == nil)
+    for said in runs {
+      #expect(said.contains("person.not_identified") && !said.contains(text))
+    }
+    let clerk = chain["insurance"]
+    await #expect(throws: DocumentFault.self) {
+      try await clerk.change(accountOf: .person(text), .open(region: "460000", insurance: "310"))
+    }
+    // What a release recorded under it is still found.
+    let tag = try await chain.ledger.blindIndex(for: clerk.identity).person(text)
+    #expect(try await clerk.tags(of: .person(text)) == [tag])
+  }
+
+  @Test("A table with a hidden row records nothing")
+  func hiddenRow() async throws {
+    let (outcome, said) = try await run(Claims.self, fixture: "offices/claims-hidden-row.xlsx")
+    #expect(outcome.recorded == 0 && said.contains("--cells visible"))
+  }
+
   @Test("A claim's region code is never assumed")
   func region() async throws {
     let bare = Self.claims.replacing("460000:C1", with: "C1")

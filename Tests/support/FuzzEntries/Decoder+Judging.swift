@@ -41,6 +41,7 @@ extension Decoder {
       case .writtenValue: Self.writtenValue(String(decoding: input, as: UTF8.self))
       case .file: try Self.readFile(input)
       case .workbook: try Self.readFile(input.first == 0xD0 ? input : WorkbookParts.file(of: input))
+      case .markupTable: try Self.markupTable(input)
       case .handshake: try chain.handshake(input)
       case .sm2Signature: Self.sm2Signature(input)
       }
@@ -73,6 +74,15 @@ extension Decoder {
       return .ambiguous(Array(date.description.utf8))
     }
     return DecimalNumber(text) == nil && WrittenDate(text) == nil ? .refused : .accepted
+  }
+
+  /// Also with the visible cells alone, and as each kind of table that the page shows.
+  private static func markupTable(_ input: [UInt8]) throws -> Outcome {
+    guard case .text = FileForm(input) else { return .refused }
+    let source = ByteSource(input, choices: TableChoices(cells: .visible))
+    let previews = try [.bankAnswer, .catalogue, PayeeTable.sought].map { try TablePreview(source, $0) }
+    _ = try? readFile(input)
+    return previews.contains { $0 != nil } ? .accepted : .refused
   }
 
   private static func readFile(_ input: [UInt8]) throws -> Outcome {

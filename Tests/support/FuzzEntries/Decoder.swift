@@ -28,6 +28,8 @@ public enum Decoder: String, CaseIterable, Sendable {
   case file
   /// An .xls file, or the parts of an .xlsx file as `WorkbookParts` takes them.
   case workbook
+  /// A table in HTML, or a workbook in the XML of Excel 2003.
+  case markupTable = "markup-table"
   /// Suite and number of the message 1 ‖ the message.
   case handshake
   /// Form 1 ‖ four numbers, which make a signature that the tables and OpenSSL both check.

@@ -1126,11 +1126,32 @@ extension Schema {
       1 code string 编码
       2 term yilian.publications.v1.Term replaces one that begins on the same day, and ends the one before it
       3 endedDate uint32 without a term: the last day of the one in force
+      4 sources yilian.publications.v1.Sources replace those of the code: from version 3 of the rules on
+    message yilian.publications.v1.Sources
+      1 rows *yilian.publications.v1.Source 各行
+    message yilian.publications.v1.Source
+      1 property yilian.publications.v1.Source.Property 属性
+      2 value sint64 取值: as a charge has it
+      3 fromDate uint32 生效日期
+      4 untilDate uint32 失效日期; 0: no end
+      5 withdrawn bool 已失效
+      6 updated uint64 更新时间, yyyymmddhhmmss; 0: not stated
+      7 id string 唯一记录号
+      8 sort string 类型 of a limit or share
+      9 region string 医保区划
+      10 group string 人员类别
+      11 classBBp uint32 乙类先自付比例 where no row has a share, in 0.01 %
+    enum yilian.publications.v1.Source.Property
+      0 LISTED - 列入目录
+      1 GRADE - 报销类别
+      2 LIMIT - 限价
+      3 SHARE - 先自付比例
     message yilian.publications.v1.ItemState
       1 publication string
       2 code string 编码
       3 terms *yilian.publications.v1.Term in the order of their days, which do not overlap
       4 version uint64 1 at first, one more with each change
+      5 sources yilian.publications.v1.Sources 来源: they are not forwarded
     message yilian.publications.v1.ForwardedItems
       1 record string
       2 codes *string 1 to 64

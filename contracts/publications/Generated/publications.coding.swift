@@ -199,12 +199,54 @@ extension PublicationItem: WireMessage {
     if let value = reader.string(1) { self.code = value }
     if let value = reader.message(2, PublicationTerm.self) { self.term = value }
     if let value = reader.uint32(3) { self.endedDate = value }
+    if let value = reader.message(4, PublicationSources.self) { self.sources = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.code)
     if self.hasTerm { writer.message(2, self.term) }
     writer.uint32(3, self.endedDate)
+    if self.hasSources { writer.message(4, self.sources) }
+  }
+}
+
+extension PublicationSources: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, PublicationSource.self) { self.rows.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.rows { writer.message(1, value) }
+  }
+}
+
+extension PublicationSource: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.enumeration(1, Swift.type(of: self.property)) { self.property = value }
+    if let value = reader.sint64(2) { self.value = value }
+    if let value = reader.uint32(3) { self.fromDate = value }
+    if let value = reader.uint32(4) { self.untilDate = value }
+    if let value = reader.bool(5) { self.withdrawn = value }
+    if let value = reader.uint64(6) { self.updated = value }
+    if let value = reader.string(7) { self.id = value }
+    if let value = reader.string(8) { self.sort = value }
+    if let value = reader.string(9) { self.region = value }
+    if let value = reader.string(10) { self.group = value }
+    if let value = reader.uint32(11) { self.classBBp = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.enumeration(1, self.property)
+    writer.sint64(2, self.value)
+    writer.uint32(3, self.fromDate)
+    writer.uint32(4, self.untilDate)
+    writer.bool(5, self.withdrawn)
+    writer.uint64(6, self.updated)
+    writer.string(7, self.id)
+    writer.string(8, self.sort)
+    writer.string(9, self.region)
+    writer.string(10, self.group)
+    writer.uint32(11, self.classBBp)
   }
 }
 
@@ -214,6 +256,7 @@ extension PublicationItemState: WireMessage {
     if let value = reader.string(2) { self.code = value }
     while let value = reader.message(3, PublicationTerm.self) { self.terms.append(value) }
     if let value = reader.uint64(4) { self.version = value }
+    if let value = reader.message(5, PublicationSources.self) { self.sources = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -221,6 +264,7 @@ extension PublicationItemState: WireMessage {
     writer.string(2, self.code)
     for value in self.terms { writer.message(3, value) }
     writer.uint64(4, self.version)
+    if self.hasSources { writer.message(5, self.sources) }
   }
 }
 

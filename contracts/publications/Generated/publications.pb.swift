@@ -610,11 +610,130 @@ public nonisolated struct PublicationItem: Sendable {
   /// without a term: the last day of the one in force
   public var endedDate: UInt32 = 0
 
+  /// replace those of the code: from version 3 of the rules on
+  public var sources: PublicationSources {
+    get {_sources ?? PublicationSources()}
+    set {_sources = newValue}
+  }
+  /// Returns true if `sources` has been explicitly set.
+  public var hasSources: Bool {self._sources != nil}
+  /// Clears the value of `sources`. Subsequent reads from it will return its default value.
+  public mutating func clearSources() {self._sources = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _term: PublicationTerm? = nil
+  fileprivate var _sources: PublicationSources? = nil
+}
+
+/// The rows of national pages from which an import made a code's terms. The next import reads them.
+public nonisolated struct PublicationSources: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 各行
+  public var rows: [PublicationSource] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// What one row says of one property of a code.
+public nonisolated struct PublicationSource: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 属性
+  public var property: PublicationSource.Property = .listed
+
+  /// 取值: as a charge has it
+  public var value: Int64 = 0
+
+  /// 生效日期
+  public var fromDate: UInt32 = 0
+
+  /// 失效日期; 0: no end
+  public var untilDate: UInt32 = 0
+
+  /// 已失效
+  public var withdrawn: Bool = false
+
+  /// 更新时间, yyyymmddhhmmss; 0: not stated
+  public var updated: UInt64 = 0
+
+  /// 唯一记录号
+  public var id: String = String()
+
+  /// 类型 of a limit or share
+  public var sort: String = String()
+
+  /// 医保区划
+  public var region: String = String()
+
+  /// 人员类别
+  public var group: String = String()
+
+  /// 乙类先自付比例 where no row has a share, in 0.01 %
+  public var classBBp: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public nonisolated enum Property: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 列入目录
+    case listed // = 0
+
+    /// 报销类别
+    case grade // = 1
+
+    /// 限价
+    case limit // = 2
+
+    /// 先自付比例
+    case share // = 3
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .listed
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .listed
+      case 1: self = .grade
+      case 2: self = .limit
+      case 3: self = .share
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .listed: return 0
+      case .grade: return 1
+      case .limit: return 2
+      case .share: return 3
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [PublicationSource.Property] = [
+      .listed,
+      .grade,
+      .limit,
+      .share,
+    ]
+
+  }
+
+  public init() {}
 }
 
 /// The value of an asset in namespace `public.publication.item`.
@@ -634,9 +753,21 @@ public nonisolated struct PublicationItemState: Sendable {
   /// 1 at first, one more with each change
   public var version: UInt64 = 0
 
+  /// 来源: they are not forwarded
+  public var sources: PublicationSources {
+    get {_sources ?? PublicationSources()}
+    set {_sources = newValue}
+  }
+  /// Returns true if `sources` has been explicitly set.
+  public var hasSources: Bool {self._sources != nil}
+  /// Clears the value of `sources`. Subsequent reads from it will return its default value.
+  public mutating func clearSources() {self._sources = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
+
+  fileprivate var _sources: PublicationSources? = nil
 }
 
 /// The public part of a packet that forwards codes.
@@ -1353,7 +1484,7 @@ nonisolated extension PublicationSetItems: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension PublicationItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Item"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}term\0\u{3}ended_date\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}term\0\u{3}ended_date\0\u{1}sources\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1364,6 +1495,7 @@ nonisolated extension PublicationItem: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 1: try { try decoder.decodeSingularStringField(value: &self.code) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._term) }()
       case 3: try { try decoder.decodeSingularUInt32Field(value: &self.endedDate) }()
+      case 4: try { try decoder.decodeSingularMessageField(value: &self._sources) }()
       default: break
       }
     }
@@ -1383,6 +1515,9 @@ nonisolated extension PublicationItem: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if self.endedDate != 0 {
       try visitor.visitSingularUInt32Field(value: self.endedDate, fieldNumber: 3)
     }
+    try { if let v = self._sources {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1390,14 +1525,129 @@ nonisolated extension PublicationItem: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.code != rhs.code {return false}
     if lhs._term != rhs._term {return false}
     if lhs.endedDate != rhs.endedDate {return false}
+    if lhs._sources != rhs._sources {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
 }
 
+nonisolated extension PublicationSources: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Sources"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}rows\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.rows) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.rows.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.rows, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationSources, rhs: PublicationSources) -> Bool {
+    if lhs.rows != rhs.rows {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PublicationSource: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Source"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}property\0\u{1}value\0\u{3}from_date\0\u{3}until_date\0\u{1}withdrawn\0\u{1}updated\0\u{1}id\0\u{1}sort\0\u{1}region\0\u{1}group\0\u{3}class_b_bp\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.property) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.value) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.fromDate) }()
+      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.untilDate) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.withdrawn) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.updated) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.id) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self.sort) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.region) }()
+      case 10: try { try decoder.decodeSingularStringField(value: &self.group) }()
+      case 11: try { try decoder.decodeSingularUInt32Field(value: &self.classBBp) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.property != .listed {
+      try visitor.visitSingularEnumField(value: self.property, fieldNumber: 1)
+    }
+    if self.value != 0 {
+      try visitor.visitSingularSInt64Field(value: self.value, fieldNumber: 2)
+    }
+    if self.fromDate != 0 {
+      try visitor.visitSingularUInt32Field(value: self.fromDate, fieldNumber: 3)
+    }
+    if self.untilDate != 0 {
+      try visitor.visitSingularUInt32Field(value: self.untilDate, fieldNumber: 4)
+    }
+    if self.withdrawn != false {
+      try visitor.visitSingularBoolField(value: self.withdrawn, fieldNumber: 5)
+    }
+    if self.updated != 0 {
+      try visitor.visitSingularUInt64Field(value: self.updated, fieldNumber: 6)
+    }
+    if !self.id.isEmpty {
+      try visitor.visitSingularStringField(value: self.id, fieldNumber: 7)
+    }
+    if !self.sort.isEmpty {
+      try visitor.visitSingularStringField(value: self.sort, fieldNumber: 8)
+    }
+    if !self.region.isEmpty {
+      try visitor.visitSingularStringField(value: self.region, fieldNumber: 9)
+    }
+    if !self.group.isEmpty {
+      try visitor.visitSingularStringField(value: self.group, fieldNumber: 10)
+    }
+    if self.classBBp != 0 {
+      try visitor.visitSingularUInt32Field(value: self.classBBp, fieldNumber: 11)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationSource, rhs: PublicationSource) -> Bool {
+    if lhs.property != rhs.property {return false}
+    if lhs.value != rhs.value {return false}
+    if lhs.fromDate != rhs.fromDate {return false}
+    if lhs.untilDate != rhs.untilDate {return false}
+    if lhs.withdrawn != rhs.withdrawn {return false}
+    if lhs.updated != rhs.updated {return false}
+    if lhs.id != rhs.id {return false}
+    if lhs.sort != rhs.sort {return false}
+    if lhs.region != rhs.region {return false}
+    if lhs.group != rhs.group {return false}
+    if lhs.classBBp != rhs.classBBp {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PublicationSource.Property: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0LISTED\0\u{1}GRADE\0\u{1}LIMIT\0\u{1}SHARE\0")
+}
+
 nonisolated extension PublicationItemState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ItemState"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}publication\0\u{1}code\0\u{1}terms\0\u{1}version\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}publication\0\u{1}code\0\u{1}terms\0\u{1}version\0\u{1}sources\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1409,12 +1659,17 @@ nonisolated extension PublicationItemState: SwiftProtobuf.Message, SwiftProtobuf
       case 2: try { try decoder.decodeSingularStringField(value: &self.code) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.terms) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._sources) }()
       default: break
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.publication.isEmpty {
       try visitor.visitSingularStringField(value: self.publication, fieldNumber: 1)
     }
@@ -1427,6 +1682,9 @@ nonisolated extension PublicationItemState: SwiftProtobuf.Message, SwiftProtobuf
     if self.version != 0 {
       try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 4)
     }
+    try { if let v = self._sources {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1435,6 +1693,7 @@ nonisolated extension PublicationItemState: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.code != rhs.code {return false}
     if lhs.terms != rhs.terms {return false}
     if lhs.version != rhs.version {return false}
+    if lhs._sources != rhs._sources {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

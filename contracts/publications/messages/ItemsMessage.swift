@@ -45,6 +45,7 @@ enum ItemsMessage: PlainMessage {
     told.items = (body(of: packet)?.assets ?? []).compactMap {
       scope.value(of: $0, as: PublicationItemState.self)
     }
+    for place in told.items.indices { told.items[place].clearSources() }
     return told.encoded
   }
 
@@ -61,7 +62,7 @@ enum ItemsMessage: PlainMessage {
     }
     let limit = RelayContract.Limit.toldBytes
     guard let items = try? PublicationToldItems(strict: packet.told.octets, limit: limit).items,
-      items.count == body.codes.count,
+      items.count == body.codes.count, !items.contains(where: \.hasSources),
       scope.has(.benefits) || !items.flatMap(\.terms).contains(where: \.isScheme)
     else {
       throw Refusal(Records.malformed, field: "packet.told", value: "\(packet.told.count) bytes")

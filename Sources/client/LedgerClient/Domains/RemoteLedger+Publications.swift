@@ -67,7 +67,7 @@ extension PublicationItem {
 }
 
 extension PublicationCharge.Grade {
-  fileprivate init(_ grade: ChargeClass.Grade?) {
+  package init(_ grade: ChargeClass.Grade?) {
     switch grade {
     case .a: self = .a
     case .b: self = .b

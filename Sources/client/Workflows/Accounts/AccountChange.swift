@@ -27,6 +27,11 @@ package enum AccountChange: Sendable {
 
 extension Session {
   package func change(accountOf owner: AccountOwner, _ change: AccountChange) async throws -> Plan {
+    switch change {
+    case .open, .set, .confirm, .checkIdentity, .tag(_, _, ends: false): try owner.checkNumber()
+    // An account that was opened under such a text can still be ended.
+    case .name, .close, .tag, .end, .move: break
+    }
     let name = try await account(of: owner)
     func step(
       _ method: MethodHandle<AccountStandingStep>, _ entry: AccountChange.Entry, _ reason: String

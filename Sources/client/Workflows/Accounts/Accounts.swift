@@ -68,6 +68,18 @@ package enum AccountOwner: Sendable {
   }
 }
 
+extension AccountOwner {
+  /// Refuses a text that identifies nobody, before anything is recorded under it. Lookups take any.
+  func checkNumber(at field: String? = nil) throws(DocumentFault) {
+    switch self {
+    case .person(let number): try IdentityNumber.check(number, at: field ?? "person")
+    case .unit(let code) where IdentityNumber.flaw(of: code) == .masked || !code.contains { $0.isLetter || $0.isNumber }:
+      try IdentityNumber.check(code, at: field ?? "unit")
+    case .unit: break
+    }
+  }
+}
+
 extension NewRecord.Person {
   var owner: AccountOwner { part == .unit ? .unit(identifier) : .person(identifier) }
 }

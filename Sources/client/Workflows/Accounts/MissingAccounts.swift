@@ -16,6 +16,7 @@ extension Session {
     guard try await ledger.record(Accounts.asset(account)).record?.isAnnulled ?? true else {
       return (account, false)
     }
+    try owner.checkNumber()
     var place = region
     if region == nil, case .person(let number) = owner {
       var clues = PersonClues(

@@ -35,7 +35,7 @@ extension PersonClues {
   init?(_ invoice: Invoice) {
     guard invoice.payer.type == .person else { return nil }
     self.init(
-      number: invoice.payer.identifier?.unlessFiller, phone: invoice.phone,
+      number: invoice.payer.identifier?.ifIdentifying, phone: invoice.phone,
       name: invoice.payer.name,
       region: invoice.supervisorAreaCode)
     if !hasCardNumber { insuredCode = number }
@@ -43,7 +43,7 @@ extension PersonClues {
 
   init(_ person: InsuredPerson, _ facts: SettlementFacts) {
     self.init(
-      number: person.documentNumber?.unlessFiller, name: person.name, region: facts.enrolmentPlace,
+      number: person.documentNumber?.ifIdentifying, name: person.name, region: facts.enrolmentPlace,
       insurance: facts.insurance)
     if number == nil { insuredCode = person.number ?? person.insuranceNumber }
   }
@@ -62,13 +62,8 @@ extension PersonClues {
   init(archive file: [UInt8], region: String) {
     let person = ArchiveForm(recorded: file)?.person
     self.init(
-      number: person?.number?.unlessFiller, name: person?.name, region: region,
+      number: person?.number?.ifIdentifying, name: person?.name, region: region,
       insurance: person?.insuranceCode ?? "")
     if number == nil { insuredCode = person?.insuredCode }
   }
-}
-
-extension String {
-  /// `nil` for one repeated character, which cashiers enter for every patient without a document.
-  fileprivate var unlessFiller: String? { Set(self).count > 1 ? self : nil }
 }

@@ -72,7 +72,7 @@ extension NewRecord {
   /// Takes the person of a form, and notes the fields that the form does not have.
   fileprivate mutating func take(_ form: ArchiveForm) throws(RecordFault) {
     let named = persons.first { $0.part == .person }?.identifier
-    if let number = form.person.number {
+    if let number = form.person.number?.ifIdentifying {
       guard named == nil || named?.uppercased() == number.uppercased() else {
         // An identity number is not repeated.
         throw RecordFault(

@@ -10,12 +10,14 @@ package struct FileList {
   package struct Names: Sendable {
     fileprivate let files: [OriginalFile]
     fileprivate let places: [String: Int]
+    /// How tables are read.
+    let choices: TableChoices
   }
 
   package let names: Names
   private let reader = OriginalFiles()
 
-  package init(_ paths: [String]) throws {
+  package init(_ paths: [String], choices: TableChoices = TableChoices()) throws {
     var files: [OriginalFile] = []
     for path in paths {
       do { files += try OriginalFiles.list(at: path) } catch {
@@ -25,7 +27,7 @@ package struct FileList {
       }
     }
     let places = Dictionary(zip(files.map(\.name), files.indices)) { first, _ in first }
-    names = Names(files: files, places: places)
+    names = Names(files: files, places: places, choices: choices)
   }
 
   package init(_ names: Names) {
@@ -39,7 +41,9 @@ package struct FileList {
   }
 
   package func source(of file: OriginalFile) throws(DocumentFault) -> ByteSource {
-    try reader.source(of: file)
+    var source = try reader.source(of: file)
+    source.choices = names.choices
+    return source
   }
 
   /// What lies beside a file and below.

@@ -202,7 +202,6 @@ package struct RecordImport<Kind: RecordDomain> {
     for table in found.tables {
       var rows = try table.rows()
       while let row = try rows.next() {
-        guard !row.isSum else { continue }
         let place = "\(file), \(row.place)"
         do { try await add(form.record(row, defaults), from: place) } catch let bad as DocumentFault
         {
@@ -214,6 +213,9 @@ package struct RecordImport<Kind: RecordDomain> {
 
   private mutating func add(_ new: NewRecord, from place: String) async throws {
     var record = new
+    for person in new.persons {
+      do { try person.owner.checkNumber(at: "\(person.part)") } catch { return refuse(place, FileFault(error)) }
+    }
     if let entry = new.entry {
       let name = submitter.name(of: new)
       guard entries.insert("\(name) \(entry.name)").inserted else {

@@ -59,7 +59,7 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
       if file.name.hasSuffix(".jsonl") { return .lines(try list.source(of: file)) }
       // Read once, so that what is sealed is what was parsed.
       let bytes = file.bytesCount <= SealedContent.bytesMax ? try list.bytes(of: file) : nil
-      let source = try bytes.map { ByteSource($0) } ?? list.source(of: file)
+      var source = try bytes.map { ByteSource($0, choices: names.choices) } ?? list.source(of: file)
       json = bytes.flatMap { FileForm.ending(of: $0) == "json" ? $0 : nil }
       if let json, let schema = Kind.contentSchema, var record = try reading.record(ofJSON: json) {
         record.contents = [PlainContent(schema: schema, json)]
@@ -67,7 +67,13 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
       }
       if let tables = try Kind.table?.file(source) { return .tables(tables) }
       let folder = list.folder(of: file)
-      let content = try parser.read(source, in: folder).content
+      let sought = source
+      // No other table becomes a record.
+      source.choices = .showing
+      let content: FileContent
+      do { content = try parser.read(source, in: folder).content } catch {
+        throw Kind.table.map { error.explained(in: sought, as: $0.sought) } ?? error
+      }
       if let addition = try reading.addition(in: content) {
         guard let bytes else { throw RecordFault(reason: "the file exceeds 2 MiB: shrink it") }
         return .addition(addition, file: bytes)

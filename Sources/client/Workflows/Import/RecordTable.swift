@@ -24,9 +24,7 @@ package struct RecordTable: Sendable {
       for table in tables {
         notes += table.notes
         var rows = try table.rows()
-        while let row = try rows.next() {
-          if !row.isSum { count += 1 }
-        }
+        while try rows.next() != nil { count += 1 }
         notes += rows.notes
       }
       return (count, notes)
@@ -44,20 +42,24 @@ package struct RecordTable: Sendable {
   let assumptions: @Sendable (HeadedTable, Defaults) -> [Words]
   let record: @Sendable (HeadedRow, Defaults) throws(DocumentFault) -> NewRecord
 
+  package var sought: SoughtTable {
+    var table = SoughtTable(columns + checks.map { FormColumn(column: $0, guidance: "") })
+    table.summed = columns.filter { $0.content == .yuan }.map(\.column)
+    return table
+  }
+
   /// - Returns: `nil` for a file of another kind.
   /// - Throws: For a table that lacks a needed column, or has two for one value.
   package func file(_ source: ByteSource) throws(DocumentFault) -> File? {
     let all = columns.map(\.column) + checks
-    let (tables, notes) = try HeadedTable.all(in: source, columns: all) { present in
+    var (tables, notes) = try HeadedTable.all(in: source, columns: all) { present in
       marks.allSatisfy { !$0.isDisjoint(with: present) }
     }
+    for place in tables.indices { tables[place].summed = sought.summed }
     for table in tables {
       try table.need(columns.filter(\.isNeeded).map(\.column))
       try table.needAtMostOne(of: all)
       try table.checkLookalikes()
-      for form in columns where form.content == .yuan && table.has(form.column) {
-        try table.checkTotal(of: form.column)
-      }
     }
     return tables.isEmpty ? nil : File(tables: tables, notes: notes)
   }

@@ -56,7 +56,8 @@ extension InvoiceRecorder {
         // The contract gives a red invoice without subjects those of its blue one.
         let isFound = if case .byInsuredCode = match { true } else { false }
         let wasMatched = isFound ? false : try await isMatched(blue)
-        if isFound || wasMatched { try completed.puts[place].name(payer: [], isRed: true) }
+        // A release may have recorded the blue one under a text that identifies nobody.
+        if isFound || wasMatched || invoice.payer.identifier == nil { try completed.puts[place].name(payer: [], isRed: true) }
         continue
       }
       switch match {

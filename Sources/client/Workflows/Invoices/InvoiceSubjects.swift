@@ -20,6 +20,7 @@ extension Session {
     invoice: AssetID, parser: InvoiceParser, person: String?, for purpose: String,
     by opener: String?
   ) async throws -> Plan {
+    if let person { try IdentityNumber.check(person, at: "person") }
     let index = try await ledger.blindIndex(for: identity)
     let use = try await open([invoice], for: purpose, by: opener)
     var subjects = index.subjects(of: try await self.invoice(invoice, under: use, readBy: parser))

@@ -70,12 +70,12 @@ package struct PaperInvoice: Sendable {
   package var name: String { facts.asset.key }
 
   /// Reads all rows, so that a faulty table enters nothing.
-  package static func all(in file: [UInt8], today: CalendarDate) throws -> [PaperInvoice] {
+  package static func all(in file: [UInt8], today: CalendarDate, choices: TableChoices = TableChoices()) throws -> [PaperInvoice] {
     let all = columns.map(\.column)
-    guard
-      let table = try HeadedTable.one(
-        in: ByteSource(file), with: number, beside: all.filter { $0 != number })
+    let source = ByteSource(file, choices: choices)
+    guard let table = try HeadedTable.one(in: source, with: number, beside: all.filter { $0 != number })
     else {
+      if let fault = try TablePreview(source, SoughtTable(columns))?.fault { throw fault }
       throw Objection.usage("the file is no table with a column 票据号码: see 'invoice paper --help'")
     }
     try table.need(columns.filter(\.isNeeded).map(\.column))
@@ -83,7 +83,6 @@ package struct PaperInvoice: Sendable {
     var (papers, places) = ([PaperInvoice](), [String: Int]())
     var rows = try table.rows()
     while let row = try rows.next() {
-      guard !row.isSum else { continue }
       let paper = try PaperInvoice(row, today: today)
       guard let place = places[paper.name] else {
         places[paper.name] = papers.count

@@ -1,6 +1,6 @@
 internal import BuiltinContracts
 internal import Cryptography
-internal import Documents
+package import Documents
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
@@ -36,9 +36,9 @@ package struct PayeeEntry: Sendable {
   /// - Parameter region: The region code of claims whose names lack one.
   /// - Parameter noted: Told which columns are read as what.
   package static func all(
-    in file: [UInt8], region: String?, noted: (Words) -> Void = { _ in }
+    in file: [UInt8], region: String?, choices: TableChoices = TableChoices(), noted: (Words) -> Void = { _ in }
   ) throws -> [PayeeEntry] {
-    let table = try PayeeTable(file, for: .holders)
+    let table = try PayeeTable(file, for: .holders, choices: choices)
     for note in table.notes { noted(Words(note: note)) }
     try table.checkNames()
     return try table.payees.flatMap { payee in

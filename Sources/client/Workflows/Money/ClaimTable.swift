@@ -3,7 +3,7 @@ package import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
-internal import Wording
+package import Wording
 
 /// Claims as clerks list them.
 enum ClaimTable {
@@ -129,17 +129,21 @@ enum ClaimTable {
 
 extension Claims {
   /// The claims that a file lists: in a table's column 受理单号, or as all its values.
-  package static func names(in file: [UInt8]) throws(DocumentFault) -> [String] {
+  /// - Parameter noted: Told which columns are read as what, and what is left out.
+  package static func names(
+    in file: [UInt8], choices: TableChoices = TableChoices(), noted: (Words) -> Void = { _ in }
+  ) throws(DocumentFault) -> [String] {
     let (number, region) = (ClaimTable.number, ClaimTable.region)
-    let source = ByteSource(file)
+    let source = ByteSource(file, choices: choices)
     guard let table = try HeadedTable.one(in: source, with: number, beside: [region]) else {
       return try WordList.words(in: source, below: number)
     }
     var names: [String] = []
     var rows = try table.rows()
     while let row = try rows.next() {
-      if !row.isSum { names.append(try ClaimTable.name(in: row, region: row.code(region))) }
+      names.append(try ClaimTable.name(in: row, region: row.code(region)))
     }
+    for note in table.notes + rows.notes { noted(Words(note: note)) }
     return names
   }
 }

@@ -36,7 +36,7 @@ extension ImportTable {
     for table in file.tables {
       var rows = try table.rows()
       while shown.count < Self.rowsMax, let row = try rows.next() {
-        if !row.isSum { shown.append(try row.outline(of: form.columns)) }
+        shown.append(try row.outline(of: form.columns))
       }
     }
     let outline = Outline([

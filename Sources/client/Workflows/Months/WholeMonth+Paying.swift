@@ -1,5 +1,5 @@
 internal import BuiltinContracts
-internal import Documents
+package import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import Wording
@@ -11,10 +11,10 @@ extension WholeMonth {
 
   /// Enters or confirms the payee of each claim that is in no payment, from a table of
   /// institutions. The same table serves every month.
-  package func namePayees(from file: [UInt8], _ decision: Decision, replaces: Bool) async throws
+  package func namePayees(from file: [UInt8], _ decision: Decision, replaces: Bool, choices: TableChoices = TableChoices()) async throws
     -> MonthReport
   {
-    let payees = try Self.payees(in: file)
+    let payees = try Self.payees(in: ByteSource(file, choices: choices))
     return try await report(comparingAgain: false) { rows in
       var entries: [(place: Int, entry: PayeeEntry)] = []
       for (place, row) in rows.enumerated() {
@@ -82,15 +82,15 @@ extension WholeMonth {
     return MonthReport(period, rows)
   }
 
-  private static func payees(in file: [UInt8]) throws -> [String: (name: String, account: String)] {
-    guard
-      let table = try HeadedTable.one(in: ByteSource(file), with: code, beside: [holder, account])
-    else { throw Objection.usage("the file is no table with the columns 医疗机构, 收款人 and 收款账号") }
+  private static func payees(in source: ByteSource) throws -> [String: (name: String, account: String)] {
+    guard let table = try HeadedTable.one(in: source, with: code, beside: [holder, account]) else {
+      let columns = [code, holder, account].map { FormColumn(column: $0, isNeeded: true, guidance: "") }
+      if let fault = try TablePreview(source, SoughtTable(columns))?.fault { throw fault }
+      throw Objection.usage("the file is no table with the columns 医疗机构, 收款人 and 收款账号") }
     try table.need([holder, account])
     var payees: [String: (name: String, account: String)] = [:]
     var rows = try table.rows()
     while let row = try rows.next() {
-      guard !row.isSum else { continue }
       let institution = try row.need(code, row.code(code))
       let payee = (try row.need(holder, row.text(holder)), try row.need(account, row.code(account)))
       if let other = payees.updateValue(payee, forKey: institution), other != payee {

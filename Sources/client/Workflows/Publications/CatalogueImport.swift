@@ -11,6 +11,9 @@ package struct CatalogueImport {
   /// Codes of one call, and calls under one signature: a block has room for two such batches.
   private static let (itemsOfCall, callsAtOnce) = (PublicationContract.Limit.items, 64)
 
+  /// Codes whose terms are read and replaced together. Each may take 17 items.
+  private static let codesAtOnce = 1_024
+
   /// Told how many entries were sent.
   package var progress: (Int) -> Void = { _ in }
 
@@ -20,6 +23,7 @@ package struct CatalogueImport {
   package var grade: String?
   /// The operator, who then does not approve the publication.
   package var person: String?
+  package var choice = RowChoice()
 
   private let publication: String
   private let first: CalendarDate
@@ -28,6 +32,8 @@ package struct CatalogueImport {
   private let identity: Identity
   private var items: [PublicationItem] = []
   private var count = 0
+  /// What `CataloguePages.mark` has; `nil` for a catalogue without pages.
+  private var pagesMark: PublicationSource?
   private var sent: [(codes: Set<String>, done: Task<Void, any Error>)] = []
 
   /// - Parameters:
@@ -60,6 +66,8 @@ package struct CatalogueImport {
       }
       try await send()
     }
+    pagesMark = try await states(of: [CataloguePages.mark])[0]?.sources.rows.first
+    var pages = CataloguePages(of: publication, from: first, classB: classBPercent * 100, choice)
     for file in list.files where !file.name.hasSuffix(".jsonl") {
       if isPolicy, let table = try PolicyTable(list.source(of: file), from: first) {
         try await set(table)
@@ -69,12 +77,15 @@ package struct CatalogueImport {
       switch reading.content {
       case .catalogue(let catalogue):
         try await add(catalogue, of: file.name, notes: reading.headings + reading.notes)
-      case .cataloguePage(let entries): try await add(page: entries, of: file.name)
+      case .cataloguePage(let entries):
+        try pages.add(entries.filter { !$0.isMapping }, of: file.name, page: reading.page)
+        for item in entries.filter(\.isMapping).compactMap(item) { try await add(item) }
       case let other:
         throw Objection("\(file.name) is a \(Words(finished: other.kind.words))")
       }
       try await send()
     }
+    try await add(pages)
     for batch in sent { try await batch.done.value }
     return count
   }
@@ -84,7 +95,7 @@ package struct CatalogueImport {
     -> FileReading
   {
     do { return try FileReader().read(source) } catch {
-      guard isPolicy else { throw error }
+      guard isPolicy else { throw error.explained(in: source, as: .catalogue) }
       throw Objection(
         "\(name) is no policy's table: it needs the headings 基金, 险种, 累计方式, 起付线 and 支付比例, "
           + "and a cell under each heading in every row. "
@@ -125,6 +136,7 @@ package struct CatalogueImport {
     var survey = CatalogueSurvey(isHeaded: catalogue.call == nil)
     var entries = try catalogue.entries()
     while let entry = try entries.next() {
+      guard choice.takes(entry) else { continue }
       try survey.add(entry.classed(as: grade), at: entries.place)
     }
     let assumed = try survey.assumptions(of: file, classBPercent: classBPercent)
@@ -133,39 +145,105 @@ package struct CatalogueImport {
     }
     entries = try catalogue.entries()
     var position = 0
+    var counting: [CatalogueEntry] = []
     while let entry = try entries.next() {
-      if survey.counts(entry, at: position), let item = item(entry) { try await add(item) }
+      guard choice.takes(entry) else { continue }
+      if survey.counts(entry, at: position) { counting.append(entry) }
       position += 1
+      guard counting.count == Self.codesAtOnce else { continue }
+      try await add(entries: counting)
+      counting = []
     }
+    try await add(entries: counting)
   }
 
-  /// A page of limits (1318) or shares (1319) states no class: the code keeps what else it has.
-  private mutating func add(page: [CatalogueEntry], of file: String) async throws {
-    var survey = CatalogueSurvey(isHeaded: false)
-    var found: [PublicationItem] = []
-    for (entry, number) in zip(page, 1...) {
-      let known = entry.isCharge && entry.statedGrade == nil ? try await charge(of: entry) : nil
-      let classed = entry.classed(as: known.map { "\($0.grade)" })
-      try survey.add(classed.classed(as: grade), at: "entry \(number)")
-      guard var item = item(classed) else { continue }
-      if let known {
-        if entry.name == nil { item.term.charge.name = known.name }
-        if entry.statedShare == nil { item.term.charge.firstSelfPaidBp = known.firstSelfPaidBp }
-        if entry.priceLimit == nil { item.term.charge.limit = known.limit }
+  /// A table's entry leaves a code the limits and shares of pages, unless it states them.
+  private mutating func add(entries: [CatalogueEntry]) async throws {
+    let found = entries.compactMap { entry in item(entry).map { (entry: entry, item: $0) } }
+    var paged: [String: CodePeriods] = [:]
+    if pagesMark != nil {
+      try await finishSending()
+      for case let state? in try await states(of: found.map(\.item.code)) where state.hasSources {
+        paged[state.code] = CodePeriods(state.code, state)
       }
-      found.append(item)
     }
-    for note in try survey.assumptions(of: file, classBPercent: classBPercent) {
-      noted("\(file): \(note)")
+    for (entry, item) in found {
+      guard paged[item.code] != nil else {
+        try await add(item)
+        continue
+      }
+      let stated: [PublicationSource.Property?] = [
+        .listed, .grade, entry.priceLimit.map { _ in .limit }, entry.statedShare.map { _ in .share },
+      ]
+      paged[item.code]?.set(item, stating: stated.compactMap(\.self))
+      paged[item.code]?.derive(grade: nil, classB: classBPercent * 100, keepsRows: true)
+      count += 1
     }
-    for item in found { try await add(item) }
+    try await send(whole: paged.sorted { $0.key < $1.key }.map { try $1.items(keepingRows: true) })
   }
 
-  /// The ledger's charge for an entry's code on its first day, if that is of class A or B.
-  private mutating func charge(of entry: CatalogueEntry) async throws -> PublicationCharge? {
+  /// Compares all pages with the ledger before any changes it.
+  private mutating func add(_ pages: CataloguePages) async throws {
+    var mark = PublicationSource.with { $0.fromDate = pagesMark?.fromDate ?? first.number }
+    mark.group = try pages.group(beside: pagesMark?.group ?? "")
+    guard pages.count > 0 else { return }
+    try await finishSending()
+    let keepsRows = try await ledger.standing().settings.has(.benefits)
+    let grade = grade.flatMap(ChargeClass.init).map { PublicationCharge.Grade($0.grade) }
+    var changes: [[PublicationItem]] = []
+    var (classless, shareless) = ([String](), [String]())
+    for codes in pages.rows.keys.sorted().chunks(of: Self.codesAtOnce) {
+      for (code, state) in zip(codes, try await states(of: codes)) {
+        var periods = CodePeriods(code, state)
+        let own = (pages.rows[code] ?? []).filter { ["", mark.group].contains($0.row.group) }
+        // A withdrawal may settle what two other rows leave open.
+        for (row, name) in own.filter(\.row.withdrawn) + own.filter({ !$0.row.withdrawn }) {
+          try periods.add(row, name: name)
+        }
+        periods.derive(grade: grade, classB: classBPercent * 100, keepsRows: keepsRows)
+        changes.append(try periods.items(keepingRows: keepsRows))
+        let charges = periods.terms.map(\.charge)
+        let has = { (property: PublicationSource.Property) in periods.rows.contains { $0.property == property } }
+        if !has(.grade), charges.allSatisfy({ $0.grade == .none }) { classless.append(code) }
+        if !has(.share), charges.contains(where: { $0.grade == .b && $0.firstSelfPaidBp == classBPercent * 100 }) {
+          shareless.append(code)
+        }
+      }
+    }
+    let assumed = CatalogueSurvey.notes(
+      classless: (classless.count, classless.first ?? ""), shareless: (shareless.count, shareless.first ?? ""),
+      classBPercent: classBPercent)
+    for note in pages.notes + assumed { noted(note) }
+    if !mark.group.isEmpty { noted("the shares are those of the group \(mark.group), and count for every claim that uses this catalogue") }
+    if !keepsRows {
+      noted("this chain's rules keep no rows of pages, so an older page replaces a newer one: import all in one command")
+    } else if mark != pagesMark {
+      changes.insert([PublicationItem.with { ($0.code, $0.sources.rows) = (CataloguePages.mark, [mark]) }], at: 0)
+    }
+    count += pages.count
+    try await send(whole: changes)
+  }
+
+  private func states(of codes: [String]) async throws -> [PublicationItemState?] {
+    try await ledger.messages(
+      PublicationItemState.self, of: codes.map { PublicationContract.item($0, of: publication) })
+  }
+
+  private mutating func finishSending() async throws {
+    try await send()
     while !sent.isEmpty { try await sent.removeFirst().done.value }
-    let found = try await ledger.terms(of: [entry.key], in: publication, on: entry.from ?? first)
-    return found.terms.compactMap { $0?.charge }.first { $0.grade != PublicationCharge.Grade.none }
+  }
+
+  /// Sends the items of each code under one signature, so that no reader sees a part of them.
+  private mutating func send(whole changes: [[PublicationItem]]) async throws {
+    for codes in changes.filter({ !$0.isEmpty }).chunks(of: Self.codesAtOnce) {
+      try await send()
+      // A call has each code once.
+      for round in 0..<(codes.map(\.count).max() ?? 0) {
+        items += codes.compactMap { $0.dropFirst(round).first }
+      }
+      try await send()
+    }
   }
 
   private func item(_ entry: CatalogueEntry) -> PublicationItem? {
@@ -174,6 +252,7 @@ package struct CatalogueImport {
 
   private mutating func add(_ item: PublicationItem) async throws {
     items.append(item)
+    count += 1
     if items.count == Self.itemsOfCall * Self.callsAtOnce { try await send() }
   }
 
@@ -196,22 +275,30 @@ package struct CatalogueImport {
       }
     }
     sent.append((codes, done))
-    count += items.count
     items = []
   }
 
   /// The items of each call: it has a code once, and a file may have several periods of it.
   private static func groups(of items: [PublicationItem]) -> [[PublicationItem]] {
     var groups: [[PublicationItem]] = []
+    var bytes = 0
     for item in items {
-      if let last = groups.last, last.count < itemsOfCall,
+      let size = item.hasSources ? item.sources.encoded.count : 0
+      bytes += size
+      if let last = groups.last, last.count < itemsOfCall, bytes < Limits.argumentBytes / 2,
         !last.contains(where: { $0.code == item.code })
       {
         groups[groups.count - 1].append(item)
       } else {
         groups.append([item])
+        bytes = size
       }
     }
     return groups
   }
+}
+
+extension CatalogueEntry {
+  /// Whether it says what an institution's own code means.
+  fileprivate var isMapping: Bool { ownCode != nil && (code ?? insuranceCode) != nil }
 }

@@ -64,6 +64,25 @@ struct CatalogueSurvey {
         "table.no_class: no entry of \(file) has a class, so patients would pay all: give it a "
           + "column 收费项目等级 with 甲, 乙 or 丙, or name the class of all with --class")
     }
+    var notes = Self.notes(
+      classless: (classless.count, classless.first), shareless: (shareless.count, shareless.first),
+      classBPercent: classBPercent)
+    if limitless.count > 0 {
+      notes.append(
+        "\(limitless.count) entries have the limit 0 (first: \(limitless.first)): it means no limit"
+      )
+    }
+    if overruled.count > 0 {
+      notes.append(
+        "\(overruled.count) entries repeat a code with other values (first: \(overruled.first)): "
+          + "the last one counts")
+    }
+    return notes
+  }
+
+  static func notes(
+    classless: (count: Int, first: String), shareless: (count: Int, first: String), classBPercent: UInt32
+  ) -> [Words] {
     var notes: [Words] = []
     if classless.count > 0 {
       notes.append(
@@ -74,16 +93,6 @@ struct CatalogueSurvey {
       notes.append(
         "\(shareless.count) entries of class B state no share (first: \(shareless.first)): the "
           + "person pays \(classBPercent) % first; --class-b sets that")
-    }
-    if limitless.count > 0 {
-      notes.append(
-        "\(limitless.count) entries have the limit 0 (first: \(limitless.first)): it means no limit"
-      )
-    }
-    if overruled.count > 0 {
-      notes.append(
-        "\(overruled.count) entries repeat a code with other values (first: \(overruled.first)): "
-          + "the last one counts")
     }
     return notes
   }
@@ -106,7 +115,7 @@ struct CatalogueSurvey {
       guard isHeaded else { return overruled.add(place()) }
       throw Objection(
         "table.repeated_code: \(place()) repeats the code \(entry.key) with other values: keep one "
-          + "row, or give the later row a later 开始日期")
+          + "row, give the later row a later 开始日期, or choose a group with --only")
     }
   }
 }

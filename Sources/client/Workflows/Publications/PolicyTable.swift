@@ -65,7 +65,7 @@ package struct PolicyTable: Sendable {
         $0.contains(Self.fund) && !$0.isDisjoint(with: [Self.ratio, Self.deductible])
       }.tables
     } catch {
-      guard error.code == "payment.other_unit" else { return nil }
+      guard error.code == "payment.other_unit" || error.code.hasPrefix("table.") else { return nil }
       throw error
     }
     guard !tables.isEmpty else { return nil }

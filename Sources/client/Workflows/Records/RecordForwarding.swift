@@ -44,6 +44,7 @@ extension Session {
     }
     var draft = RecordDraft.with { $0.owner = owner ?? "" }
     if let person {
+      try AccountOwner.person(person).checkNumber()
       draft.subjects = RecordSubjects(try await ledger.blindIndex(for: identity).person(person))
     }
     let use = try await ledger.openUnlessPublic([asset], for: purpose, at: desk, by: identity)

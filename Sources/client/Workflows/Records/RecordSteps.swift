@@ -128,6 +128,7 @@ extension Session {
 
   /// Links a record to its person or unit (归户).
   package func attribute(_ record: AssetID, to owner: AccountOwner) async throws -> Plan {
+    try owner.checkNumber()
     let tag = try await tags(of: owner).first ?? .zero
     return attribute(record, RecordSubjects(tag, part: owner.isUnit ? .unit : .person))
   }

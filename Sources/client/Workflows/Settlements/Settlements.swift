@@ -81,7 +81,7 @@ package enum Settlements: RecordDomain {
       var record = NewRecord(call: put)
       record.notes += settlement.feeNotes
       record.clues = PersonClues(settlement.person, put.facts)
-      if let identifier = settlement.person.documentNumber {
+      if let identifier = settlement.person.documentNumber?.ifIdentifying {
         record.persons = [NewRecord.Person(part: .person, identifier: identifier)]
       }
       if !put.facts.invoice.isEmpty {

@@ -22,7 +22,7 @@ extension Desk {
     Route(
       method: "POST", path: "/v1/fund/{key}/table", name: "fundTable",
       summary: "Makes a batch from a payee table: a workbook or CSV.",
-      roles: [[FundContract.treasurer]], parameters: batchTerms, body: .file,
+      roles: [[FundContract.treasurer]], parameters: batchTerms + tableParameters, body: .file,
       answer: .shape(batchFields), once: .answer
     ) { try await $0.importPayees($1) },
     // It takes no `Idempotency-Key`, which would keep the payees' accounts on the disk.
@@ -43,12 +43,12 @@ extension Desk {
       method: "POST", path: "/v1/fund/{key}/answer", name: "fundAnswer",
       summary: "Records the bank's answer to an order, from its file.",
       roles: [Funds.contract.method("report")?.roles ?? []],
-      parameters: ["withoutNumber": .boolean], body: .file, answer: .shape(batchFields),
+      parameters: tableParameters + ["withoutNumber": .boolean], body: .file, answer: .shape(batchFields),
       once: .answer
     ) { desk, call in
       let needsNumber = try !call.flag("withoutNumber")
       let answer = try await desk.changeBatch(call) {
-        try await $0.report(.file(call.body, name: "body"), to: call.key, needsNumber: needsNumber)
+        try await $0.report(.file(call.body, name: "body"), to: call.key, needsNumber: needsNumber, choices: call.tableChoices())
       }
       return WebResponse(answer)
     },
@@ -56,7 +56,7 @@ extension Desk {
       method: "POST", path: "/v1/fund/{key}/readAnswer", name: "fundReadAnswer",
       summary: "Compares the bank's file with the order, and counts its new results. Records none.",
       roles: [Funds.contract.method("report")?.roles ?? []],
-      parameters: ["withoutNumber": .boolean], body: .file,
+      parameters: tableParameters + ["withoutNumber": .boolean], body: .file,
       answer: .shape([
         "paid": .whole, "paidFen": .whole, "failed": .whole, "failedFen": .whole,
         "notes": .array(.string),
@@ -104,7 +104,7 @@ extension Desk {
     given["date"] = try call.number("date").map { .number($0) }
     let terms = try call.batchTerms(in: given)
     let answer = try await changeBatch(call) {
-      try await $0.generate(batch: call.key, from: call.body, terms)
+      try await $0.generate(batch: call.key, from: call.body, terms, choices: call.tableChoices())
     }
     return WebResponse(answer)
   }
@@ -133,7 +133,7 @@ extension Desk {
     session.notify = { note in notes.withLock { $0.append("\(note)") } }
     let results = try await offThePool {
       try await session.results(
-        in: call.body, for: call.key, needsNumber: !call.flag("withoutNumber"))
+        in: call.body, for: call.key, needsNumber: !call.flag("withoutNumber"), choices: call.tableChoices())
     }
     var answer: JSON = ["notes": .texts(notes.withLock { $0 })]
     for (name, isPaid) in [("paid", true), ("failed", false)] {

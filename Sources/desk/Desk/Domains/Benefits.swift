@@ -69,7 +69,7 @@ extension Desk {
       method: "POST", path: "/v1/papers", name: "papersEnter",
       summary: "Enters the paper invoices of a table. A second handler's equal entry records them.",
       roles: [[AccountContract.handler]] + .only(.keeper),
-      body: .fields(["table": .file, "scan": .file]),
+      parameters: tableParameters, body: .fields(["table": .file, "scan": .file]),
       answer: .shape([
         "invoices": .array(
           .shape([
@@ -167,7 +167,7 @@ extension Desk {
       }
     }
     let (table, scan, today) = (try file("table") ?? [], try file("scan"), today)
-    let papers = try await blocking { try PaperInvoice.all(in: table, today: today) }
+    let papers = try await blocking { try PaperInvoice.all(in: table, today: today, choices: call.tableChoices()) }
     guard scan == nil || papers.count == 1 else {
       throw Problem.invalid("scan", "", remedy: "send a scan with a table of one invoice")
     }

@@ -17,7 +17,7 @@ extension Desk {
       "Sets the codes of a publication from catalogues (1301 to 1319), or a policy's table. "
       + "Repeating is safe.",
     roles: [Publications.contract.method("setItems")?.roles ?? []],
-    parameters: ["name": .string, "fromDate": .whole, "classBPercent": .whole, "class": .string],
+    parameters: ["name": .string, "fromDate": .whole, "classBPercent": .whole, "class": .string, "only": .string] + tableParameters,
     body: .file,
     answer: .shape([
       "entries": .whole, "notes": .array(.string), "receipts": .array(.shape(receiptFields)),
@@ -70,6 +70,7 @@ extension Desk {
       var catalogue = CatalogueImport(
         into: call.key, from: first, classBPercent: classB, on: ledger, by: identity)
       catalogue.person = call.user.person
+      catalogue.choice = try RowChoice(call.parts(of: "only"))
       catalogue.grade = call.query["class"]?.text
       catalogue.noted = { notes.append("\($0)".replacing(folder.path + "/", with: "")) }
       return try await offThePool { try await catalogue.run(list) }

@@ -129,7 +129,7 @@ extension Desk {
     try FileManager.default.createDirectory(
       at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
     try FileManager.default.createSymbolicLink(atPath: file.path, withDestinationPath: body.path)
-    let list = try FileList([file.path])
+    let list = try FileList([file.path], choices: call.tableChoices())
     var (count, bytes) = (0, 0)
     for file in list.files {
       bytes += min(file.bytesCount, most.bytes + 1)

@@ -11,6 +11,7 @@ extension Importer {
     ) { $0.region = $1 }
     self.init(domain, [region])
     table = Domain.table
+    parameters = parameters + Desk.tableParameters
   }
 
   /// The workbook that people fill in for an import.

@@ -52,6 +52,12 @@ public struct CatalogueEntry: Hashable, Sendable {
   public internal(set) var selfPaidShare: DecimalNumber?
   /// Whom the share is for (自付比例人员类别).
   public internal(set) var personGroup: String?
+  /// Which of a code's limits it is (限价类型).
+  public internal(set) var limitType: String?
+  /// Which of a code's shares it is (自付比例类别).
+  public internal(set) var shareType: String?
+  /// The number of the row in the insurance's system (唯一记录号).
+  package internal(set) var rowID: String?
 
   init() {}
 
@@ -85,6 +91,9 @@ extension CatalogueEntry: Tabular {
     Field(\.priceLimit, "priceLimit", "定价上限金额", "hilist_pric_uplmt_amt"),
     Field(\.selfPaidShare, "selfPaidShare", "自付比例", "selfpay_prop"),
     .code(\.personGroup, "personGroup", "自付比例人员类别", "selfpay_prop_psn_type"),
+    Field(\.limitType, "limitType", "医保目录限价类型", "hilist_lmtpric_type"),
+    Field(\.shareType, "shareType", "目录自付比例类别", "selfpay_prop_type"),
+    Field(\.rowID, "rowID", "唯一记录号", "rid").hidden,
   ])
 
   /// A year that means no end.
@@ -99,6 +108,12 @@ extension CatalogueEntry: Tabular {
 }
 
 extension ContentReader {
+  /// The number of a page, and of all pages.
+  var pageNumbers: (number: Int, of: Int)? {
+    let numbers = ["pageNum", "pages"].compactMap { document.first($0).flatMap { Int(document.text(of: $0)) } }
+    return numbers.count == 2 ? (numbers[0], numbers[1]) : nil
+  }
+
   /// Reads the entries of a page: an element, and its neighbours of the same name.
   mutating func catalogue(besides element: Int) throws(DocumentFault) -> [CatalogueEntry] {
     var entries: [CatalogueEntry] = []

@@ -81,6 +81,7 @@ public struct CatalogueFile: Sendable {
       try RowTable<CatalogueEntry>(part.names).headings.checkLookalikes(of: part.form)
       let fields = CatalogueEntry.fields
       let codes = part.names.filter { fields.isNamed("med_list_codg", in: [$0]) }
+      guard codes.allSatisfy({ Heading($0).chosen == nil }) else { continue }
       // Two lists side by side.
       guard Set(codes.map { Heading($0).key }).count == codes.count else {
         throw .twoColumns(codes, for: "目录编码")
@@ -91,6 +92,17 @@ public struct CatalogueFile: Sendable {
         throw .twoColumns(codes + national, for: "目录编码")
       }
     }
+  }
+}
+
+extension SoughtTable {
+  /// The columns of a catalogue that people keep.
+  package static var catalogue: SoughtTable {
+    let columns = CatalogueEntry.fields.columnNames.columns
+    var table = SoughtTable(columns)
+    table.single = []
+    table.alternatives = [columns.filter(\.usage.isKey)]
+    return table
   }
 }
 

@@ -1,6 +1,6 @@
 /// Reads the rows of a table as typed content, one by one.
 struct ContentRows<Content: Tabular>: ~Copyable {
-  private var rows: TableRows
+  private var rows: ValueRows
   private let table: RowTable<Content>
   private(set) var notes: ColumnNotes
   /// The row of the last content.
@@ -8,33 +8,16 @@ struct ContentRows<Content: Tabular>: ~Copyable {
 
   /// - Parameter names: The names of the columns, in order.
   init(_ form: TableForm, names: [String]) throws(DocumentFault) {
-    rows = try form.values()
-    table = RowTable(names)
+    let table = RowTable<Content>(names)
+    self.table = table
     notes = form.notes
+    rows = try ValueRows(form, table.headings)
   }
 
   /// The content of the next row, or `nil` at the end.
   mutating func next() throws(DocumentFault) -> Content? {
-    while let row = try rows.next() {
-      if row.isEmpty || table.headings.isRepeated(by: row) { continue }
-      if let meaning = row.remark {
-        notes.add(remark: meaning, place: row.place, value: row.texts(most: 1).first ?? "")
-      } else {
-        self.row = row
-        return try table.read(row, &notes)
-      }
-    }
-    return nil
-  }
-}
-
-extension TableRow {
-  /// What a row is that people add to a table; `nil` for one of values.
-  var remark: String? {
-    if isSum { return "a sum of other rows, left out" }
-    let texts = texts(most: 2)
-    // A code alone is a row whose values were lost.
-    let isRemark = texts.count == 1 && CodeText.read(texts[0]) == nil || isFooter
-    return isRemark ? "a remark, left out" : nil
+    guard let row = try rows.next(&notes) else { return nil }
+    self.row = row
+    return try table.read(row, &notes)
   }
 }

@@ -7,7 +7,7 @@ struct RowTable<Content: Tabular>: Sendable {
     let form: Field<Content>.ValueForm
     let isRequired: Bool
     let mayLieAhead: Bool
-    let measure: TableColumn.Measure?
+    let usage: ColumnUsage
     let isInPercent: Bool
     /// The first column for the same field, if that is another and money depends on it.
     let twin: Int?
@@ -33,8 +33,8 @@ struct RowTable<Content: Tabular>: Sendable {
       columns += places.map { place in
         Column(
           column: place, name: names[place], label: field.label, form: form,
-          isRequired: field.isRequired, mayLieAhead: field.mayLieAhead, measure: measure,
-          isInPercent: Heading(names[place]).unit?.contains { "%百".contains($0) } == true,
+          isRequired: field.isRequired, mayLieAhead: field.mayLieAhead, usage: column.usage,
+          isInPercent: Heading(names[place]).isInPercent,
           twin: measure == nil || place == places.first ? nil : places.first)
       }
     }
@@ -47,8 +47,8 @@ struct RowTable<Content: Tabular>: Sendable {
     var content = Content()
     for column in columns {
       let place = { row.place(of: column.column, named: column.name) }
-      let written = try row.value(at: column.column, named: column.name)
-      if let twin = column.twin, row[twin] != written {
+      let written = try text(at: column.column, in: row, as: column)
+      if let twin = column.twin, try !column.usage.isSame(text(at: twin, in: row, as: column), written) {
         throw .twoValues(row, twin, column.column, headings, of: column.label)
       }
       guard let written else {
@@ -56,7 +56,7 @@ struct RowTable<Content: Tabular>: Sendable {
         continue
       }
       var text = written
-      if column.measure == .share {
+      if column.usage.measure == .share {
         let share = try notes.shares.share(of: text, isInPercent: column.isInPercent, at: place())
         if share != DecimalNumber(text) { text = "\(share)" }
       } else if column.form.day != nil {
@@ -75,19 +75,13 @@ struct RowTable<Content: Tabular>: Sendable {
     }
     return content
   }
-}
 
-extension DocumentFault {
-  /// Two columns for one field differ in a row.
-  fileprivate static func twoValues(
-    _ row: TableRow, _ first: Int, _ second: Int, _ headings: Headings, of label: String
-  ) -> DocumentFault {
-    let values = [first, second].map { "\(headings.texts[$0]) “\(clipped(row[$0] ?? ""))”" }
-    let both = values.joined(separator: ", ")
-    return DocumentFault(
-      code: "table.two_columns", place: row.place, value: both,
-      description: "\(row.place) has \(both), and each could be the \(label).",
-      remedy: "Give the one that is meant the heading \(label), and the other another.")
+  /// A dash in a name or a specification stays text.
+  private func text(at place: Int, in row: TableRow, as column: Column) throws(DocumentFault) -> String? {
+    guard column.usage.measure == nil, !column.usage.isKey else {
+      return try headings.text(at: place, in: row, column.usage)
+    }
+    return try row.value(at: place, named: column.name, maySum: false)
   }
 }
 
@@ -95,7 +89,7 @@ extension DocumentFault {
 struct ColumnNotes: Hashable, Sendable {
   private enum Habit: Hashable {
     case column(Int)
-    case remark(String)
+    case remark(String, Int)
     case future(Int)
   }
 
@@ -121,10 +115,10 @@ struct ColumnNotes: Hashable, Sendable {
     list.append(Note(place: place(), value: value, meaning: meaning))
   }
 
-  /// A row that has no values of its own; the first of its kind tells of all.
-  mutating func add(remark meaning: String, place: String, value: String) {
-    guard habits.insert(.remark(meaning)).inserted else { return }
-    list.append(Note(place: place, value: value, meaning: meaning))
+  /// A row that has no values of its own; the first five of its kind tell of all.
+  mutating func add(remark meaning: String, of row: TableRow) {
+    guard (0..<5).contains(where: { habits.insert(.remark(meaning, $0)).inserted }) else { return }
+    list.append(Note(place: row.place, value: row.texts(most: 1).first ?? "", meaning: meaning))
   }
 
   /// A day that cannot have come yet.

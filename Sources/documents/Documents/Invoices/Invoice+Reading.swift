@@ -21,9 +21,16 @@ extension Invoice {
     issuer = Party(
       code: try fields.required(fields.identifier(.issuerCode), .issuerCode),
       name: try fields.required(fields.text(.issuerName), .issuerName))
-    let identifier = try fields.identifier(.payerIdentifier)
+    var identifier = try fields.identifier(.payerIdentifier)
+    let payerType = try fields.payerType()
+    if payerType == .person, identifier?.ifIdentifying != identifier,
+      let node = try fields.node(.payerIdentifier)
+    {
+      fields.values.note(node, "read as nothing, since it is not a whole number")
+      identifier = nil
+    }
     payer = Payer(
-      type: try fields.payerType(), identifier: identifier,
+      type: payerType, identifier: identifier,
       name: try fields.required(fields.payerName(), .payerName))
     related = try fields.related()
     items = try fields.readItems()

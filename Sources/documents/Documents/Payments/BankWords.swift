@@ -39,7 +39,7 @@ struct BankWords {
           "部分", "尚未", "暂未", "冲正", "撤销成功", "查询失败", "通讯失败", "通信失败", "通知失败", "短信发送失败", "撤销失败", "退票失败",
           "退汇失败", "退回失败", "pending", "processing", "unknown", "timeout", "duplicate", "等待", "待支付",
           "待付款", "待入账", "待发放", "待审", "待复核", "待授权", "支付中", "付款中", "在途", "挂账", "未处理", "已存在", "重发",
-          "转人工",
+          "转人工", "排队", "正在", "重试",
         ]
       ),
       (
@@ -66,10 +66,13 @@ struct BankWords {
   }()
 
   /// The words for a payment before 成功 or 失败. 审核成功 and 连接失败 are about something else.
-  private static let subjects: [[Unicode.Scalar]] = [
+  static let payments: [String] = [
     "交易", "支付", "付款", "代发", "代付", "转账", "转帐", "入账", "入帐", "到账", "处理", "處理", "汇款", "汇出", "发放", "拨付",
-    "划拨", "划款", "打款", "全部", "结果", "状态", "原因", "已",
-  ].map { Array($0.unicodeScalars) }
+    "划拨", "划款", "打款",
+  ]
+  private static let subjects: [[Unicode.Scalar]] = (payments + ["全部", "结果", "状态", "原因", "已"]).map {
+    Array($0.unicodeScalars)
+  }
   /// These say a result only if no other words stand next to them.
   private static let ambiguous: Set<[Unicode.Scalar]> = Set(
     ["成功", "失败", "失敗", "已支付", "已付款", "已发放", "退回", "退票", "退汇"].map { Array($0.unicodeScalars) })
@@ -177,5 +180,13 @@ struct BankWords {
     let text = String(String.UnicodeScalarView(clause.reversed()))
     return text.contains { "不未没无非否如若".contains($0) }
       || ["not ", "no ", "not_", "be "].contains(where: text.hasSuffix)
+  }
+}
+
+extension String {
+  /// Whether it says what a payment is for, as 医保基金拨付 does.
+  var isPurpose: Bool {
+    ["医保", "基金", "报销", "待遇", "医疗", "补", "津贴", "救助", "结算", "垫付"].contains { contains($0) }
+      && !contains { "已请".contains($0) } && last != "中"
   }
 }

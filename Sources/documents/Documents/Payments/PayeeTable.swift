@@ -64,38 +64,37 @@ public struct PayeeTable: Sendable {
 
   private let use: Use
 
-  /// Reads a workbook, or a table with commas, semicolons or tabs. A row that begins with 合计 must
-  /// have the sum.
+  /// Reads a workbook, or a table with commas, semicolons or tabs. Its sums must be right.
   /// - Throws: `DocumentFault`, which names the line.
   public init(_ bytes: [UInt8]) throws(DocumentFault) { try self.init(bytes, for: .sealed) }
 
-  package init(_ bytes: [UInt8], for use: Use) throws(DocumentFault) {
+  package init(_ bytes: [UInt8], for use: Use, choices: TableChoices = .showing) throws(DocumentFault) {
     self.use = use
+    let source = ByteSource(bytes, choices: choices)
     let file: TableFile
     if let workbook = try Workbook.read(bytes) {
-      file = TableFile(workbook, today: nil)
+      file = TableFile(workbook, today: nil, choices: choices)
     } else {
-      file = try TableFile(TextSource(ByteSource(bytes)), today: nil)
+      file = try TableFile(TextSource(source), today: nil)
     }
     isWorkbook = file.text == nil
     let first = use == .holders ? Column.claims : Column.payment
     let further = [Column.bank, Column.city] + (use == .holders ? [Column.region] : [])
     // A table without its first column is told which headings that may have.
-    let found = try HeadedTable.all(in: file, columns: Column.single + further) {
+    let isLiteral = use == .sealed && !isWorkbook
+    let found = try HeadedTable.all(in: file, columns: Column.single + further, isLiteral: isLiteral) {
       $0.contains(first) || use != .sealed && $0.count > 3
     }
-    guard var table = found.tables.first else { throw .missing(first.label, sought: first.names) }
+    guard var table = found.tables.first else {
+      let sought = SoughtTable(Column.single + further, needing: [first])
+      throw try TablePreview(source, sought)?.fault ?? .missing(first.label, sought: first.names)
+    }
     guard found.tables.count == 1 else { throw .severalSheets(found.tables.map(\.form)) }
     try checkColumns(of: &table)
+    if use != .holders { table.summed = [Column.amount] }
     var rows = try table.rows()
     var lines: [String: Int] = [:]
-    while let row = try rows.next() {
-      if !row.isSum {
-        try add(payee(in: row), line: row.row.line, &lines)
-      } else if use != .holders {
-        try checkSum(row)
-      }
-    }
+    while let row = try rows.next() { try add(payee(in: row), line: row.row.line, &lines) }
     guard !payees.isEmpty else { throw .missing("明细", sought: ["the payments of the batch"]) }
     notes = table.notes + found.notes + rows.notes
   }
@@ -121,7 +120,16 @@ public struct PayeeTable: Sendable {
       $0.contains(Column.payment)
     }
     guard !found.tables.isEmpty else { return nil }
-    return try PayeeTable(source.bytes(most: FileLimits.document.bytes), for: .draft)
+    return try PayeeTable(source.bytes(most: FileLimits.document.bytes), for: .draft, choices: source.choices)
+  }
+
+  /// The columns of a batch's table.
+  package static var sought: SoughtTable {
+    var table = SoughtTable(
+      Column.single + [Column.bank, Column.city], needing: [Column.payment, Column.claims, Column.amount])
+    table.single = Column.single
+    table.summed = [Column.amount]
+    return table
   }
 
   private func checkColumns(of table: inout HeadedTable) throws(DocumentFault) {
@@ -131,7 +139,8 @@ public struct PayeeTable: Sendable {
       }
       table.headings.keep(own, for: column)
     }
-    for column in Column.single where table.headings[column].count > 1 {
+    if !table.headings.isLiteral { try table.needAtMostOne(of: Column.single) }
+    for column in Column.single where table.headings.isLiteral && table.headings[column].count > 1 {
       let line = table.titles.last.map { $0.line + 1 } ?? 1
       let texts = table.headings[column].map { table.headings.texts[$0] }
       throw .repeated(texts.joined(separator: ", "), line: line, first: line)
@@ -196,14 +205,6 @@ public struct PayeeTable: Sendable {
         allowed: "an account of 10 to 32 digits")
     }
     return (name, account)
-  }
-
-  private func checkSum(_ row: HeadedRow) throws(DocumentFault) {
-    let stated = try row.need(Column.amount, row.amount(Column.amount))
-    guard stated == total else {
-      throw .amountsDiffer(
-        place: "总金额", stated: stated, sum: DecimalNumber(total), of: "the payments")
-    }
   }
 
   /// People break long names of banks inside their cell.

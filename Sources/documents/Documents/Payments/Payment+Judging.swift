@@ -25,8 +25,14 @@ extension Payment {
     let isOnlyTaken = words.step != nil && words.success == nil && statusCode == nil
     let aside = BankWords(others, quoting: [name, ordered].compactMap(\.self))
     let notPaid = [objection, words.trouble, isOnlyTaken ? words.step : nil, aside.failure]
+    let isFailedByCode = code == .refused || code == .returned
     let against =
-      paid != nil ? notPaid + [aside.trouble, aside.doubt] : [aside.success, aside.doubt]
+      paid != nil
+      ? notPaid + [aside.trouble, aside.doubt]
+      : [
+        aside.success, aside.doubt, movedMoney,
+        failed.flatMap { unclearFailure($0, cells, others, isFailedByCode, [name, ordered].compactMap(\.self)) },
+      ]
     let hesitation = (paid ?? failed) == nil ? nil : against.compactMap(\.self).first
     let isUnsure = hesitation != nil
     reason = reason ?? hesitation
@@ -39,6 +45,24 @@ extension Payment {
     } else {
       status = status == nil ? nil : .pending
     }
+  }
+
+  /// The cell that keeps a failure from being final; `nil` if all was understood.
+  private func unclearFailure(
+    _ failed: String, _ cells: [String], _ others: [String], _ isByCode: Bool, _ names: [String]
+  ) -> String? {
+    let said = { FinalWords($0, quoting: names) }
+    let warnings = others.filter { cell in
+      let words = BankWords([cell], quoting: names)
+      return (words.trouble ?? words.step) != nil
+    }
+    if let unclear = (cells + warnings + messages).first(where: { said($0) == .unclear }) {
+      return unclear
+    }
+    if let statuses, !(statuses.isEmpty && isByCode) {
+      return statuses.contains { said($0) == .final } ? nil : statuses.first ?? failed
+    }
+    return isByCode || cells.contains { said($0) == .final } ? nil : failed
   }
 }
 

@@ -92,6 +92,12 @@ public struct Payment: Hashable, Sendable {
   var stated: Status?
   /// The cells in which the bank may have said something.
   var remarks: [String] = []
+  /// The cells in a table's columns of statuses; `nil` if it has no such column.
+  var statuses: [String]?
+  /// Cells that are not read, and may be the bank's word. A failure waits unless they are understood.
+  var messages: [String] = []
+  /// A cell which speaks against a failure: an amount that was paid.
+  var movedMoney: String?
   /// Cells such as the purpose. Their words can make the payment wait, and decide nothing.
   var asides: [String] = []
   /// A cell which speaks against a success without any words, such as a flag of returned payments.

@@ -5,12 +5,13 @@ enum PaymentTable {
   private static let account: TableColumn = TableColumn("收款账号", "账号", "account")
   private static let name: TableColumn = TableColumn("收款人", "户名", "name")
   private static let amount: TableColumn = TableColumn("金额", "amount")
+  private static let paid: TableColumn = TableColumn("实付金额", "实发金额", "paid")
   private static let currency: TableColumn = TableColumn("币种", "currency")
   private static let purpose: TableColumn = TableColumn("用途", "摘要", "附言", "purpose")
   // No name of a result, code or reason goes before another: all such columns are read.
   private static let result: TableColumn = TableColumn(
-    "处理结果", "结果", "状态", "交易结果", "支付结果", "付款结果", "代发结果", "处理状态", "交易状态", "支付状态", "付款状态", "result",
-    "status")
+    ["处理结果", "结果", "状态", "result", "status"]
+      + (BankWords.payments + ["明细", "银行", "银行处理"]).flatMap { [$0 + "结果", $0 + "状态"] })
   private static let isPaid: TableColumn = TableColumn("是否成功")
   private static let reference: TableColumn = TableColumn("业务编号", "进账单号", "payment")
   private static let code: TableColumn = TableColumn(
@@ -18,21 +19,39 @@ enum PaymentTable {
   private static let reason: TableColumn = TableColumn(
     "原因", "失败原因", "退票原因", "返回信息", "错误信息", "结果描述", "结果说明", "reason")
   private static let columns: [TableColumn] = [
-    number, batch, reference, account, name, amount, currency, purpose, result, isPaid, code,
+    number, batch, reference, account, name, amount, paid, currency, purpose, result, isPaid, code,
     reason,
   ]
+  private static let single: [TableColumn] = [number, batch, reference, account, name, amount, paid, currency]
+
+  static var sought: SoughtTable {
+    var table = SoughtTable(columns, needing: [account])
+    table.single = single
+    table.alternatives = [[amount, paid], [result, isPaid, code]]
+    table.summed = [amount]
+    return table
+  }
 
   /// Parts of the headings of unread columns: those whose value speaks against a success, and
   /// those whose zero or no does.
   private static let failureHints: [String] = ["退", "冲", "撤", "失败"]
   private static let successHints: [String] = ["成功", "到账", "入账", "实付"]
+  /// Parts of the headings of unread columns that may hold the bank's word, or an amount that is
+  /// not the payment's.
+  private static let messageHints: [String] = [
+    "备注", "注释", "说明", "信息", "描述", "原因", "反馈", "提示", "消息", "意见", "状态", "结果", "情况", "remark", "message", "msg",
+    "desc", "note",
+  ]
+  private static let otherNumberHints: [String] = [
+    "费", "余额", "限额", "总", "计", "日期", "时间", "号", "码", "笔", "率", "是否", "标", "状态", "fee", "balance",
+  ]
 
   /// Banks may list what was paid and what failed on sheets of their own.
   /// - Returns: `nil` for a file without such a table.
   static func batch(in file: TableFile, _ notes: inout Notes) throws(DocumentFault) -> PaymentBatch?
   {
     let found = try HeadedTable.all(in: file, columns: columns) { present in
-      present.isSuperset(of: [account, amount])
+      present.contains(account) && !present.isDisjoint(with: [amount, paid])
         && !present.isDisjoint(with: [result, isPaid, code])
     }
     guard !found.tables.isEmpty else { return nil }
@@ -56,19 +75,22 @@ enum PaymentTable {
   private static func batch(
     in table: HeadedTable, _ notes: inout Notes
   ) throws(DocumentFault) -> PaymentBatch {
-    try table.needAtMostOne(of: [number, Self.batch, reference, account, name, amount, currency])
+    var table = table
+    // Banks differ in whether the sum of paid amounts counts the failed lines.
+    table.summed = [table.has(amount) ? amount : paid]
+    try table.needAtMostOne(of: single)
     var batch = PaymentBatch()
     var rows = try table.rows()
-    while let row = try rows.next() {
-      if !row.isSum {
-        try add(row, to: &batch)
-      } else if row.isTotal {
-        batch.total = try row.amount(amount)
-      }
-    }
+    while let row = try rows.next() { try add(row, ordered: table.summed[0], to: &batch) }
+    batch.numberThroughPages()
+    // A text that also stands beside a success is no word about a failure.
+    let succeeded = batch.payments.filter { $0.stated == .paid || BankWords($0.remarks, quoting: []).success != nil }
+    let harmless = Set(succeeded.flatMap(\.messages))
+    for place in batch.payments.indices { batch.payments[place].messages.removeAll(where: harmless.contains) }
     readTitles(table.titles, into: &batch)
     for note in table.notes + rows.notes { notes.add(note) }
     try batch.settle(&notes)
+    if rows.hasTotal, batch.total == nil { batch.total = batch.sum().fen }
     return batch
   }
 
@@ -82,7 +104,7 @@ enum PaymentTable {
     batch.number = number
   }
 
-  private static func add(_ row: HeadedRow, to batch: inout PaymentBatch) throws(DocumentFault) {
+  private static func add(_ row: HeadedRow, ordered amount: TableColumn, to batch: inout PaymentBatch) throws(DocumentFault) {
     guard batch.payments.count < PaymentText.paymentsMax else {
       throw .expandsTooFar("table", what: "too many payments", limit: "\(PaymentText.paymentsMax)")
     }
@@ -101,6 +123,7 @@ enum PaymentTable {
     payment.purpose = try row.text(purpose)
     payment.reason = try row.text(reason)
     try readResult(of: row, into: &payment)
+    if amount != paid, let other = try row.amount(paid) { payment.compare(paid: other, under: paid.label) }
     batch.payments.append(payment)
   }
 
@@ -119,12 +142,23 @@ enum PaymentTable {
     payment.objection = results.first {
       PaymentText.meaning(of: $0) != .paid && BankWords([$0], quoting: []).success == nil
     }
+    payment.statuses = row.headings[result].isEmpty ? nil : try row.texts(result)
     payment.asides = try row.texts(purpose)
+    payment.messages = payment.asides.filter { !$0.isPurpose && $0.contains(where: "已请中".contains) }
     for place in row.headings.unread {
       guard let text = row.row[place] else { continue }
-      let heading = row.headings.texts[place]
-      let isNo = Bool(written: text) == false || ["无", "-"].contains(text)
-      if (isNo ? successHints : failureHints).contains(where: { heading.contains($0) }) {
+      let heading = row.headings.texts[place].lowercased()
+      let has = { (hints: [String]) in hints.contains { heading.contains($0) } }
+      let isNo = Bool(written: text) == false || text.isMarkOfNothing
+      if has(messageHints), !isNo, !text.isPurpose { payment.messages.append(text) }
+      if let other = Fen(yuan: text), !has(otherNumberHints + failureHints) {
+        if has(successHints + ["实", "已"]) {
+          payment.compare(paid: other, under: heading)
+        } else if has(["额", "元", "amount"]) || text.contains("."), other != payment.amount, !isNo {
+          payment.objection = payment.objection ?? "\(heading) \(other)"
+        }
+      }
+      if has(isNo ? successHints : failureHints) {
         payment.objection = payment.objection ?? "\(heading) \(text)"
       }
       payment.asides.append(text)
@@ -153,4 +187,29 @@ enum PaymentTable {
       }
     }
   }
+}
+
+extension Payment {
+  /// A payment in part is neither paid nor failed.
+  fileprivate mutating func compare(paid: Fen, under heading: String) {
+    if paid != amount { objection = objection ?? "\(heading) \(paid)" }
+    if paid != .zero { movedMoney = "\(heading) \(paid)" }
+  }
+}
+
+extension PaymentBatch {
+  /// Numbers the payments anew if 序号 begins again on each page. A line that comes twice does not.
+  fileprivate mutating func numberThroughPages() {
+    let numbers = payments.map { $0.number.flatMap { Int32($0) }.map(Int.init) ?? 0 }
+    guard zip(numbers, [0] + numbers).allSatisfy({ $0 == 1 || $0 - 1 == $1 }) else { return }
+    let lines = Dictionary(grouping: payments, by: \.number).values
+    let differ = lines.contains { same in
+      same.contains { ($0.account, $0.amount) != (same[0].account, same[0].amount) }
+    }
+    for place in payments.indices where differ { payments[place].number = "\(place + 1)" }
+  }
+}
+
+extension SoughtTable {
+  package static var bankAnswer: SoughtTable { PaymentTable.sought }
 }

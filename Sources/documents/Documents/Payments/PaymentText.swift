@@ -34,11 +34,13 @@ struct PaymentText {
   }
 
   /// - Returns: `nil` for a sheet of another form.
-  init?(_ sheet: Workbook.Sheet) throws(DocumentFault) {
-    guard sheet.rows.count <= Self.paymentsMax + Self.titlesMax,
-      sheet.rows.allSatisfy({ $0.count <= Self.columnsMax }), let text = Self(rows: sheet.rows)
+  init?(sheet form: TableForm) throws(DocumentFault) {
+    let rows = form.sheetRows
+    guard rows.count <= Self.paymentsMax + Self.titlesMax, form.columns <= Self.columnsMax,
+      let text = Self(rows: rows), try text.amounts() != nil
     else { return nil }
-    for row in sheet.rows where !row.isSum {
+    try form.checkSeen()
+    for row in rows where !row.isSum {
       if let column = row.flaws.keys.min() { _ = try row.value(at: column, named: "a payment") }
     }
     self = text
@@ -107,7 +109,15 @@ struct PaymentText {
     let columns = rows[0].indices.filter { column in
       rows.count { $0[column].contains(".") && Fen(yuan: $0[column]) != nil } * 2 > rows.count
     }
-    guard totals.count == 1, columns.count == 1 else { return nil }
+    // Any table has a row that counts those after it by chance. A batch has accounts, and a first
+    // line that is no payment.
+    let accounts = rows[0].indices.first { column in
+      rows.count { Self.isAccount($0[column]) || CodeText.isShortened($0[column]) } * 2 > rows.count
+    }
+    guard totals.count == 1, columns.count == 1, let accounts,
+      head.dropFirst(accounts).first.map(Self.isAccount) != true
+        || head.dropFirst(columns[0]).first.flatMap(Fen.init(yuan:)) != totals[0]
+    else { return nil }
     for (place, row) in rows.enumerated() where Fen(yuan: row[columns[0]]) == nil {
       throw .malformedAmount(place: "payment \(place + 1)", value: row[columns[0]])
     }
@@ -222,9 +232,14 @@ struct PaymentText {
       payment.reason = text(reason)
       payment.status = payment.result.map { _ in .pending }
       payment.stated = payment.result.flatMap(PaymentText.meaning)
-      payment.remarks = row.indices.filter { $0 != name && $0 != aside }.map { row[$0] }
-        .filter(Self.hasLetters)
-      payment.asides = text(aside).map { [$0] } ?? []
+      let said = row.indices.filter { $0 != name && $0 != aside && Self.hasLetters(row[$0]) }
+      // Before the code of a failure stand the order's own cells, such as the payee's bank.
+      let first = payment.stated == .refused ? result ?? 0 : 0
+      payment.remarks = said.filter { $0 >= first }.map { row[$0] }
+      payment.asides = said.filter { $0 < first }.map { row[$0] } + (text(aside).map { [$0] } ?? [])
+      // Without a code or a word of failure, what was taken for the purpose may be the status.
+      let saysFailed = payment.stated != nil || payment.remarks.contains { $0.contains("失败") }
+      payment.messages = text(aside).flatMap { saysFailed || $0.isPurpose ? nil : [$0] } ?? []
       payment.objection = result.flatMap { row[($0 + 1)...].first { ["N", "否"].contains($0) } }
       payment.mayCountRows = number == nil
       return payment

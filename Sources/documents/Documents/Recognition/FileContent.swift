@@ -96,4 +96,6 @@ public struct FileReading: Sendable {
   public var notesLeftOut = 0
   /// The texts that no field took.
   public var unread: [UnreadText] = []
+  /// For a page of a catalogue that says which of how many it is.
+  package var page: (number: Int, of: Int)?
 }

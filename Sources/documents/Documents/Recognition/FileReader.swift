@@ -26,15 +26,12 @@ public struct FileReader: Sendable {
       throw .nestedTooDeep("file", limit: InvoiceParser.depthMax)
     }
     func unpacked(_ file: [UInt8]) throws(DocumentFault) -> FileReading {
-      try read(ByteSource(file), in: folder, depth: depth + 1)
+      try read(ByteSource(file, choices: source.choices), in: folder, depth: depth + 1)
     }
     let head = try source.head()
     guard !head.isEmpty else { throw .truncated(bytes: 0) }
-    if Self.isWebPage(head) {
-      // Web applications export such pages under the name of a workbook.
-      let isTable = head.offset(of: "office:excel") != nil || head.offset(of: "<table") != nil
-      throw isTable ? .otherWorkbook("a web page") : .otherFile("a web page")
-    }
+    if Workbook.mayBegin(with: head), let reading = try workbook(source) { return reading }
+    if Self.isWebPage(head) { throw .otherFile("a web page") }
     switch FileForm(head) {
     case .text: return try document(source, folder, depth)
     case .gzip: return try unpacked(GzipFile.contents(of: Self.bytes(of: source)))
@@ -46,16 +43,8 @@ public struct FileReader: Sendable {
         return try unpacked(file)
       }
       return try table(source)
-    case .pdf, .picture: return try invoice(in: Self.bytes(of: source))
-    case .zip:
-      let bytes = try Self.bytes(of: source)
-      if let reading = try workbook(bytes) { return reading }
-      return try invoice(in: bytes)
-    case .other(let form):
-      guard head.starts(with: CompoundFile.signature),
-        let reading = try workbook(Self.bytes(of: source))
-      else { throw .otherFile("a \(form)") }
-      return reading
+    case .pdf, .picture, .zip: return try invoice(in: Self.bytes(of: source))
+    case .other(let form): throw .otherFile("a \(form)")
     }
   }
 
@@ -84,9 +73,12 @@ public struct FileReader: Sendable {
       if let folder { try transfer.complete(from: folder, &reader.notes) }
       return reading(.transfer(transfer))
     }
-    if reader.document.name(of: 0) == "Workbook" { throw .otherWorkbook("a workbook in XML") }
     if let batch = try PaymentBatch(&reader) { return reading(.payments(batch)) }
-    if let content = try reader.nationalMessage() { return reading(content) }
+    if let content = try reader.nationalMessage() {
+      var found = reading(content)
+      if case .cataloguePage = content { found.page = reader.pageNumbers }
+      return found
+    }
     do throws(DocumentFault) {
       return try invoice(in: bytes)
     } catch {
@@ -130,9 +122,8 @@ public struct FileReader: Sendable {
     }
   }
 
-  private func workbook(_ bytes: [UInt8]) throws(DocumentFault) -> FileReading? {
-    guard let workbook = try Workbook.read(bytes) else { return nil }
-    let file = TableFile(workbook, today: invoices.today)
+  private func workbook(_ source: ByteSource) throws(DocumentFault) -> FileReading? {
+    guard let file = try TableFile.read(source, today: invoices.today) else { return nil }
     var tables = KnownTables(file, today: invoices.today)
     guard let reading = try tables.reading() else { throw tables.refusal }
     return reading

@@ -24,7 +24,7 @@ struct KnownTables {
       description: firstRow.isEmpty
         ? "The workbook has no value in a visible sheet."
         : "The file is a table of no known kind; its widest first row has: \(cells).",
-      remedy: "See docs/guides/tables.md for the headings of each kind of table.")
+      remedy: "Name its columns with --column; docs/guides/tables.md has the headings of each kind of table.")
   }
 
   /// - Returns: `nil` if the file has no known table.
@@ -82,9 +82,9 @@ struct KnownTables {
   private mutating func take<Content: Tabular>(
     _ head: TableHead, as type: Content.Type
   ) throws(DocumentFault) {
-    guard let header = head.header else { return }
+    guard let header = head.header else { return try head.form.checkSeen() }
     let found = RowTable<Content>(header).headings
-    try found.checkUnits(titles: head.titles)
+    try found.check(head.form, titles: head.titles)
     headings += found.notes(of: head.form)
   }
 
@@ -98,8 +98,9 @@ struct KnownTables {
     var notes = notes
     let found =
       try file.read { form throws(DocumentFault) in
-        guard let sheet = form.sheet else { return nil }
-        return try PaymentText(sheet)?.batch(&notes).map { (batch: $0, form: form) }
+        guard let batch = try PaymentText(sheet: form)?.batch(&notes) else { return nil }
+        for note in form.notes.list { notes.add(note) }
+        return (batch: batch, form: form)
       } as (tables: [(batch: PaymentBatch, form: TableForm)], notes: [Note])
     guard found.tables.count < 2 else { throw .severalSheets(found.tables.map(\.form)) }
     for note in found.notes { notes.add(note) }
@@ -116,7 +117,7 @@ struct KnownTables {
       })
     {
       return head.fault(header, of: SettlementLine.self)
-        ?? lack(of: "fund_pay_sumamt", settlements, in: header)
+        ?? lack(of: "fund_pay_sumamt", settlements, in: header, head.form)
     }
     let entries = CatalogueEntry.fields
     // Lists of charges name the same codes and classes.
@@ -124,17 +125,17 @@ struct KnownTables {
     let hasClass = entries.isNamed("chrgitm_lv", in: header)
     guard hasClass || entries.isNamed("med_list_codg", in: header) else { return nil }
     return head.fault(header, of: CatalogueEntry.self)
-      ?? (hasClass ? lack(of: "med_list_codg", entries, in: header) : nil)
+      ?? (hasClass ? lack(of: "med_list_codg", entries, in: header, head.form) : nil)
   }
 
   /// A table lacks the column of a field, or values in most of its cells.
   private static func lack<Content>(
-    of name: String, _ fields: FieldTable<Content>, in header: [String]
+    of name: String, _ fields: FieldTable<Content>, in header: [String], _ form: TableForm
   ) -> DocumentFault? {
     guard let column = fields.match(name).map({ fields.columnNames.columns[$0.field] }) else {
       return nil
     }
-    guard fields.isNamed(name, in: header) else { return .missing(column, among: header) }
+    guard fields.isNamed(name, in: header) else { return .missing(column, among: header, of: form) }
     return DocumentFault(
       code: "document.value_missing", place: column.label, value: "nothing",
       description: "The table has no rows, or most of them have no \(column.label).",
@@ -145,10 +146,18 @@ struct KnownTables {
   private static func doubt(about head: TableHead) -> DocumentFault? {
     let kind: String
     let fault: DocumentFault?
-    if head.columns == SettlementTable.columns.count + 1 {
+    // Many tables have as many columns: the flag and the codes must stand in their places too.
+    func hasFlags(at column: Int?) -> Bool {
+      let fitting = head.rows.count { row in
+        column.flatMap { row[$0] }.flatMap(Bool.init(written:)) != nil && row[0].flatMap(CodeText.read) != nil
+      }
+      return fitting * 2 > head.rows.count
+    }
+    if head.columns == SettlementTable.columns.count + 1, hasFlags(at: head.columns - 2) {
       kind = "3202"
       fault = head.fault(SettlementTable.columns, of: SettlementLine.self)
-    } else if let layout = CatalogueLayout.all.first(where: { $0.columns == head.columns }) {
+    } else if let layout = CatalogueLayout.all.first(where: { layout in
+ layout.columns == head.columns && hasFlags(at: layout.names.first { $1 == "vali_flag" }?.key) }) {
       kind = layout.call
       fault = head.fault(layout.names(of: head.columns), of: CatalogueEntry.self)
     } else {

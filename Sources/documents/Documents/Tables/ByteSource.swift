@@ -6,6 +6,8 @@ public struct ByteSource: Sendable {
   /// Gives the next piece, empty at the end.
   public typealias Next = () throws(DocumentFault) -> [UInt8]
 
+  /// How a table in it is read.
+  package var choices = TableChoices.showing
   private let open: @Sendable () throws(DocumentFault) -> Next
 
   /// - Parameter open: Begins at the first byte.
@@ -23,6 +25,12 @@ public struct ByteSource: Sendable {
         return Array(piece)
       }
     }
+  }
+
+  /// Bytes in memory, from which something will be recorded.
+  package init(_ bytes: [UInt8], choices: TableChoices) {
+    self.init(bytes)
+    self.choices = choices
   }
 
   /// Begins at the first byte.

@@ -6,41 +6,36 @@ package struct HeadedRow {
   /// Such as `line 7`, or `sheet 明细, row 7`.
   package var place: String { row.place }
 
-  /// Whether it adds up other rows.
-  package var isSum: Bool { row.isSum }
-
-  /// Whether it adds up all rows, and not those of a page or a group.
-  package var isTotal: Bool {
-    isSum
-      && row.texts(most: 1).allSatisfy { text in
-        !["小", "本页", "累", "sub"].contains(where: text.lowercased().hasPrefix)
-      }
-  }
-
   /// The values of the columns that are read.
   package func outline(of columns: [FormColumn]) throws(DocumentFault) -> Outline {
     var outline = Outline()
     for form in columns {
-      let text =
-        switch form.content {
-        case .text: try name(form.column)
-        case .yuan: try amount(form.column)?.description
-        case .date: try date(form.column)?.description
-        }
-      outline.add(form.column.names.last ?? "", form.column.label, text.map { .text($0) })
+      outline.add(form.column.names.last ?? "", form.column.label, try shown(form).map { .text($0) })
     }
     return outline
   }
 
+  /// A value as it was understood.
+  func shown(_ form: FormColumn) throws(DocumentFault) -> String? {
+    switch form.content {
+    case .text: try name(form.column)
+    case .yuan: try amount(form.column)?.description
+    case .date: try date(form.column)?.description
+    }
+  }
+
   package func text(_ column: TableColumn) throws(DocumentFault) -> String? {
-    guard let place = headings[column].first else { return nil }
-    return try row.value(at: place, named: headings.texts[place])
+    guard let text = try headings.text(of: column, in: row) else { return nil }
+    if column.usage.isIdentity, !CodeText.isShortened(text) {
+      try IdentityNumber.check(CodeText.read(text) ?? text, at: place(of: column))
+    }
+    return text
   }
 
   /// The texts of all of the table's columns that could be this one.
   func texts(_ column: TableColumn) throws(DocumentFault) -> [String] {
     try headings[column].map { place throws(DocumentFault) in
-      try row.value(at: place, named: headings.texts[place])
+      try headings.text(at: place, in: row, column.usage)
     }.compactMap(\.self)
   }
 
@@ -80,7 +75,7 @@ package struct HeadedRow {
   }
 
   package func amount(_ column: TableColumn) throws(DocumentFault) -> Fen? {
-    guard let text = try text(column) else { return nil }
+    guard let text = try headings.text(of: column, in: row, isAmount: true) else { return nil }
     // Capitals such as 壹万元 are yuan; digits before 万 are not.
     let isScaled = text.contains("万") && text.withoutWideLetters.utf8.contains(where: \.isDigit)
     guard !isScaled, !text.contains(where: { $0.isCurrencySymbol && !"¥￥".contains($0) }) else {

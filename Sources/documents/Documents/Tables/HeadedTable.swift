@@ -6,6 +6,8 @@ package struct HeadedTable: Sendable {
   let form: TableForm
   let titles: [TableRow]
   var headings: Headings
+  /// The columns whose sums must be right.
+  package var summed: [TableColumn] = []
 
   /// The tables of a file that have the wanted columns.
   /// - Parameter isWanted: Decides by the columns that a table has.
@@ -18,16 +20,16 @@ package struct HeadedTable: Sendable {
   }
 
   static func all(
-    in file: TableFile, columns: [TableColumn], namesMin: Int = 2,
+    in file: TableFile, columns: [TableColumn], namesMin: Int = 2, isLiteral: Bool = false,
     where isWanted: (Set<TableColumn>) -> Bool
   ) throws(DocumentFault) -> (tables: [HeadedTable], notes: [Note]) {
     let names = ColumnNames(columns)
     return try file.read { form throws(DocumentFault) in
       let head = try TableHead(form, namesMin: namesMin) { names.match($0) != nil }
       guard let header = head.header else { return nil }
-      let headings = Headings(header, names)
+      let headings = Headings(header, names, isLiteral: isLiteral)
       guard isWanted(Set(columns.filter { !headings[$0].isEmpty })) else { return nil }
-      try headings.checkUnits(titles: head.titles)
+      try headings.check(head.form, titles: head.titles)
       return HeadedTable(form: head.form, titles: head.titles, headings: headings)
     }
   }
@@ -49,14 +51,20 @@ package struct HeadedTable: Sendable {
   /// Refuses a table that lacks one of these columns.
   package func need(_ columns: [TableColumn]) throws(DocumentFault) {
     guard let column = columns.first(where: { !has($0) }) else { return }
-    throw .missing(column, among: headings.texts)
+    throw .missing(column, among: headings.texts, of: form)
   }
 
-  /// Refuses a table that has two columns for one of these.
+  /// Refuses a table that has two columns for one of these, unless they agree on a person, an account
+  /// or an amount.
   package func needAtMostOne(of columns: [TableColumn]) throws(DocumentFault) {
-    guard let column = columns.first(where: { headings[$0].count > 1 }) else { return }
-    let texts = headings[column].map { "\(SheetPlace.letters(of: $0)) “\(headings.texts[$0])”" }
-    throw .twoColumns(texts, for: column.label)
+    for column in columns where headings[column].count > 1 {
+      guard column.usage.isCompared else {
+        let texts = headings[column].map { "\(SheetPlace.letters(of: $0)) “\(headings.texts[$0])”" }
+        throw .twoColumns(texts, for: column.label)
+      }
+      var rows = try rows()
+      while let row = try rows.next() { _ = try headings.text(of: column, in: row.row) }
+    }
   }
 
   /// Refuses a column that is not read, and looks like a missing one on which money depends.
@@ -70,64 +78,50 @@ package struct HeadedTable: Sendable {
         code: "table.unread_column", place: column, value: text,
         description:
           "\(column) has the heading “\(DocumentFault.clipped(text))”, which is not read.",
-        remedy: "Give it a heading of the template, or 备注 if it decides nothing.")
+        remedy: "Name it with --column, or give it the heading 备注 if it decides nothing.")
     }
-  }
-
-  /// Refuses a table whose row 合计 has another sum of a column. A cell that is no amount is left
-  /// to the reader of its row.
-  package func checkTotal(of column: TableColumn) throws(DocumentFault) {
-    var sum = DecimalNumber.zero
-    var stated: Fen?
-    var rows = try rows()
-    while let row = try rows.next() {
-      let amount: Fen?
-      do { amount = try row.amount(column) } catch { return }
-      if row.isTotal { stated = amount }
-      if !row.isSum { sum = sum + DecimalNumber(amount ?? .zero) }
-    }
-    guard let stated, DecimalNumber(stated) != sum else { return }
-    throw .amountsDiffer(place: "合计", stated: stated, sum: sum, of: column.label)
   }
 
   /// Begins at the first row of values.
   package func rows() throws(DocumentFault) -> Rows {
-    Rows(rows: try form.values(), headings: headings)
+    Rows(rows: try ValueRows(form, headings, summed: summed), headings: headings)
   }
 
-  /// Reads a table's rows one by one, with those that add up others.
+  /// Reads a table's rows of values one by one.
   package struct Rows: ~Copyable {
-    /// Names the first remark that was left out.
-    package private(set) var notes: [Note] = []
-    private var rows: TableRows
+    private var rows: ValueRows
     private let headings: Headings
+    private var leftOut: ColumnNotes = ColumnNotes()
 
-    fileprivate init(rows: consuming TableRows, headings: Headings) {
+    fileprivate init(rows: consuming ValueRows, headings: Headings) {
       self.rows = rows
       self.headings = headings
     }
 
+    /// Names the first sums and remarks that were left out.
+    package var notes: [Note] { leftOut.list }
+
+    /// Whether a row so far has stated the sum of all.
+    var hasTotal: Bool { rows.hasTotal }
+
     package mutating func next() throws(DocumentFault) -> HeadedRow? {
-      while let row = try rows.next() {
-        guard !row.isEmpty, !headings.isRepeated(by: row) else { continue }
-        guard row.isFooter else { return HeadedRow(row: row, headings: headings) }
-        guard notes.isEmpty else { continue }
-        notes = [Note(place: row.place, value: row.texts()[0], meaning: "a remark, left out")]
-      }
-      return nil
+      try rows.next(&leftOut).map { HeadedRow(row: $0, headings: headings) }
     }
   }
 }
 
 extension DocumentFault {
-  static func missing(_ column: TableColumn, among headings: [String]) -> DocumentFault {
-    let present = headings.filter { !$0.isEmpty }.joined(separator: ", ")
-    let names = (column.names + column.usage.names).joined(separator: ", ")
+  static func missing(
+    _ column: TableColumn, among headings: [String], of form: TableForm
+  ) -> DocumentFault {
+    let present = Headings.list(headings)
+    let names = (column.names + column.usage.names).prefix(12).joined(separator: ", ")
+    let place = form.headingRows.first?.place ?? column.label
     return DocumentFault(
       code: "document.value_missing", place: column.label, value: present,
-      description: "The table has no column \(column.label); its headings are: "
+      description: "The table has no column \(column.label); the headings in \(place) are: "
         + "\(clipped(present, to: 400)).",
-      remedy: "Give the column one of these headings: \(names).")
+      remedy: "Name the column with --column \(column.label)=LETTER, or give it one of these headings: \(names).")
   }
 
   static func twoColumns(_ headings: [String], for label: String) -> DocumentFault {
@@ -135,6 +129,6 @@ extension DocumentFault {
     return DocumentFault(
       code: "table.two_columns", place: label, value: texts,
       description: "The columns \(clipped(texts)) could each be the \(label).",
-      remedy: "Give the one that is meant the heading \(label), and the others another.")
+      remedy: "Name the one that is meant with --column \(label)=LETTER.")
   }
 }

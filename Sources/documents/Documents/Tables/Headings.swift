@@ -1,59 +1,78 @@
-/// The columns that a reader looks for, by every name that a heading may give them.
-struct ColumnNames: Sendable {
-  struct Match: Sendable {
-    let column: Int
-    /// 0 for the column's own names, then the further ones in their order.
-    let rank: Int
-  }
-
-  let columns: [TableColumn]
-  private var matches: [String: Match] = [:]
-
-  init(_ columns: [TableColumn]) {
-    self.columns = columns
-    for (column, sought) in columns.enumerated() {
-      for name in sought.names { add(name, Match(column: column, rank: 0)) }
-    }
-    for (column, sought) in columns.enumerated() {
-      for (name, rank) in zip(sought.usage.names, 1...) {
-        add(name, Match(column: column, rank: rank))
-      }
-    }
-  }
-
-  func match(_ heading: String) -> Match? {
-    // No name is long, and most cells that are asked about hold values.
-    heading.utf8.count > 200 ? nil : matches[Heading(heading).key]
-  }
-
-  private mutating func add(_ name: String, _ match: Match) {
-    let key = Heading(name).key
-    if matches[key] == nil { matches[key] = match }
-  }
-}
-
 /// Which columns of one table are the sought ones.
 struct Headings: Sendable {
+  private typealias Candidate = (place: Int, match: ColumnNames.Match)
+
   /// One for each column of the table; empty where it has none.
   let texts: [String]
+  /// Whether only the names count, and each cell is what it says: a sealed table keeps its values.
+  let isLiteral: Bool
+  let columns: [TableColumn]
   /// The table's columns that have the best names for each sought one, the likeliest first.
   private var found: [TableColumn: [Int]] = [:]
-  private let columns: [TableColumn]
+  /// By the place of each column that has a known name.
+  private(set) var fits: [Int: ColumnNames.Fit] = [:]
 
-  init(_ texts: [String], _ names: ColumnNames) {
+  init(_ texts: [String], _ names: ColumnNames, isLiteral: Bool = false) {
     self.texts = texts
+    self.isLiteral = isLiteral
     columns = names.columns
-    let matches = texts.indices.compactMap { place in
-      names.match(texts[place]).map { (place: place, column: $0.column, rank: $0.rank) }
+    let all: [Candidate] = texts.indices.compactMap { place in
+      (isLiteral ? names.matchName(texts[place]) : names.match(texts[place])).map { (place, $0) }
     }
-    for match in matches.sorted(by: { ($0.rank, $0.place) < ($1.rank, $1.place) }) {
-      let hasOwnName = matches.contains { $0.column == match.column && $0.rank == 0 }
-      guard match.rank == 0 || !hasOwnName else { continue }
-      found[columns[match.column], default: []].append(match.place)
+    for (place, match) in all { fits[place] = match.fit }
+    for (column, own) in Dictionary(grouping: all, by: \.match.column) {
+      found[columns[column]] = best(of: own, columns[column].usage).map(\.place)
     }
   }
 
   subscript(column: TableColumn) -> [Int] { found[column] ?? [] }
+
+  /// The candidates between which the headings do not decide.
+  private func best(of candidates: [Candidate], _ usage: ColumnUsage) -> [Candidate] {
+    var left = candidates.filter { $0.match.fit != .other }.sorted {
+      (max($0.match.fit, .plain), $0.match.rank, $0.place)
+        < (max($1.match.fit, .plain), $1.match.rank, $1.place)
+    }
+    func prefer(_ isBetter: (Candidate) -> Bool) {
+      if left.contains(where: isBetter) { left = left.filter(isBetter) }
+    }
+    prefer { $0.match.fit == .chosen }
+    if left.contains(where: { $0.match.fit == .owned }) {
+      prefer {
+        [.owned, .remarked].contains($0.match.fit) || usage.isOwner(Heading(texts[$0.place]).key)
+      }
+    }
+    guard !usage.isCompared || isLiteral else { return left }
+    if usage.measure == nil { prefer { $0.match.fit <= .plain } }
+    prefer { $0.match.rank == 0 }
+    return left
+  }
+
+  /// The text of a sought column in a row; `nil` also for a mark that stands for no value.
+  /// - Throws: If two columns could be that person, account or amount, and differ.
+  func text(of column: TableColumn, in row: TableRow, isAmount: Bool = false) throws(DocumentFault)
+    -> String?
+  {
+    let (places, usage) = (self[column], column.usage)
+    guard let first = places.first else { return nil }
+    var text = try self.text(at: first, in: row, usage, isAmount: isAmount)
+    for place in places.dropFirst() where usage.isCompared {
+      guard let other = try self.text(at: place, in: row, usage, isAmount: isAmount) else { continue }
+      if text == nil, fits[place, default: .plain] <= .plain { text = other }
+      guard usage.isSame(text, other) else {
+        throw .twoValues(row, first, place, self, of: column.label)
+      }
+    }
+    return text
+  }
+
+  func text(
+    at place: Int, in row: TableRow, _ usage: ColumnUsage, isAmount: Bool = false
+  ) throws(DocumentFault) -> String? {
+    let maySum = isAmount || usage.measure == .yuan || usage.role == .quantity
+    let text = try row.value(at: place, named: texts[place], maySum: maySum)
+    return isLiteral ? text : text.flatMap { usage.isNoValue($0) ? nil : $0 }
+  }
 
   /// Leaves only these of the table's columns for a sought one.
   mutating func keep(_ places: [Int], for column: TableColumn) { found[column] = places }
@@ -64,7 +83,8 @@ struct Headings: Sendable {
     let place = sheet.map { "\(SheetPlace.sheet($0))" } ?? "the headings"
     let taken = columns.flatMap { column in self[column].map { (place: $0, label: column.label) } }
     let read = taken.sorted { $0.place < $1.place }.map { place, label in
-      texts[place] == label ? label : "\(name(of: place)) → \(label)"
+      texts[place] == label || fits[place] == .chosen
+        ? name(of: place) : "\(name(of: place)) → \(label)"
     }
     let others = DocumentFault.clipped(unread.map(name).joined(separator: ", "), to: 400)
     let list = read.joined(separator: ", ")
@@ -78,12 +98,12 @@ struct Headings: Sendable {
   /// with another of its names.
   var lookalikes: [(place: Int, column: TableColumn)] {
     unread.compactMap { place in
-      let key = Heading(texts[place]).key
+      let key = Heading(texts[place]).names.joined()
       let column = columns.first { column in
         let usage = column.usage
         return self[column].isEmpty
           ? usage.hints.contains { key.contains($0) }
-          : !usage.hints.isEmpty && usage.names.contains(key)
+          : !usage.hints.isEmpty && usage.names.contains(key) && fits[self[column][0]] != .chosen
       }
       return column.map { (place, $0) }
     }
@@ -94,64 +114,15 @@ struct Headings: Sendable {
     let doubts = lookalikes.map { place, column in
       Note(
         place: form.place(ofColumn: place), value: texts[place],
-        meaning: "not read; if it is the \(column.label), give it alone that heading")
+        meaning: "not read; if it is the \(column.label), name it with --column")
     }
     return [summary(of: form.sheet?.name)] + doubts
-  }
-
-  /// Refuses amounts that a heading, or a title above the table, gives in another unit than yuan.
-  func checkUnits(titles: [TableRow]) throws(DocumentFault) {
-    try checkShares(titles: titles)
-    let amounts = columns.filter { $0.usage.measure == .yuan }.flatMap { self[$0] }
-    guard !amounts.isEmpty else { return }
-    for place in amounts {
-      guard let unit = Heading(texts[place]).unit, !Payment.isYuan(unit) else { continue }
-      throw .otherUnit(place: "column \(SheetPlace.letters(of: place))", value: texts[place])
-    }
-    for title in titles {
-      let text = title.texts().joined().withoutWideLetters.filter { !$0.isWhitespace }
-      guard ["万元", "千元", "亿元", "单位:分"].contains(where: { text.contains($0) }) else { continue }
-      throw .otherUnit(place: title.place, value: title.texts().joined(separator: " "))
-    }
-  }
-
-  /// Refuses a column that is not read, and looks like a missing one on which money depends.
-  func checkLookalikes(of form: TableForm) throws(DocumentFault) {
-    for (place, column) in lookalikes where self[column].isEmpty && column.usage.measure != nil {
-      let text = texts[place]
-      let place = form.place(ofColumn: place)
-      throw DocumentFault(
-        code: "table.unread_column", place: place, value: text,
-        description: "\(place) has the heading “\(DocumentFault.clipped(text))”, "
-          + "which looks like \(column.label) and is not read.",
-        remedy: "If it is that, give it the heading \(column.label); if not, delete the column.")
-    }
-  }
-
-  /// Whether a row is the headings again, as printed tables have them on each page.
-  func isRepeated(by row: TableRow) -> Bool {
-    guard let first = texts.firstIndex(where: { !$0.isEmpty }), row[first] == texts[first] else {
-      return false
-    }
-    return texts.indices.allSatisfy { row[$0] == nil || row[$0] == texts[$0] }
   }
 
   /// The columns that are not read.
   var unread: [Int] {
     let taken = Set(found.values.joined())
     return texts.indices.filter { !taken.contains($0) && !texts[$0].isEmpty }
-  }
-
-  private func checkShares(titles: [TableRow]) throws(DocumentFault) {
-    let stated = titles.flatMap { $0.texts() }.first { $0.withoutWideLetters.contains("单位:%") }
-    for place in columns.filter({ $0.usage.measure == .share }).flatMap({ self[$0] }) {
-      let unit = Heading(texts[place]).unit
-      let other = unit?.contains { "‰千万".contains($0) } == true ? texts[place] : nil
-      guard let text = other ?? (unit == nil ? stated : nil) else { continue }
-      throw .unknownValue(
-        text, at: "column \(SheetPlace.letters(of: place))",
-        accepted: "each share with its sign, and no unit above the column")
-    }
   }
 
   private func name(of place: Int) -> String {

@@ -40,7 +40,8 @@ struct RowReader: ~Copyable {
         continue
       }
       let joined = row.count + next.count - 1
-      if next.count < columns, joined <= columns {
+      let isFooter = row.count == columns && next.count == 1 && next[0]?.isFooter == true
+      if next.count < columns, joined <= columns, !isFooter {
         try join(next, to: &row)
         open = row
         continue
@@ -54,7 +55,9 @@ struct RowReader: ~Copyable {
     defer { open = nil }
     guard let row = open else { return nil }
     // A file that was cut ends within a row and without a line break.
-    guard row.count == columns || lines.isEnded else { throw .cutTable(line: row.line) }
+    guard row.count == columns || lines.isEnded || row[0]?.isFooter == true else {
+      throw .cutTable(line: row.line)
+    }
     return row
   }
 
@@ -102,6 +105,13 @@ struct RowReader: ~Copyable {
         limit: LineReader.lineBytesMax)
     }
     row.join(next)
+  }
+}
+
+extension String {
+  /// Whether a line of its own is what people write below a table.
+  fileprivate var isFooter: Bool {
+    hasPrefix("#") || hasPrefix("以下空白") || hasPrefix("制表") || SumLabel([self]) != nil
   }
 }
 

@@ -14,21 +14,21 @@ struct TableFile: Sendable {
     notes = []
   }
 
-  init(_ workbook: Workbook, today: CalendarDate?) {
-    tables = workbook.sheets.map { [TableForm($0, today: today)] }
+  init(_ workbook: Workbook, today: CalendarDate?, choices: TableChoices) {
+    tables = workbook.sheets.map { [TableForm($0, today: today, choices: choices)] }
     text = nil
     notes = workbook.notes
   }
 
   /// - Returns: `nil` for a file that is neither a text nor a workbook, such as XML or PDF.
   static func read(_ source: ByteSource, today: CalendarDate?) throws(DocumentFault) -> TableFile? {
-    switch FileForm(try source.head()) {
-    case .unknown: try TableFile(TextSource(source), today: today)
-    case .zip, .other:
-      try Workbook.read(source.bytes(most: FileLimits.document.bytes))
-        .map { TableFile($0, today: today) }
-    default: nil
+    let head = try source.head()
+    if Workbook.mayBegin(with: head) {
+      return try Workbook.read(source.bytes(most: FileLimits.document.bytes))
+        .map { TableFile($0, today: today, choices: source.choices) }
     }
+    guard case .unknown = FileForm(head) else { return nil }
+    return try TableFile(TextSource(source), today: today)
   }
 
   /// Reads each table in the first form that the reader knows.

@@ -18,6 +18,9 @@ struct TableForm: Sendable {
   let columns: Int
   /// Titles, and names of columns, above the first row of values.
   var rowsAbove = 0
+  /// Printed tables have them again on each page.
+  var headingRows: [TableRow] = []
+  let choices: TableChoices
   /// What is unusual about the table as a whole.
   var notes = ColumnNotes()
 
@@ -32,13 +35,15 @@ struct TableForm: Sendable {
   private init(_ text: TextSource, separator: UInt8, columns: Int) {
     source = .text(text, separator: separator)
     self.columns = columns
+    choices = text.bytes.choices
   }
 
-  init(_ sheet: Workbook.Sheet, today: CalendarDate?) {
-    source = .sheet(sheet)
+  init(_ sheet: Workbook.Sheet, today: CalendarDate?, choices: TableChoices) {
+    source = .sheet(choices.cells == .visible ? sheet.withoutUnseenCells : sheet)
+    self.choices = choices
     columns = sheet.rows.lazy.map(\.count).max() ?? 0
     notes = ColumnNotes(today: today)
-    for note in sheet.notes { notes.add(note) }
+    for note in sheet.notesOnUnseen(areRead: choices.cells != .visible) { notes.add(note) }
   }
 
   /// `column C`, or `sheet 明细, column C`.
@@ -51,12 +56,22 @@ struct TableForm: Sendable {
     switch source {
     case .text(let text, let separator):
       TableRows(try RowReader(text, columns: columns, separator: separator))
-    case .sheet(let sheet): TableRows(sheet)
+    case .sheet: TableRows(sheetRows)
     }
   }
 
+  /// The rows of a sheet that count.
+  var sheetRows: [TableRow] {
+    guard let sheet, choices.cells == .visible else { return sheet?.rows ?? [] }
+    return sheet.rows.filter { sheet.unseen.rows[$0.line] == nil }
+  }
+
   /// The rows below titles and headings.
-  func values() throws(DocumentFault) -> TableRows {
+  /// - Parameter leavingOutHidden: Whether the user's choice of visible rows holds.
+  func values(leavingOutHidden: Bool = true) throws(DocumentFault) -> TableRows {
+    if let sheet, !leavingOutHidden, let last = headingRows.last {
+      return TableRows(sheet.rows.filter { $0.line > last.line })
+    }
     var rows = try rows()
     var above = rowsAbove
     while above > 0, let row = try rows.next() {
@@ -73,8 +88,12 @@ struct TableForm: Sendable {
     var forms: [TableForm] = []
     for separator in separators {
       let isTab = separator == UInt8(ascii: "\t")
-      for columns in isTab ? try columnsWithTabs(source) : try columns(source, separator)
-      where columns <= columnsMax {
+      var widths = isTab ? try columnsWithTabs(source) : try columns(source, separator)
+      // Most rows may leave out their empty last cells, or be titles.
+      if let usual = widths.first, let named = try widestWords(source, separator), named > usual {
+        widths.insert(named, at: 1)
+      }
+      for columns in widths where columns <= columnsMax {
         var form = TableForm(source, separator: separator, columns: columns)
         form.notes = ColumnNotes(today: today)
         if !isTab {
@@ -87,6 +106,18 @@ struct TableForm: Sendable {
       }
     }
     return forms
+  }
+
+  /// The cells of the widest line that could be one of headings.
+  private static func widestWords(_ source: TextSource, _ separator: UInt8) throws(DocumentFault) -> Int? {
+    var lines = try LineReader(source)
+    var widest: Int?
+    for number in 1...linesMax {
+      guard let line = try lines.line() else { break }
+      let row = TableRow(line: number, line, separator: separator, hasQuotes: true)
+      if row.count > widest ?? 1, !row.texts(most: 3).contains(where: \.isValue) { widest = row.count }
+    }
+    return widest
   }
 
   private static func columnsWithTabs(_ source: TextSource) throws(DocumentFault) -> [Int] {

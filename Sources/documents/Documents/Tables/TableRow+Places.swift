@@ -7,18 +7,12 @@ extension TableRow {
     case error
     /// One number is merged over several rows.
     case merged
+    /// Only the visible cells count, and nobody can tell how much of this one does.
+    case struckInPart
   }
 
   /// `line 7`, or `sheet 明细, row 7`.
   var place: String { sheet.map { "\(SheetPlace.row(line, sheet: $0))" } ?? "line \(line)" }
-
-  /// Whether the row is a remark below a table, such as `制表人：…`: each cell is a label with a text.
-  var isFooter: Bool {
-    func isLabelled(_ text: String) -> Bool {
-      text.first?.isASCII == false && text.prefix(10).contains(where: "：:".contains)
-    }
-    return texts(most: 1).allSatisfy(isLabelled) && texts().allSatisfy(isLabelled)
-  }
 
   /// `line 7, 金额`, or `cell 明细!E7, 金额`.
   func place(of column: Int, named name: String) -> String {
@@ -27,8 +21,9 @@ extension TableRow {
   }
 
   /// The text of a cell that is read. A flaw elsewhere in the row harms nobody.
-  func value(at column: Int, named name: String) throws(DocumentFault) -> String? {
-    guard let flaw = flaws[column] else { return self[column] }
+  /// - Parameter maySum: Whether a number that is merged over rows could be their sum.
+  func value(at column: Int, named name: String, maySum: Bool = true) throws(DocumentFault) -> String? {
+    guard let flaw = flaws[column], flaw != .merged || maySum else { return self[column] }
     let place = place(of: column, named: name)
     let text = self[column] ?? ""
     let shown = DocumentFault.clipped(text)
@@ -48,6 +43,11 @@ extension TableRow {
         code: "table.merged_number", place: place, value: text,
         description: "\(place) shares one number with the row above: “\(shown)”.",
         remedy: "Unmerge the cells, and give each row its own value.")
+    case .struckInPart:
+      throw DocumentFault(
+        code: "table.struck_in_part", place: place, value: text,
+        description: "\(place) is hidden or struck out in part, or by a rule: “\(shown)”.",
+        remedy: "Leave only the value that counts in the cell, without such a format.")
     }
   }
 }

@@ -75,8 +75,10 @@ struct TableRow: Sendable {
     guard ends.indices.contains(column) else { return nil }
     let start = column == 0 ? 0 : ends[column - 1] + 1
     let cell = bytes[start..<ends[column]]
-    let text = (sheet == nil ? Self.text(of: cell) : String(decoding: cell, as: UTF8.self))
+    var text = (sheet == nil ? Self.text(of: cell) : String(decoding: cell, as: UTF8.self))
       .withoutSpaceAround
+    // Exports mark a cell as text so.
+    if text.utf8.first == UInt8(ascii: "`") { text = String(text.dropFirst()).withoutSpaceAround }
     return text.isNothing ? nil : text
   }
 

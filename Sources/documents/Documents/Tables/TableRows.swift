@@ -7,8 +7,8 @@ struct TableRows: ~Copyable {
     self.text = consume text
   }
 
-  init(_ sheet: Workbook.Sheet) {
-    self.sheet = sheet.rows[...]
+  init(_ rows: [TableRow]) {
+    sheet = rows[...]
   }
 
   /// The next row, perhaps an empty one, or `nil` at the end.

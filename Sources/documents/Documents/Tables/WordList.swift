@@ -9,7 +9,10 @@ package enum WordList {
     if let file = try TableFile.read(source, today: nil), file.text == nil {
       let forms = file.tables.flatMap(\.self)
       guard forms.count < 2 else { throw .severalSheets(forms) }
-      texts = forms.first?.sheet?.rows.flatMap { $0.texts() } ?? []
+      try forms.first?.checkSeen()
+      for row in forms.first?.sheetRows ?? [] {
+        for place in 0..<row.count { texts += try [row.value(at: place, named: column.label)].compactMap(\.self) }
+      }
     } else {
       var lines = try TextLines(source)
       while let line = try lines.next() { texts.append(String(decoding: line, as: UTF8.self)) }

@@ -90,15 +90,32 @@ struct CellFormats {
   var countsFrom1904: Bool = false
   private var codes: [Int: NumberFormat] = [:]
   private var styles: [Int] = []
+  /// The conditional formats that strike out, by their number.
+  var strikingRules: Set<Int> = []
+  /// Whether each font is struck out.
+  private var fonts: [Bool] = []
+  /// The formats that show nothing, such as `;;;`.
+  private var blank: Set<Int> = []
+  /// By the number of a style.
+  private(set) var marks: [Int: UnseenCells.Mark] = [:]
 
-  mutating func define(format number: Int, as code: String) {
-    if codes.count < WorkbookBudget.formatsMax { codes[number] = NumberFormat(code: code) }
+  mutating func addFont(isStruck: Bool) {
+    if fonts.count < WorkbookBudget.formatsMax { fonts.append(isStruck) }
   }
 
-  mutating func addStyle(withFormat number: Int) throws(DocumentFault) {
+  func isStruck(font: Int) -> Bool { fonts.indices.contains(font) && fonts[font] }
+
+  mutating func define(format number: Int, as code: String) {
+    guard codes.count < WorkbookBudget.formatsMax else { return }
+    codes[number] = NumberFormat(code: code)
+    if code.hasPrefix(";;") { blank.insert(number) }
+  }
+
+  mutating func addStyle(withFormat number: Int, font: Int) throws(DocumentFault) {
     guard styles.count < WorkbookBudget.formatsMax else {
       throw .largeWorkbook("more than \(styles.count) styles")
     }
+    marks[styles.count] = blank.contains(number) ? .hidden : isStruck(font: font) ? .struck : nil
     styles.append(number)
   }
 

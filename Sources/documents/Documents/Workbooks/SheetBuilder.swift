@@ -1,4 +1,4 @@
-/// Puts a sheet together from its cells. Rows come in order; the cells of a row in any order.
+/// Puts a sheet together from its cells. They may come in any order.
 struct SheetBuilder {
   /// A cell's place, from 0.
   struct Address {
@@ -13,9 +13,11 @@ struct SheetBuilder {
   private let name: String
   private let budget: WorkbookBudget
   private var rows: [TableRow] = []
-  private var hiddenRows: Set<Int> = []
-  /// The first and the last cell of each area that joins several rows.
+  private var isInOrder: Bool = true
+  private var unseen: UnseenCells = UnseenCells()
+  /// The first and the last cell of each area that joins several cells, or that a rule may strike.
   private var merged: [(first: Address, last: Address)] = []
+  private var ruled: [(first: Address, last: Address)] = []
 
   // The row that is being built.
   private var row: Int = 0
@@ -32,18 +34,17 @@ struct SheetBuilder {
     _ address: Address, to text: ArraySlice<UInt8>, flaw: TableRow.Flaw? = nil
   ) throws(DocumentFault) {
     guard !text.isEmpty else { return }
-    guard row..<Self.rowsMax ~= address.row else {
-      throw .damagedWorkbook("row \(address.row + 1) of \(name) is out of order")
+    guard 0..<Self.rowsMax ~= address.row, address.column >= 0 else {
+      throw .largeWorkbook("a row \(address.row + 1) in \(name)")
     }
     guard address.column < TableForm.columnsMax else {
       throw .largeWorkbook("more than \(TableForm.columnsMax) columns in \(name)")
     }
-    if address.row > row { try endRow() }
+    if address.row != row { try endRow() }
+    if address.row < row { isInOrder = false }
     row = address.row
     while cells.count <= address.column { cells.append(0..<0) }
-    guard cells[address.column].isEmpty else {
-      throw .damagedWorkbook("row \(row + 1) of \(name) has two values for one cell")
-    }
+    guard cells[address.column].isEmpty else { throw twoValues(inLine: row + 1) }
     try budget.spend(text.count)
     cells[address.column] = bytes.count..<(bytes.count + text.count)
     bytes += text
@@ -57,23 +58,94 @@ struct SheetBuilder {
   }
 
   mutating func hide(row: Int) {
-    if row < Self.rowsMax { hiddenRows.insert(row) }
+    if 0..<Self.rowsMax ~= row { unseen.rows[row + 1] = .hidden }
+  }
+
+  mutating func hide(columns first: Int, _ last: Int) throws(DocumentFault) {
+    let columns = stride(from: max(0, first), through: min(last, TableForm.columnsMax), by: 1)
+    try budget.spend(columns.underestimatedCount)
+    unseen.columns.formUnion(columns)
+  }
+
+  mutating func mark(_ address: Address, as mark: UnseenCells.Mark?) throws(DocumentFault) {
+    guard let mark else { return }
+    try budget.spend(Self.rowBytes)
+    unseen.cells[address.row + 1, default: [:]][address.column] = mark
   }
 
   mutating func merge(_ first: Address, _ last: Address) throws(DocumentFault) {
-    guard last.row > first.row else { return }
+    guard last.row >= first.row, last.column >= first.column, first.column >= 0 else { return }
     try budget.spend(MemoryLayout<Address>.size * 2)
     merged.append((first, last))
   }
 
+  /// A conditional format strikes out some of these cells.
+  mutating func mayStrike(_ first: Address, _ last: Address) throws(DocumentFault) {
+    try budget.spend(MemoryLayout<Address>.size * 2)
+    ruled.append((first, last))
+  }
+
   mutating func finish() throws(DocumentFault) -> Workbook.Sheet {
     try endRow()
+    if !isInOrder { try sortRows() }
     for (first, last) in merged { try fill(from: first, to: last) }
-    let hidden = hiddenRows.isEmpty ? [] : rows.filter { hiddenRows.contains($0.line - 1) }
-    let note = hidden.first.map { row in
-      Note(place: row.place, value: "", meaning: "hidden, and read; hidden rows: \(hidden.count)")
+    for (first, last) in ruled {
+      for cell in try filledCells(from: first, to: last) where unseen.cells[cell.row + 1]?[cell.column] == nil {
+        try mark(cell, as: .inPart)
+      }
     }
-    return Workbook.Sheet(name: name, rows: rows, notes: note.map { [$0] } ?? [])
+    return Workbook.Sheet(name: name, rows: rows, unseen: unseenValues)
+  }
+
+  /// Without the marks of empty cells, rows and columns.
+  private var unseenValues: UnseenCells {
+    var found = UnseenCells()
+    for row in rows where !unseen.isEmpty {
+      let marks = (unseen.cells[row.line] ?? [:]).filter { row[$0.key] != nil }
+      let struck = marks.values.count { $0 == .struck }
+      if unseen.rows[row.line] != nil || struck > 0 && struck * 2 > row.texts().count {
+        found.rows[row.line] = unseen.rows[row.line] ?? .struck
+      } else if !marks.isEmpty {
+        found.cells[row.line] = marks
+      }
+      for column in 0..<row.count where unseen.columns.contains(column) && row[column] != nil {
+        found.columns.insert(column)
+      }
+    }
+    return found
+  }
+
+  /// Joins the parts of each row.
+  private mutating func sortRows() throws(DocumentFault) {
+    var sorted: [TableRow] = []
+    for part in rows.sorted(by: { $0.line < $1.line }) {
+      guard sorted.last?.line == part.line else {
+        sorted.append(part)
+        continue
+      }
+      for column in 0..<part.count {
+        guard let text = part[column] else { continue }
+        guard sorted[sorted.count - 1][column] == nil else { throw twoValues(inLine: part.line) }
+        sorted[sorted.count - 1].set(column, to: text, flaw: part.flaws[column])
+      }
+    }
+    rows = sorted
+  }
+
+  private func twoValues(inLine line: Int) -> DocumentFault {
+    .damagedWorkbook("row \(line) of \(name) has two values for one cell")
+  }
+
+  /// The cells of an area that have a value.
+  private func filledCells(from first: Address, to last: Address) throws(DocumentFault) -> [Address] {
+    var cells: [Address] = []
+    for row in rows[position(ofLine: first.row + 1)...] {
+      guard row.line <= last.row + 1 else { break }
+      let columns = stride(from: first.column, to: min(row.count, last.column + 1), by: 1)
+      try budget.spend(1 + columns.underestimatedCount)
+      cells += columns.filter { row[$0] != nil }.map { Address(row: row.line - 1, column: $0) }
+    }
+    return cells
   }
 
   private mutating func endRow() throws(DocumentFault) {
@@ -91,7 +163,14 @@ struct SheetBuilder {
     guard top < rows.count, rows[top].line == first.row + 1, let text = rows[top][first.column]
     else { return }
     let flaw = rows[top].flaws[first.column] ?? (DecimalNumber(text) == nil ? nil : .merged)
+    // Some programs keep the values that a merged cell covers.
+    for cell in try filledCells(from: Address(row: first.row, column: first.column + 1), to: last)
+    where rows[position(ofLine: cell.row + 1)][cell.column] != text {
+      try mark(cell, as: .hidden)
+    }
+    let topMark = unseen.cells[first.row + 1]?[first.column]
     for below in (top + 1)..<position(ofLine: last.row + 2) {
+      try mark(Address(row: rows[below].line - 1, column: first.column), as: topMark)
       rows[below].set(first.column, to: text, flaw: flaw)
       try budget.spend(rows[below].bytesCount)
     }

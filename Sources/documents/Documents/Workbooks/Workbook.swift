@@ -1,10 +1,11 @@
-/// The sheets of an .xlsx or .xls file, with each cell as the text that a person sees in it.
+/// The sheets of an .xlsx or .xls file, or of what web applications export under such a name,
+/// with each cell as the text that a person sees in it.
 struct Workbook: Sendable {
   struct Sheet: Sendable {
     let name: String
     /// The rows that have a value, in order.
     let rows: [TableRow]
-    let notes: [Note]
+    let unseen: UnseenCells
   }
 
   /// The visible sheets that have a value.
@@ -12,11 +13,26 @@ struct Workbook: Sendable {
   /// Names the hidden sheets, which are not read.
   private(set) var notes: [Note] = []
 
+  /// Whether a file with these first bytes may be a workbook.
+  static func mayBegin(with head: [UInt8]) -> Bool {
+    switch FileForm(head) {
+    case .zip: true
+    case .other: head.starts(with: CompoundFile.signature)
+    case .text: Markup(head) != nil
+    default: XLSFile.isOlder(head)
+    }
+  }
+
   /// - Returns: `nil` for a file of another form.
   static func read(_ bytes: [UInt8]) throws(DocumentFault) -> Workbook? {
     if bytes.starts(with: CompoundFile.signature) { return try XLSFile.read(bytes) }
-    guard case .zip = FileForm(bytes) else { return nil }
-    return try XLSXFile.read(bytes)
+    if XLSFile.isOlder(bytes) { throw XLSFile.older }
+    switch (FileForm(bytes), Markup(bytes)) {
+    case (.zip, _): return try XLSXFile.read(bytes)
+    case (.text, .page): return try WebTable.read(bytes)
+    case (.text, .workbook): return try XMLWorkbook.read(bytes)
+    default: return nil
+    }
   }
 
   mutating func add(_ sheet: Sheet) {
@@ -25,6 +41,28 @@ struct Workbook: Sendable {
 
   mutating func add(hidden name: String) {
     notes.append(Note(sheet: name, meaning: "hidden, and not read"))
+  }
+}
+
+/// A text that a spreadsheet opens, told by its first element.
+private enum Markup {
+  case page, workbook
+
+  private static let pageElements: Set<String> = [
+    "html", "head", "meta", "title", "style", "link", "script", "body", "div", "center", "p", "h1",
+    "h2", "h3", "table",
+  ]
+
+  init?(_ bytes: [UInt8]) {
+    // UTF-16 has zero bytes between these letters.
+    let text = String(decoding: bytes.prefix(4_096).filter { 1..<0x80 ~= $0 }, as: UTF8.self)
+    guard text.first(where: { !$0.isWhitespace }) == "<",
+      let tag = text.split(separator: "<").first(where: { $0.first?.isLetter == true }),
+      let name = tag.prefix(while: { $0.isLetter || $0.isNumber || $0 == ":" })
+        .split(separator: ":").last?.lowercased(),
+      name == "workbook" || Self.pageElements.contains(name)
+    else { return nil }
+    self = name == "workbook" ? .workbook : .page
   }
 }
 
@@ -53,8 +91,13 @@ final class WorkbookBudget {
 struct SharedTexts {
   private var bytes: [UInt8] = []
   private var ends: [Int] = []
+  /// The texts that are struck out, by their number.
+  private(set) var marks: [Int: UnseenCells.Mark] = [:]
 
-  mutating func append(_ text: [UInt8], _ budget: WorkbookBudget) throws(DocumentFault) {
+  mutating func append(
+    _ text: [UInt8], mark: UnseenCells.Mark?, _ budget: WorkbookBudget
+  ) throws(DocumentFault) {
+    if let mark { marks[ends.count] = mark }
     try budget.spend(text.count + MemoryLayout<Int>.size)
     bytes += text
     ends.append(bytes.count)

@@ -4,13 +4,18 @@ struct XLSFile {
   private static let errors: [Int: String] = [
     0: "#NULL!", 7: "#DIV/0!", 15: "#VALUE!", 23: "#REF!", 29: "#NAME?", 36: "#NUM!", 42: "#N/A",
   ]
-  private static let older: DocumentFault = .otherWorkbook("a workbook of Excel 95 or older")
+  static let older: DocumentFault = .otherWorkbook("a workbook of Excel 95 or older")
 
   private let stream: ArraySlice<UInt8>
   private let budget: WorkbookBudget
   private var sheets: [(name: String, offset: Int, isHidden: Bool)] = []
   private var texts: SharedTexts = SharedTexts()
   private var formats: CellFormats = CellFormats()
+
+  /// Whether a file begins with a record, as those of Excel 2 to 4 do.
+  static func isOlder(_ head: [UInt8]) -> Bool {
+    head.count > 4 && head[0] == 9 && [0, 2, 4, 8].contains(head[1]) && 4...16 ~= head[2] && head[3] == 0
+  }
 
   /// - Returns: `nil` for a document of another office program.
   static func read(_ bytes: [UInt8]) throws(DocumentFault) -> Workbook? {
@@ -45,16 +50,30 @@ struct XLSFile {
       case .password: throw .encrypted("workbook")
       case .dateSystem: formats.countsFrom1904 = try record.number(2) == 1
       case .format: try formats.define(format: record.number(2), as: record.text())
-      case .style:
+      case .font:
         try record.skip(2)
-        try formats.addStyle(withFormat: record.number(2))
+        formats.addFont(isStruck: try record.number(2) & 8 != 0)
+      case .style:
+        let font = try Self.font(record.number(2))
+        try formats.addStyle(withFormat: record.number(2), font: font)
       case .sheet: try addSheet(&record)
       case .sharedTexts:
         try record.skip(8)
-        while !record.isAtEnd { try texts.append(Array(record.text().utf8), budget) }
+        // Some writers end the list within a text that no cell has.
+        while !record.isAtEnd, let text = try? record.text() {
+          try texts.append(Array(text.utf8), mark: mark(ofRuns: record.runs), budget)
+        }
       default: break
       }
     }
+  }
+
+  /// No font has the number 4.
+  private static func font(_ number: Int) -> Int { number > 4 ? number - 1 : number }
+
+  private func mark(ofRuns runs: [(start: Int, font: Int)]) -> UnseenCells.Mark? {
+    let struck = runs.count { formats.isStruck(font: Self.font($0.font)) }
+    return struck == 0 ? nil : struck == runs.count && runs[0].start == 0 ? .struck : .inPart
   }
 
   private mutating func addSheet(_ record: inout XLSRecord) throws(DocumentFault) {
@@ -92,6 +111,10 @@ struct XLSFile {
         let row = try record.number(2)
         try record.skip(10)
         if try record.number(2) & 0x20 != 0 { builder.hide(row: row) }
+      case .columns:
+        let (first, last, width) = try (record.number(2), record.number(2), record.number(2))
+        try record.skip(2)
+        if try record.number(1) & 1 != 0 || width == 0 { try builder.hide(columns: first, last) }
       case .mergedCells:
         for _ in try 0..<record.number(2) { try merge(&record, in: &builder) }
       case .sharedText, .text, .richText, .number, .shortNumber, .shortNumbers, .flagOrError,
@@ -121,8 +144,12 @@ struct XLSFile {
   ) throws(DocumentFault) -> SheetBuilder.Address? {
     var address = try SheetBuilder.Address(row: record.number(2), column: record.number(2))
     let style = try record.number(2)
+    try builder.mark(address, as: formats.marks[style])
     switch record.kind {
-    case .sharedText: try builder.set(address, to: texts.text(record.number(4)))
+    case .sharedText:
+      let number = try record.number(4)
+      try builder.set(address, to: texts.text(number))
+      try builder.mark(address, as: texts.marks[number])
     case .text, .richText: try builder.set(address, to: record.text())
     case .shortNumber, .shortNumbers:
       try builder.set(address, to: text(ofShort: record.number(4), style))
@@ -130,6 +157,7 @@ struct XLSFile {
       while record.count >= 6 {
         address = SheetBuilder.Address(row: address.row, column: address.column + 1)
         let style = try record.number(2)
+        try builder.mark(address, as: formats.marks[style])
         try builder.set(address, to: text(ofShort: record.number(4), style))
       }
     case .flagOrError:

@@ -5,7 +5,9 @@ struct XLSRecord {
     case end = 0x0A
     case dateSystem = 0x22
     case password = 0x2F
+    case font = 0x31
     case continuation = 0x3C
+    case columns = 0x7D
     case sheet = 0x85
     case shortNumbers = 0xBD
     case richText = 0xD6
@@ -25,6 +27,8 @@ struct XLSRecord {
 
   /// `nil` for a record that says nothing of values.
   let kind: Kind?
+  /// The fonts of the last text, each with its first character.
+  private(set) var runs: [(start: Int, font: Int)] = []
   private var bytes: ArraySlice<UInt8>
   private var continuations: ArraySlice<ArraySlice<UInt8>> = []
 
@@ -68,14 +72,16 @@ struct XLSRecord {
   mutating func text(lengthBytes: Int = 2) throws(DocumentFault) -> String {
     let length = try number(lengthBytes)
     var flags = try number(1)
-    let fontBytes = flags & 8 == 0 ? 0 : try 4 * number(2)
+    let runsCount = flags & 8 == 0 ? 0 : try number(2)
     let pronunciationBytes = flags & 4 == 0 ? 0 : try number(4)
     var units: [UInt16] = []
     while units.count < length {
       if bytes.isEmpty { flags = try number(1) }
       if !bytes.isEmpty { units.append(UInt16(try number(1 + flags & 1))) }
     }
-    try skip(fontBytes + pronunciationBytes)
+    runs = []
+    for _ in 0..<runsCount { try runs.append((number(2), number(2))) }
+    try skip(pronunciationBytes)
     return String(decoding: units, as: UTF16.self)
   }
 

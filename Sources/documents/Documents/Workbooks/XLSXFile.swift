@@ -2,7 +2,8 @@
 struct XLSXFile {
   /// Most bytes of all parts, unpacked: a full sheet of some forty columns.
   private static let unpackedBytesMax: Int = 2 << 30
-  private static let mainPart: String = "xl/workbook.xml"
+  private static let usualMainPart: String = "xl/workbook.xml"
+  private static let rootLinks: String = "_rels/.rels"
 
   private let archive: ZIPArchive
   /// The parts that were not read yet, by their names in lower case.
@@ -11,8 +12,15 @@ struct XLSXFile {
 
   /// Whether an archive with these entries is one spreadsheet's file, in any form.
   static func isSpreadsheet(_ entries: [ZIPArchive.Entry]) -> Bool {
-    entries.contains { $0.name.lowercased() == mainPart } || otherForm(entries) != nil
+    let names = entries.map { key(of: $0.name) }
+    let hasSheet = names.contains { name in
+      name.hasSuffix(".xml") && (name.contains("workbook") || name.contains("sheet"))
+    }
+    return names.contains(usualMainPart) || names.contains(rootLinks) && hasSheet
+      || otherForm(entries) != nil
   }
+
+  private static func key(of part: String) -> String { part.lowercased().replacing("\\", with: "/") }
 
   /// - Returns: `nil` for another archive, and for one that cannot be opened.
   static func read(_ bytes: [UInt8]) throws(DocumentFault) -> Workbook? {
@@ -31,7 +39,7 @@ struct XLSXFile {
     if let form = otherForm(entries) { throw .otherWorkbook(form) }
     var file = XLSXFile(
       archive: archive,
-      parts: Dictionary(entries.map { ($0.name.lowercased(), $0) }) { first, _ in first },
+      parts: Dictionary(entries.map { (key(of: $0.name), $0) }) { first, _ in first },
       unpackedBytesLeft: min(unpackedBytesMax, (1 << 20) + bytes.count * ZIPArchive.Limits().ratio))
     return try file.workbook(WorkbookBudget(fileBytes: bytes.count))
   }
@@ -43,9 +51,13 @@ struct XLSXFile {
   }
 
   private mutating func workbook(_ budget: WorkbookBudget) throws(DocumentFault) -> Workbook {
-    let index = Index()
-    try read(Self.mainPart, into: index)
-    try read("xl/_rels/workbook.xml.rels", into: index)
+    let root = Index(in: [])
+    if parts[Self.rootLinks] != nil { try read(Self.rootLinks, into: root) }
+    let main = root.partsByType["officeDocument"] ?? Self.usualMainPart
+    let path = main.split(separator: "/")
+    let index = Index(in: path.dropLast())
+    try read(main, into: index)
+    try read((path.dropLast() + ["_rels", "\(path.last ?? "").rels"]).joined(separator: "/"), into: index)
     let styles = Styles()
     if let part = index.partsByType["styles"] { try read(part, into: styles) }
     styles.formats.countsFrom1904 = index.countsFrom1904
@@ -67,7 +79,7 @@ struct XLSXFile {
   }
 
   private mutating func read(_ part: String, into listener: any XMLListener) throws(DocumentFault) {
-    guard let entry = parts.removeValue(forKey: part.lowercased()) else {
+    guard let entry = parts.removeValue(forKey: Self.key(of: part)) else {
       throw .damagedWorkbook("the part \(part) is missing")
     }
     guard entry.bytes <= unpackedBytesLeft else {
@@ -85,6 +97,11 @@ struct XLSXFile {
     private(set) var partsByType: [String: String] = [:]
     private(set) var countsFrom1904: Bool = false
     private(set) var isUncalculated: Bool = false
+    private let folder: [Substring]
+
+    init(in folder: [Substring]) {
+      self.folder = folder
+    }
 
     func start(_ element: XMLStream.Element) throws(DocumentFault) {
       switch element.name {
@@ -95,7 +112,11 @@ struct XLSXFile {
         sheets.append((name, element["id"] ?? "", (element["state"] ?? "visible") != "visible"))
       case "Relationship":
         let target = element["Target"] ?? ""
-        let part = target.hasPrefix("/") ? String(target.dropFirst()) : "xl/" + target
+        var path = target.hasPrefix("/") ? [] : folder
+        for step in target.split(whereSeparator: "/\\".contains) where step != "." {
+          if step == ".." { _ = path.popLast() } else { path.append(step) }
+        }
+        let part = path.joined(separator: "/")
         partsByID[element["Id"] ?? ""] = part
         partsByType[String(element["Type"]?.split(separator: "/").last ?? "")] = part
       default: break
@@ -112,6 +133,9 @@ struct XLSXFile {
     /// The same elements stand in other lists too, for named and conditional styles.
     private var isInFormats: Bool = false
     private var isInStyles: Bool = false
+    private var isInFonts: Bool = false
+    private var isStruck: Bool = false
+    private var rules: Int = 0
 
     func start(_ element: XMLStream.Element) throws(DocumentFault) {
       let number = element["numFmtId"].flatMap { Int($0) } ?? 0
@@ -120,7 +144,11 @@ struct XLSXFile {
       case "cellXfs": isInStyles = true
       case "numFmt" where isInFormats:
         formats.define(format: number, as: element["formatCode"] ?? "")
-      case "xf" where isInStyles: try formats.addStyle(withFormat: number)
+      case "xf" where isInStyles: 
+        try formats.addStyle(withFormat: number, font: element["fontId"].flatMap { Int($0) } ?? 0)
+      case "fonts": isInFonts = true
+      case "font", "dxf": isStruck = false
+      case "strike": isStruck = element.isOn
       default: break
       }
     }
@@ -128,6 +156,11 @@ struct XLSXFile {
     func end(_ name: XMLStream.Name, text: [UInt8]) {
       if "numFmts" ~= name { isInFormats = false }
       if "cellXfs" ~= name { isInStyles = false }
+      if "fonts" ~= name { isInFonts = false }
+      if "font" ~= name, isInFonts { formats.addFont(isStruck: isStruck) }
+      guard "dxf" ~= name, rules < WorkbookBudget.formatsMax else { return }
+      if isStruck { formats.strikingRules.insert(rules) }
+      rules += 1
     }
   }
 
@@ -140,11 +173,11 @@ struct XLSXFile {
       self.budget = budget
     }
 
-    func start(_ element: XMLStream.Element) { runs.start(element.name) }
+    func start(_ element: XMLStream.Element) { runs.start(element) }
 
     func end(_ name: XMLStream.Name, text: [UInt8]) throws(DocumentFault) {
       guard "si" ~= name else { return try runs.end(name, text: text) }
-      try texts.append(runs.text, budget)
+      try texts.append(runs.text, mark: runs.mark, budget)
       runs.clear()
     }
   }

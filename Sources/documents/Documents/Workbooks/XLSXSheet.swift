@@ -13,6 +13,8 @@ final class XLSXSheet: XMLListener {
   private var value: String?
   private var formula: String?
   private var runs: TextRuns = TextRuns()
+  /// The cells of the conditional formats that follow.
+  private var ruled: String = ""
 
   init(_ builder: SheetBuilder, texts: SharedTexts, formats: CellFormats, isUncalculated: Bool) {
     self.builder = builder
@@ -35,11 +37,22 @@ final class XLSXSheet: XMLListener {
     case "row":
       let row = element["r"].flatMap { Int32($0) }.map { Int($0) - 1 } ?? address.row + 1
       address = SheetBuilder.Address(row: row, column: -1)
-      if element.isSet("hidden") { builder.hide(row: row) }
+      if element.isHidden(size: "ht") { builder.hide(row: row) }
+    case "col":
+      guard element.isHidden(size: "width"), let first = element["min"].flatMap({ Int32($0) }) else { break }
+      try builder.hide(columns: Int(first) - 1, Int(element["max"].flatMap { Int32($0) } ?? first) - 1)
     case "mergeCell":
       let ends = (element["ref"] ?? "").split(separator: ":").compactMap(SheetBuilder.Address.init)
       if ends.count == 2 { try builder.merge(ends[0], ends[1]) }
-    default: runs.start(element.name)
+    case "conditionalFormatting": ruled = element["sqref"] ?? ""
+    case "cfRule":
+      guard formats.strikingRules.contains(element["dxfId"].flatMap { Int($0) } ?? -1) else { break }
+      for area in ruled.split(separator: " ") {
+        let ends = area.split(separator: ":").compactMap(SheetBuilder.Address.init)
+        if let first = ends.first, let last = ends.last { try builder.mayStrike(first, last) }
+      }
+      ruled = ""
+    default: runs.start(element)
     }
   }
 
@@ -54,6 +67,7 @@ final class XLSXSheet: XMLListener {
 
   private func endCell() throws(DocumentFault) {
     guard address.column >= 0 else { throw .damagedWorkbook("a row stands inside a cell") }
+    if value != nil || !runs.isEmpty { try builder.mark(address, as: mark) }
     if let formula, runs.isEmpty, lacksValue {
       return try builder.set(address, to: "=" + formula, flaw: .formula)
     }
@@ -68,6 +82,11 @@ final class XLSXSheet: XMLListener {
     }
   }
 
+  private var mark: UnseenCells.Mark? {
+    let shared = texts.marks.isEmpty || type != "s" ? nil : value.flatMap { Int($0) }
+    return runs.mark ?? shared.flatMap { texts.marks[$0] } ?? formats.marks[style]
+  }
+
   /// A formula that gives a text may have stored an empty one.
   private var lacksValue: Bool {
     guard let value else { return true }
@@ -79,6 +98,10 @@ final class XLSXSheet: XMLListener {
 struct TextRuns {
   private var bytes: [UInt8] = []
   private var isPronunciation: Bool = false
+  private var isStruck: Bool = false
+  private var struckBytes: Int = 0
+
+  var mark: UnseenCells.Mark? { struckBytes == 0 ? nil : struckBytes < bytes.count ? .inPart : .struck }
 
   var isEmpty: Bool { bytes.isEmpty }
 
@@ -102,18 +125,34 @@ struct TextRuns {
     return text
   }
 
-  mutating func clear() { bytes.removeAll(keepingCapacity: true) }
+  mutating func clear() {
+    bytes.removeAll(keepingCapacity: true)
+    struckBytes = 0
+  }
 
-  mutating func start(_ name: XMLStream.Name) {
-    if "rPh" ~= name { isPronunciation = true }
+  mutating func start(_ element: XMLStream.Element) {
+    if "rPh" ~= element.name { isPronunciation = true }
+    if "strike" ~= element.name { isStruck = element.isOn }
   }
 
   mutating func end(_ name: XMLStream.Name, text: [UInt8]) throws(DocumentFault) {
     if "rPh" ~= name { isPronunciation = false }
     guard "t" ~= name, !isPronunciation else { return }
     bytes += text
+    if isStruck { struckBytes += text.count }
+    isStruck = false
     guard bytes.count <= LineReader.lineBytesMax else {
       throw .valueTooLong(place: "a cell", bytes: bytes.count, limit: LineReader.lineBytesMax)
     }
+  }
+}
+
+extension XMLStream.Element {
+  /// Whether a property of a font holds, as `<strike/>` does.
+  var isOn: Bool { self["val"] == nil || isSet("val") }
+
+  /// Whether a row or column is hidden, or too small to be seen.
+  func isHidden(_ flag: StaticString = "hidden", size: StaticString) -> Bool {
+    isSet(flag) || self[size].map { $0 == "0" || $0.hasPrefix("0.") } == true
   }
 }

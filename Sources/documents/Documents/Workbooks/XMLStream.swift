@@ -4,10 +4,13 @@ internal import CLibXML2
 protocol XMLListener: AnyObject {
   func start(_ element: XMLStream.Element) throws(DocumentFault)
   func end(_ name: XMLStream.Name, text: [UInt8]) throws(DocumentFault)
+  /// The text before a start tag.
+  func add(_ text: [UInt8])
 }
 
 extension XMLListener {
   func end(_ name: XMLStream.Name, text: [UInt8]) throws(DocumentFault) {}
+  func add(_ text: [UInt8]) {}
 }
 
 /// Owns one libxml2 parser that is fed in pieces, for documents too large for a tree.
@@ -141,6 +144,7 @@ final class XMLStream {
     guard depth <= Self.depthMax, count <= Self.attributesMax else {
       return stop(.damagedWorkbook("\(part) has too many levels or attributes"))
     }
+    if !text.isEmpty { listener.add(text) }
     do { try listener.start(element) } catch { stop(error) }
     silentPieces = 0
     text.removeAll(keepingCapacity: true)

@@ -15,6 +15,7 @@ struct EnterPapers: AsyncParsableCommand {
 
   @Argument(help: "A table with one row for each invoice, or for each of its lines.")
   var file: String
+  @OptionGroup var reading: TableOptions
   @Flag(help: "Write the empty table to this file, whose name ends with .xlsx.")
   var template: Bool = false
   @OptionGroup var connection: ConnectionOptions
@@ -30,7 +31,7 @@ struct EnterPapers: AsyncParsableCommand {
     }
     let table = URL(filePath: file)
     try await connection.act(as: Claims.recorder) { session in
-      let papers = try PaperInvoice.all(in: Files.read(table), today: session.today)
+      let papers = try PaperInvoice.all(in: Files.read(table), today: session.today, choices: reading.choices())
       let results = try await session.enter(papers, by: staff.person) { paper in
         try paper.scan.map { try Files.read(table.deletingLastPathComponent().appending(path: $0)) }
       }

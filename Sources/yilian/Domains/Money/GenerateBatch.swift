@@ -22,6 +22,7 @@ struct GenerateBatch: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Funds>
   @Argument(help: "The payee table: a workbook or CSV, with at most 10,000 payments.")
   var file: String
+  @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The bank's organisation.")
   var bank: String
@@ -45,7 +46,7 @@ struct GenerateBatch: AsyncParsableCommand {
     let profile = try profile.map(bankProfile)
     let terms = BatchTerms(bank: bank, date: date, summary: summary, payer: payer, profile: profile)
     try await connection.act(as: Funds.recorder) { session in
-      try await session.generate(batch: name.record, from: bytes, terms)
+      try await session.generate(batch: name.record, from: bytes, terms, choices: table.choices())
       try await summarise(batch: name.record, on: session.ledger, json: json)
     }
   }

@@ -60,6 +60,7 @@ struct NamePayees: AsyncParsableCommand {
 
   @Argument(help: "A table with 受理单号, 收款人 and 收款账号, or claims, name and account.")
   var file: String
+  @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The region code of claims whose names lack one.")
   var place: String?
@@ -68,7 +69,7 @@ struct NamePayees: AsyncParsableCommand {
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    let entries = try PayeeEntry.all(in: Files.read(URL(filePath: file)), region: place) {
+    let entries = try PayeeEntry.all(in: Files.read(URL(filePath: file)), region: place, choices: table.choices()) {
       Terminal.error("note: \($0)")
     }
     var (entered, confirmed, refused) = (0, 0, 0)
@@ -99,11 +100,12 @@ struct ConfirmBasis: AsyncParsableCommand {
   var names: [String] = []
   @Option(help: "A file with one PLACE:NUMBER in each line.")
   var file: String?
+  @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    let claims = try names + (file.map(claimNames) ?? [])
+    let claims = try names + (file.map(table.claimNames) ?? [])
     guard !claims.isEmpty else { throw Failure.usage("name the claims, or give --file") }
     var refusals = 0
     try await connection.act(as: Claims.recorder) { session in

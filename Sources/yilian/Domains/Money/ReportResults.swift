@@ -19,6 +19,7 @@ struct ReportResults: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Funds>
   @Argument(help: "The bank's file: from 工商银行 or 招商银行, or text.")
   var file: String?
+  @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The 'payment.result' that has the file, as CHANNEL:SEQUENCE.")
   var packet: PacketName?
@@ -39,7 +40,7 @@ struct ReportResults: AsyncParsableCommand {
         .packet(packet)
       } else { .one(try one.result(of: [.paid, .failed])) }
     try await connection.act(as: FundContract.bank) { session in
-      try await session.report(answer, to: name.record, needsNumber: !withoutNumber)
+      try await session.report(answer, to: name.record, needsNumber: !withoutNumber, choices: table.choices())
       try await summarise(batch: name.record, on: session.ledger, json: json)
     }
   }

@@ -18,12 +18,13 @@ struct StepClaims: AsyncParsableCommand {
   var step: String
   @Argument(help: "A file with one PLACE:NUMBER in each line, or a table with a column 受理单号.")
   var file: String
+  @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
     _ = try choice(step, "STEP", of: Claims.steps.map(\.name) + ["assess"])
-    let names = try claimNames(in: file)
+    let names = try table.claimNames(in: file)
     var refusals = 0
     try await connection.act(as: Claims.recorder) { session in
       refusals = try await session.step(step, withClaims: names, why.value) { name, outcome in
@@ -35,7 +36,11 @@ struct StepClaims: AsyncParsableCommand {
   }
 }
 
-/// The names in a file of claims.
-func claimNames(in file: String) throws -> [String] {
-  try Claims.names(in: Files.read(URL(filePath: file)))
+extension TableOptions {
+  /// The names in a file of claims.
+  func claimNames(in file: String) throws -> [String] {
+    try Claims.names(in: Files.read(URL(filePath: file)), choices: choices()) {
+      Terminal.error("note: \($0)")
+    }
+  }
 }

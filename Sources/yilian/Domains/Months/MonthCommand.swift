@@ -118,13 +118,14 @@ struct NameMonthPayees: AsyncParsableCommand {
   @OptionGroup var month: MonthOptions
   @Argument(help: "A table with 医疗机构, 收款人 and 收款账号, or institution, name and account.")
   var file: String
+  @OptionGroup var reading: TableOptions
   @Flag(help: "Replace another payee that the claim has.")
   var replace: Bool = false
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
     let table = try Files.read(URL(filePath: file))
-    try await month.run { try await $0.namePayees(from: table, why.value, replaces: replace) }
+    try await month.run { try await $0.namePayees(from: table, why.value, replaces: replace, choices: reading.choices()) }
   }
 }
 

@@ -81,6 +81,9 @@ struct SetPublicationItems: LedgerCommand {
   var classB: UInt32 = 0
   @Option(name: .customLong("class"), help: "The class of entries that give none: A, B or C.")
   var grade: String?
+  @Option(help: "Takes only the rows of one group=, region=, limit-type= or share-type=.")
+  var only: [String] = []
+  @OptionGroup var table: TableOptions
   @OptionGroup var staff: StaffOption
 
   func validate() throws {
@@ -99,8 +102,9 @@ struct SetPublicationItems: LedgerCommand {
     catalogue.progress = { Terminal.progress("\($0) codes") }
     catalogue.noted = { Terminal.error("note: \($0)") }
     catalogue.grade = grade
+    catalogue.choice = try RowChoice(only)
     catalogue.person = staff.person
-    let count = try await catalogue.run(FileList(paths))
+    let count = try await catalogue.run(FileList(paths, choices: table.choices()))
     Terminal.progress("")
     Terminal.print("\(name.record) holds the \(count) imported entries")
   }

@@ -18,6 +18,7 @@ struct ReconcileSettlements: AsyncParsableCommand {
 
   @Argument(help: "The file with the sums, and the one with the settlements.")
   var paths: [String]
+  @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The institution's code (定点医药机构编号).")
   var institution: String
@@ -36,7 +37,7 @@ struct ReconcileSettlements: AsyncParsableCommand {
   }
 
   private func run(on ledger: RemoteLedger, reader: Session?) async throws {
-    let report = try await ledger.reconcile(FileList(paths), of: institution, reader: reader)
+    let report = try await ledger.reconcile(FileList(paths, choices: table.choices()), of: institution, reader: reader)
     for note in report.notes { Terminal.error("note: \(note)") }
     if json { try Terminal.json(report) } else { report.show() }
     guard report.differing.isEmpty, report.settlements.isEmpty else {

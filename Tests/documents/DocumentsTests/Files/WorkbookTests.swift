@@ -105,9 +105,9 @@ struct WorkbookTests {
       }
     }
     let open = try MadeUpArchive.zip([("mimetype", [1]), ("content.xml", [1])])
-    for file in [open, Array("<html><table><tr><td>1".utf8), Array("<Workbook/>".utf8)] {
-      #expect(fault { try FileReader().read(ByteSource(file)) }?.remedy.contains(".xlsx") == true)
-    }
+    #expect(fault { try FileReader().read(ByteSource(open)) }?.remedy.contains(".xlsx") == true)
+    #expect(code(Array("<html><table><tr><td>1".utf8)) == "document.truncated")
+    #expect(code(Array("<Workbook/>".utf8)) == "file.unknown_kind")
   }
 
   @Test("Bombs are refused before they fill the memory")

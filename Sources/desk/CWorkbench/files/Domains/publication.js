@@ -3,6 +3,7 @@
 import { call, desk, pathOf, request } from '../api.js';
 import { download } from '../dom.js';
 import { control, form } from '../forms.js';
+import { isTable, tableControl } from '../Pages/tables.js';
 import { announce, badge, button, chooseFiles, dialog, note, recorded } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
@@ -22,12 +23,18 @@ function catalogueDialog(record, [file]) {
     name: 'classBPercent', type: 'uint32', attributes: { max: 100 },
     title: t('乙类先自付（%），用于没有写明的条目', 'Paid first of class B (%), where entries do not say'),
   }, 0);
+  const only = control({
+    name: 'only', type: 'string', attributes: { placeholder: 'group=310' },
+    title: t('只取某一人员类别、区划或类型的行', 'Only the rows of one group, region or type'),
+  });
+  const rows = tableControl(isPolicy(record) ? 'policy' : 'catalogue', file);
   const box = dialog(title(record), note(recorded(file.name)),
-    form(isPolicy(record) ? [] : [classB], t('上链', 'Record'),
-    async (options, say) => {
+    form([...isPolicy(record) ? [] : [classB, only], rows], t('上链', 'Record'),
+    async ({ table, ...options }, say) => {
       say(badge('sent'));
-      const query = new URLSearchParams({ ...options, name: file.name });
-      const { entries, receipts } = await call('POST', `${pathOf(kind, key)}/items?${query}`, file);
+      const query = new URLSearchParams({ ...options, ...table, name: file.name });
+      const { entries, receipts, notes } =
+        await call('POST', `${pathOf(kind, key)}/items?${query}`, file);
       // A repeated import changes nothing, so it has no success to prove.
       const isProven = await Promise.all(receipts.map((one) => confirm(one, 'setItems')))
         .then(({ length }) => length > 0, () => false);
@@ -35,6 +42,8 @@ function catalogueDialog(record, [file]) {
         t(`${entries} 个条目已在链上。`, `${entries} entries are on the ledger.`));
       box.close();
       await redraw();
+      // A table's notes were shown with its rows. Those of a page name the pages that are missing.
+      if (!isTable(file) && notes.length > 0) dialog(title(record), notes.map((text) => note(recorded(text))));
     }));
 }
 

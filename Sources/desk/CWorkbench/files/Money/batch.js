@@ -2,12 +2,13 @@
 
 import { call, fromBase64, pathOf } from '../api.js';
 import { download, h, joined } from '../dom.js';
-import { control } from '../forms.js';
+import { control, form } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, linkTo, organisation, statusOf } from '../kinds.js';
 import { absence, factsSection, proofSection } from '../Pages/record.js';
+import { isTable, tableControl } from '../Pages/tables.js';
 import {
-  ageWarning, attempt, chooseFiles, columns, failure, link, listBadge, message, note, payNothing,
-  printButton, recorded, section, table,
+  ageWarning, attempt, chooseFiles, columns, dialog, failure, link, listBadge, message, note,
+  payNothing, printButton, recorded, section, table,
 } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { list, read } from '../Proofs/ledger.js';
@@ -139,21 +140,32 @@ const orderTitle = ({ value }) => (value.status === 'ORDERED'
 
 /**
  * The file is compared with the order before anything is recorded.
- * @type {(record: Proven, files: File[]) => Promise<void>}
+ * @type {(record: Proven, files: File[], choices?: Record<string, string>) => Promise<void>}
  */
-async function answerDialog(record, [file]) {
-  const found = await call('POST', `${pathOf(record.kind, record.key)}/readAnswer`, file);
+async function answerDialog(record, [file], choices = {}) {
+  const query = new URLSearchParams(choices);
+  let found;
+  try {
+    found = await call('POST', `${pathOf(record.kind, record.key)}/readAnswer?${query}`, file);
+  } catch (/** @type {any} */ error) {
+    if (!isTable(file) || !/^(table\.|file\.unknown_kind)/.test(error.code)) throw error;
+    dialog(t('回盘', "The bank's answer"), note(recorded(file.name)),
+      form([tableControl('answer', file)], t('再读一次', 'Read it again'),
+        (/** @type {any} */ values) => answerDialog(record, [file], values.table)));
+    return;
+  }
   const left = (record.value.waiting?.count ?? 0) - found.paid - found.failed;
   const counts = t(`成功 ${found.paid} · 失败 ${found.failed} · 没有结果 ${left}`,
     `${found.paid} paid · ${found.failed} failed · ${left} without a result`);
   ask(t('回盘', "The bank's answer"), counts, async (_, say) => {
-    await run(record, 'answer', file, 'report', say);
+    await run(record, `answer?${query}`, file, 'report', say);
     document.querySelector('dialog')?.close();
     await redraw();
   }, {
     action: t('确认回盘', 'Record the answer'),
     above: [note(recorded(file.name), t(`，成功的共 ${yuan(found.paidFen)}。`, `; ${yuan(found.paidFen)} paid.`)),
-      found.notes.slice(0, ROWS_MAX).map((/** @type {string} */ text) => note(recorded(text)))],
+      found.notes.slice(0, ROWS_MAX).map((/** @type {string} */ text) => note(recorded(text))),
+      tableControl('answer', file, choices).element],
   });
 }
 

@@ -3,7 +3,8 @@
 import { call, request } from '../api.js';
 import { download, h } from '../dom.js';
 import { control, form } from '../forms.js';
-import { chooseFiles, message, note, recorded, section } from '../parts.js';
+import { tableControl } from '../Pages/tables.js';
+import { chooseFiles, dialog, message, note, recorded, section } from '../parts.js';
 import { button, heading } from '../typed.js';
 import { amount, t } from '../words.js';
 
@@ -39,10 +40,10 @@ function tableOf(values) {
   return new Blob([`${COLUMNS.map(([title]) => title).join()}\n${quoted.join()}\n`]);
 }
 
-/** @type {(table: Blob, scan?: Blob) => Promise<unknown>} */
-async function enter(table, scan) {
-  const { invoices } =
-    await call('POST', '/papers', { table: await base64(table), scan: scan && await base64(scan) });
+/** @type {(table: Blob, scan?: Blob, choices?: Record<string, string>) => Promise<unknown>} */
+async function enter(table, scan, choices = {}) {
+  const { invoices } = await call('POST', `/papers?${new URLSearchParams(choices)}`,
+    { table: await base64(table), scan: scan && await base64(scan) });
   /** @type {Record<string, string>} */
   const sentences = {
     entered: t(' 已录入，等另一位经办人照原件再录一次。', ' is entered. Another handler enters it from the original.'),
@@ -62,8 +63,12 @@ export function paperPage() {
   const saveTemplate = async () =>
     download('paper-template.xlsx', await /** @type {Response} */ (await request('GET', '/templates/paper')).blob());
   /** @param {File[]} files */
-  async function takeTable([file]) {
-    imported.replaceChildren(h('div', await enter(file, undefined)));
+  function takeTable([file]) {
+    const box = dialog(t('导入表格', 'Import a table'), note(recorded(file.name)),
+      form([tableControl('paper', file)], t('录入', 'Enter'), async (/** @type {any} */ { table }) => {
+        imported.replaceChildren(h('div', await enter(file, undefined, table)));
+        box.close();
+      }));
   }
   /** @type {(values: any, say: import('./work.js').Say) => Promise<void>} */
   const send = async (values, say) => say(await enter(tableOf(values), scan.files?.[0]));

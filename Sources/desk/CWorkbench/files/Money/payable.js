@@ -4,6 +4,7 @@ import { fill, h } from '../dom.js';
 import { control, form, valuesOf } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, linkTo, statusOf } from '../kinds.js';
 import { eachProven } from '../Pages/list.js';
+import { tableControl } from '../Pages/tables.js';
 import { ageWarning, chooseFiles, link, note, recorded, section, table } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
@@ -59,13 +60,13 @@ export async function payablePage(kind, { query, state }) {
 
   /** @param {File[]} files */
   const fromTable = ([file]) => ask(t('按收款明细表生成批次', 'Make a batch from a payee table'),
-    recorded(file.name), async (values, say) => {
-      await run(batch, `table?${new URLSearchParams(values)}`, file, 'add', say);
+    recorded(file.name), async ({ table: choices, ...values }, say) => {
+      await run(batch, `table?${new URLSearchParams({ ...values, ...choices })}`, file, 'add', say);
       await go(addressOf(batch));
-    }, { controls: terms.map(({ name, read }) => control({
+    }, { controls: [...terms.map(({ name, read }) => control({
       name, type: 'string', required: true,
       title: name === 'bank' ? word('bank') : t('付款账号', 'Paying account'),
-    }, read())) });
+    }, read())), tableControl('payees', file)] });
   const top = heading({
     title: all.length === 0 ? t('没有待拨付的报销单。', 'No claim waits for payment.')
       : t(`${all.length} 张报销单待拨付，共 ${yuan(sum(all))}。`,

@@ -13,6 +13,7 @@ import { button, heading, us } from '../typed.js';
 import { counted, t, time } from '../words.js';
 import { meantFiles, pathOfFile } from './dropped.js';
 import { importPortion, portionsOf, rowsOfAll } from './importing.js';
+import { isTable, tableControl } from './tables.js';
 
 /**
  * @typedef {import('./importing.js').Row} Row
@@ -49,11 +50,11 @@ export function importDialog(kind, files, { given = {}, earlier, replaced } = {}
     files.slice(0, NAMES_SHOWN).map((file) => h('li', recorded(pathOfFile(file)))),
     more > 0 && h('li', t(`另 ${more} 个`, `and ${more} more`)));
   /**
-   * @param {Record<string, string>} typed
+   * @param {Record<string, any>} typed
    * @param {(...content: unknown[]) => void} say
    */
-  async function record(typed, say) {
-    const options = { ...given, ...kind.importOptions, ...typed };
+  async function record({ table: choices, ...typed }, say) {
+    const options = { ...given, ...kind.importOptions, ...typed, ...choices };
     const others = earlier?.rows.filter((row) => row !== replaced) ?? [];
     const list = await run(kind, files, options, say, earlier?.key ?? randomName(), others);
     const isKept = await keep(list);
@@ -62,9 +63,13 @@ export function importDialog(kind, files, { given = {}, earlier, replaced } = {}
     if (box.isConnected) await show();
     else dialog(sentence(list.summary), h('div.actions', button(t('查看', 'Show'), show)));
   }
+  const controls = kind.importControls?.({ ...earlier?.summary.options, ...given }) ?? [];
+  // A choice about one table says nothing of another.
+  if (kind.hasTemplate && files.length === 1 && isTable(files[0])) {
+    controls.push(tableControl(kind.name, files[0]));
+  }
   const box = dialog(t(`${files.length} 个文件上链`, `Record ${counted(files.length, 'file')}`), names,
-    form(kind.importControls?.({ ...earlier?.summary.options, ...given }) ?? [],
-      t('上链', 'Record'), record));
+    form(controls, t('上链', 'Record'), record));
 }
 
 /**

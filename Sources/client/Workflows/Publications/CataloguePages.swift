@@ -1,0 +1,174 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import Wording
+
+/// The rows that count where a catalogue's files have several for one thing.
+package struct RowChoice: Sendable {
+  enum Facet: String, CaseIterable {
+    case group, region
+    case limitType = "limit-type"
+    case shareType = "share-type"
+  }
+
+  private var chosen: [Facet: String] = [:]
+
+  package init() {}
+
+  /// - Parameter texts: Each such as `group=310`.
+  package init(_ texts: [String]) throws(Objection) {
+    for text in texts {
+      let parts = text.split(separator: "=").map(String.init)
+      guard parts.count == 2, let facet = Facet(rawValue: parts[0]),
+        chosen.updateValue(parts[1], forKey: facet) == nil
+      else {
+        throw .usage("--only is '\(text)': give one of group=, region=, limit-type= and share-type=, each once")
+      }
+    }
+  }
+
+  subscript(facet: Facet) -> String? { chosen[facet] }
+
+  /// A row that names no group, region or type holds for all.
+  func takes(_ entry: CatalogueEntry) -> Bool {
+    let own: [(Facet, String?)] = [
+      (.group, entry.personGroup), (.region, entry.place), (.limitType, entry.limitType),
+      (.shareType, entry.shareType),
+    ]
+    return own.allSatisfy { facet, value in value == nil || [nil, value].contains(chosen[facet]) }
+  }
+}
+
+/// The pages of the national interface in one import. All are read before any is sent.
+struct CataloguePages {
+  private struct Series: Hashable {
+    let properties: Set<PublicationSource.Property>
+    let count: Int
+  }
+
+  /// The code of the item which says that a catalogue has pages, and for which group of persons.
+  static let mark: String = "national-pages"
+  private static let rowsMax: Int = 2_000_000
+
+  private(set) var rows: [String: [(row: PublicationSource, name: String?)]] = [:]
+  private(set) var count: Int = 0
+  private let publication: String
+  private let first: CalendarDate
+  private let classB: UInt32
+  private let choice: RowChoice
+  private var groups: Set<String> = []
+  private var leftOut: Int = 0
+  private var numbers: [(series: Series, file: String, seen: Set<Int>)] = []
+
+  /// - Parameter classB: In 0.01 %.
+  init(of publication: String, from first: CalendarDate, classB: UInt32, _ choice: RowChoice) {
+    self.publication = publication
+    self.first = first
+    self.classB = classB
+    self.choice = choice
+  }
+
+  /// What was left out, and which pages are missing.
+  var notes: [Words] {
+    var notes: [Words] = leftOut > 0 ? ["\(leftOut) rows are left out by --only"] : []
+    for (series, file, seen) in numbers {
+      let missing = (1...series.count).lazy.filter { !seen.contains($0) }.prefix(21).map(String.init)
+      guard !missing.isEmpty else { continue }
+      let list = missing.prefix(20).joined(separator: ", ") + (missing.count > 20 ? ", …" : "")
+      notes.append("\(file) is one of \(series.count) pages; this import lacks the pages \(list)")
+    }
+    return notes
+  }
+
+  mutating func add(_ entries: [CatalogueEntry], of file: String, page: (number: Int, of: Int)?) throws {
+    var properties: Set<PublicationSource.Property> = []
+    for (entry, number) in zip(entries, 1...) {
+      guard choice.takes(entry) else {
+        leftOut += 1
+        continue
+      }
+      try checkRegion(of: entry, in: file)
+      try entry.checkCharge(at: "\(file), entry \(number)")
+      let own = rows(of: entry)
+      let name = (entry.name ?? entry.registeredName ?? entry.genericName)?.asFact
+      rows[RecordNumber.of(entry.key), default: []] += own.map { ($0, name) }
+      properties.formUnion(own.map(\.property))
+      if entry.isValid != false, let group = entry.personGroup { groups.insert(group) }
+      count += 1
+    }
+    guard count <= Self.rowsMax else { throw Objection("import at most \(Self.rowsMax) rows of pages at once") }
+    guard let page, page.of > 1 else { return }
+    let series = Series(properties: properties, count: page.of)
+    if !numbers.contains(where: { $0.series == series }) { numbers.append((series, file, [])) }
+    for place in numbers.indices where numbers[place].series == series { numbers[place].seen.insert(page.number) }
+  }
+
+  /// A catalogue has one share for each code, so all its pages are for one group of persons.
+  /// - Parameter known: The group of its earlier pages.
+  /// - Returns: That of all; empty if no row names one.
+  func group(beside known: String) throws -> String {
+    guard count > 0 || leftOut == 0 else { throw Objection("no row is the one that --only names: check it") }
+    guard groups.count < 2 else {
+      throw Objection.several(groups.sorted(), .group, in: publication)
+    }
+    guard let group = groups.first, !known.isEmpty, group != known else { return groups.first ?? known }
+    throw Objection(
+      "table.other_group: \(publication) has the shares of the group \(known), and these are for \(group): "
+        + "publish a catalogue for each group")
+  }
+
+  private func checkRegion(of entry: CatalogueEntry, in file: String) throws {
+    let own = publication.prefix { $0 != ":" }
+    guard let region = entry.place, choice[.region] == nil, entry.isValid != false else { return }
+    // The nation is 100000, a province 460000 and a city 460100.
+    let digits = [2, 4].first { region.dropFirst($0).allSatisfy { $0 == "0" } } ?? region.count
+    guard !["10", "00"].contains(region.prefix(digits)), !own.hasPrefix(region.prefix(digits)) else { return }
+    throw Objection(
+      "table.other_region: \(file) has rows of the region \(region), which is not that of \(publication): "
+        + "choose with --only region=\(own) or --only region=\(region)")
+  }
+
+  /// One row for each property that an entry is about.
+  private func rows(of entry: CatalogueEntry) -> [PublicationSource] {
+    var row = PublicationSource()
+    row.fromDate = (entry.from ?? first).number
+    row.untilDate = entry.until.map { max($0.number, row.fromDate) } ?? 0
+    row.withdrawn = entry.isValid == false
+    if let updated = entry.updated {
+      let time = UInt64((updated.time ?? "").filter(\.isNumber).prefix(6)) ?? 0
+      row.updated = UInt64(updated.date.number) * 1_000_000 + time
+    }
+    (row.id, row.region) = (entry.rowID.map(RecordNumber.of) ?? "", entry.place ?? "")
+    func stating(_ property: PublicationSource.Property, _ value: Int128, sort: String? = nil) -> PublicationSource {
+      var own = row
+      (own.property, own.value, own.sort) = (property, Int64(clamping: max(0, value)), sort?.asFact ?? "")
+      if property == .share { own.group = entry.personGroup ?? "" }
+      if [.grade, .listed].contains(property) { own.classBBp = classB }
+      return own
+    }
+    var rows: [PublicationSource] = []
+    if let grade = entry.statedGrade.flatMap(ChargeClass.init) {
+      rows.append(stating(.grade, Int128(PublicationCharge.Grade(grade.grade).rawValue)))
+    }
+    if let limit = entry.priceLimit { rows.append(stating(.limit, limit.millionths / 100, sort: entry.limitType)) }
+    if let share = entry.statedShare { rows.append(stating(.share, share.millionths / 100, sort: entry.shareType)) }
+    // A limit or share without its value says nothing of the code.
+    let isOfValue = (entry.limitType ?? entry.shareType ?? entry.personGroup) != nil
+    return rows.isEmpty && !isOfValue ? [stating(.listed, 0)] : rows
+  }
+}
+
+extension Objection {
+  /// Two rows for different types or regions give a code different values.
+  static func several(_ first: PublicationSource, _ second: PublicationSource, of code: String) -> Objection {
+    guard first.sort != second.sort else {
+      return .several([first.region, second.region].sorted(), .region, in: code)
+    }
+    return .several([first.sort, second.sort].sorted(), first.property == .limit ? .limitType : .shareType, in: code)
+  }
+
+  fileprivate static func several(_ values: [String], _ facet: RowChoice.Facet, in place: String) -> Objection {
+    let options = values.prefix(20).map { "--only \(facet.rawValue)=\($0)" }.joined(separator: ", ")
+    return Objection("table.rows_differ: the rows of \(place) are not for the same cases: choose one of \(options)")
+  }
+}

@@ -1,0 +1,67 @@
+internal import Documents
+internal import HTTPServer
+internal import Wording
+internal import Workflows
+
+// A table as its route would read it, and the user's answers to what it leaves open.
+extension Desk {
+  /// For each route that reads a table.
+  static let tableParameters: JSON = [
+    "cells": .choice(TableChoices.Cells.allCases.map(\.rawValue))
+      + ["description": "Which cells count where a sheet hides or strikes out some."],
+    "column": .string
+      + ["description": "Names columns by their headings or letters, as 金额=F;收款账号=卡号."],
+  ]
+
+  static let previewRoute: Route = Route(
+    method: "POST", path: "/v1/tables/{key}", name: "tablePreview",
+    summary: "Shows a table as it would be read, and records nothing. The key is its kind: "
+      + "claim, account, payees, answer, catalogue, policy or paper.",
+    parameters: tableParameters, body: .file,
+    answer: .shape([
+      "headings": .array(.string),
+      "columns": .array(.shape(["name": .string, "needed": .boolean, "letter": .string])),
+      "rows": .array(.array(.string)), "count": .whole, "notes": .array(.string), "fault": .problem,
+      "reason": .string,
+    ])
+  ) { desk, call in try await desk.readers.use(by: call.user) { try await preview(call) } }
+
+  private static let soughtTables: [String: SoughtTable] = [
+    Claims.name: Claims.table?.sought, Accounts.name: Accounts.table?.sought,
+    "payees": PayeeTable.sought, "answer": .bankAnswer, "catalogue": .catalogue,
+    "policy": SoughtTable(PolicyTable.columns), "paper": SoughtTable(PaperInvoice.columns),
+  ].compactMapValues(\.self)
+
+  /// A file without headings has no columns.
+  private static func preview(_ call: Call) async throws -> WebResponse {
+    guard let sought = soughtTables[call.key] else {
+      throw Problem.invalid("key", .text(call.key), oneOf: soughtTables.keys.sorted())
+    }
+    let source = ByteSource(call.body, choices: try call.tableChoices())
+    let preview = try await blocking { try TablePreview(source, sought) }
+    let columns = zip(sought.columns, preview?.letters ?? []).map { form, letter in
+      var column: JSON = ["name": .text(form.column.label), "needed": .flag(form.isNeeded)]
+      column["letter"] = letter.map(JSON.text)
+      return column
+    }
+    var answer: JSON = [
+      "headings": .texts(preview?.headings ?? []), "columns": .list(columns),
+      "rows": .list(preview?.rows.map { .texts($0) } ?? []), "count": .number(preview?.count ?? 0),
+      "notes": .texts(preview?.notes.map { "\(Words(note: $0))" } ?? []),
+    ]
+    answer["fault"] = preview?.fault.map { Problem(fault: FileFault($0)).json }
+    answer["reason"] = preview?.fault.map { .text("\(Words(finished: $0.description))") }
+    return WebResponse(answer)
+  }
+}
+
+extension Call {
+  /// A parameter that lists texts, with `;` between them.
+  func parts(of name: String) -> [String] {
+    query[name]?.text?.split(separator: ";").map(String.init) ?? []
+  }
+
+  func tableChoices() throws(DocumentFault) -> TableChoices {
+    try TableChoices(cells: query["cells"]?.text, columns: parts(of: "column"))
+  }
+}

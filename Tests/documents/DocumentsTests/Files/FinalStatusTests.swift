@@ -1,0 +1,66 @@
+import Testing
+
+@testable import Documents
+
+@Suite("Only a final status that is wholly understood fails a payment")
+struct FinalStatusTests {
+  private func status(_ text: String) throws -> Payment.Status? {
+    guard case .payments(let batch) = try FileReader().read(ByteSource(Array(text.utf8))).content else { return nil }
+    return batch.payments.first?.status
+  }
+
+  private func status(_ headings: String, _ cells: String) throws -> Payment.Status? {
+    try status("收款账号,收款人,金额,\(headings)\n9900000000000201,示例人甲,100.00,\(cells)\n")
+  }
+
+  /// In a table, a text and XML.
+  private func statuses(failingFor reason: String) throws -> [Payment.Status?] {
+    try [
+      status("处理结果,失败原因", "失败,\(reason)"),
+      status("B7|1|100.00\n1|9900000000000201|示例人甲|100.00|医保基金拨付|F|\(reason)"),
+      status("<CMS><rd><PayAmt>10000</PayAmt><Result>6</Result><instrRetMsg>\(reason)</instrRetMsg></rd></CMS>"),
+    ]
+  }
+
+  @Test(arguments: [
+    "", "账户已销户", "收款账户已冻结", "账号与户名不匹配", "[E1032]卡已过期", "超过二类户单日限额", "余额不足", "收款人示例人甲户名有误，请核对后重新提交",
+    "社保卡金融功能未激活", "Account closed", "NAME_MISMATCH",
+  ])
+  func finalReasons(_ reason: String) throws {
+    #expect(try statuses(failingFor: reason) == [.refused, .refused, .refused])
+  }
+
+  @Test(arguments: [
+    "系统繁忙，请用原单号查询", "银行无应答，请以查询结果为准", "SYSTEMERROR", "前置机连接中断", "系统错误", "交易异常", "已受理", "资金已冻结",
+    "户名不符，人工核实中", "请核实", "请联系开户行", "主机未返回", "internal error",
+  ])
+  func openReasons(_ reason: String) throws {
+    #expect(try statuses(failingFor: reason) == [.pending, .pending, .pending])
+  }
+
+  @Test(arguments: [
+    ("交易状态,返回信息", "已受理,资金已冻结"), ("交易状态,返回信息", "排队中,余额不足"), ("交易状态,返回信息", "银行已收妥,账户已销户"),
+    ("交易状态,返回信息", "已提交,首次转账失败，系统自动重试"), ("状态,原因", "3,交易失败"), ("状态,原因", ",账户已销户"),
+    ("返回码,原因", "0099,余额不足"), ("处理结果,错误码", "FAIL,SYSTEMERROR"), ("处理结果,银行反馈", "失败,主机未返回"),
+    ("处理结果,其他", "失败,系统异常"), ("处理结果,入账状态", "失败,清算途中"), ("处理结果,实付金额", "失败,60.00"),
+    ("处理结果,实付金额", "成功,60.00"), ("处理结果,实际到账（元）", "成功,60"), ("处理结果,净额", "成功,99.00"),
+  ])
+  func waiting(_ headings: String, _ cells: String) throws {
+    #expect(try status(headings, cells) == .pending)
+  }
+
+  @Test(arguments: [
+    ("处理结果,实付金额,手续费", "成功,100,2.00", Payment.Status.paid), ("处理结果,到账日期,账户余额", "成功,20251010,5.00", .paid),
+    ("处理结果,实发金额,备注", "失败,0.00,十月医保报销", .refused), ("处理状态,处理结果,开户行", "已处理,失败,示例银行", .refused),
+    ("是否成功,原因", "否,账户已销户", .refused),
+  ])
+  func decided(_ headings: String, _ cells: String, _ expected: Payment.Status) throws {
+    #expect(try status(headings, cells) == expected)
+  }
+
+  @Test func textsWithoutACode() throws {
+    let line = "B7|1|100.00\n1|9900000000000201|示例人甲|100.00|"
+    #expect(try status(line + "银行已收妥|0099|户名不符") == .pending)
+    #expect(try status(line + "医保待遇|示例银行海口支行|F|户名不符") == .refused)
+  }
+}
