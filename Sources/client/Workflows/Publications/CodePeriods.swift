@@ -62,7 +62,7 @@ struct CodePeriods {
     let first = item.hasTerm ? item.term.fromDate : item.endedDate.day(after: 1)
     var last = item.term.untilDate
     // A later class stays.
-    let grade = terms.last { $0.fromDate <= first }?.charge.grade
+    let grade = terms.first { $0.untilDate == 0 || $0.untilDate >= first }?.charge.grade
     if item.hasTerm, let next = terms.first(where: { $0.fromDate > first && $0.charge.grade != grade }),
       last == 0 || last >= next.fromDate
     {

@@ -112,7 +112,8 @@ extension TableRow {
   fileprivate func continues(_ upper: TableRow, isName: (String) -> Bool) -> Bool {
     let own = (0..<count).filter { self[$0] != nil && self[$0] != upper[$0] }
     func isBelowGroup(_ column: Int) -> Bool {
-      upper[column] == nil || upper.spans(column, above: self) || isName(self[column] ?? "")
+      guard let group = upper[column], let text = self[column] else { return true }
+      return upper.spans(column, above: self) || isName(text) || isName(group + Heading.step + text)
     }
     return own.contains(where: isBelowGroup)
       && own.allSatisfy { isBelowGroup($0) || !isName(upper[$0] ?? "") }
@@ -130,7 +131,7 @@ extension TableRow {
   }
 
   /// Whether it numbers the columns, as in `栏次, 1, 2, 3=1+2`.
-  fileprivate var hasColumnNumbers: Bool {
+  var hasColumnNumbers: Bool {
     let all = texts()
     let numbers = all.drop { !$0.contains(where: \.isNumber) && CodeText.read($0) == nil }
     guard numbers.count > 2, numbers.count * 2 > all.count else { return false }

@@ -41,6 +41,7 @@ struct RowRoles: Sendable {
     if headingRows.contains(where: { $0 == texts || texts.count > 1 && texts.allSatisfy($0.contains) }) {
       return .nothing
     }
+    if row.hasColumnNumbers, !headingRows.isEmpty { return .nothing }
     if row.isSum || !keys.isEmpty && !hasKey, let label = SumLabel(texts) { return .sum(label) }
     var cells: [Cell] = (0..<row.count).compactMap { column in
       row[column].flatMap { $0.isMarkOfNothing ? nil : (column, $0) }

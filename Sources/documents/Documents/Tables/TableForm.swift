@@ -91,7 +91,7 @@ struct TableForm: Sendable {
       var widths = isTab ? try columnsWithTabs(source) : try columns(source, separator)
       // Most rows may leave out their empty last cells, or be titles.
       if let usual = widths.first, let named = try widestWords(source, separator), named > usual {
-        widths.insert(named, at: 1)
+        widths.insert(named, at: 0)
       }
       for columns in widths where columns <= columnsMax {
         var form = TableForm(source, separator: separator, columns: columns)
@@ -115,7 +115,10 @@ struct TableForm: Sendable {
     for number in 1...linesMax {
       guard let line = try lines.line() else { break }
       let row = TableRow(line: number, line, separator: separator, hasQuotes: true)
-      if row.count > widest ?? 1, !row.texts(most: 3).contains(where: \.isValue) { widest = row.count }
+      guard row.count > widest ?? 1, let last = (0..<row.count).last(where: { row[$0] != nil }),
+        last >= widest ?? 1, !(0...last).contains(where: { row[$0]?.isValue == true })
+      else { continue }
+      widest = last + 1
     }
     return widest
   }

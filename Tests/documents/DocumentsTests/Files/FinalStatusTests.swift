@@ -18,7 +18,7 @@ struct FinalStatusTests {
     try [
       status("处理结果,失败原因", "失败,\(reason)"),
       status("B7|1|100.00\n1|9900000000000201|示例人甲|100.00|医保基金拨付|F|\(reason)"),
-      status("<CMS><rd><PayAmt>10000</PayAmt><Result>6</Result><instrRetMsg>\(reason)</instrRetMsg></rd></CMS>"),
+      status("<CMS><rd><PayAmt>10000</PayAmt><RecAccNameCN>示例人甲</RecAccNameCN><Result>6</Result><instrRetMsg>\(reason)</instrRetMsg></rd></CMS>"),
     ]
   }
 
