@@ -61,7 +61,9 @@ extension PublicationContract {
         after.publication = call.record
         after.code = item.code
         try after.set(item, field)
-        guard after != before, before != nil || !after.terms.isEmpty || after.hasSources else { continue }
+        guard after != before, before != nil || !after.terms.isEmpty || after.hasSources else {
+          continue
+        }
         after.version += 1
         changed = true
         try scope.append(to: code, "setItems", value: after, details: item)
@@ -166,12 +168,15 @@ extension PublicationSources {
     }
     for row in rows {
       guard PublicationSource.Property.allCases.contains(row.property) else {
-        throw Refusal(Records.malformed, field: "\(field).property", value: "\(row.property.rawValue)")
+        throw Refusal(
+          Records.malformed, field: "\(field).property", value: "\(row.property.rawValue)")
       }
       try row.fromDate.checkPeriod(until: row.untilDate, field)
       try row.value.checkAmount("\(field).value")
       try row.classBBp.checkShare("\(field).class_b_bp")
-      for word in [row.id, row.sort, row.region, row.group] where !word.isEmpty { try word.checkText(field) }
+      for word in [row.id, row.sort, row.region, row.group] where !word.isEmpty {
+        try word.checkText(field)
+      }
     }
   }
 }

@@ -22,8 +22,10 @@ struct CataloguePageTests {
   }
 
   @Test(arguments: [
-    ("1312 1318 1319", "62.88"), ("1312 1319 1318-expired", "80.68"), ("1312 1319-withdrawn-row", "80.68"),
-    ("1312 1318 1319 1312", "62.88"), ("1318 1319 1312", "62.88"), ("1312 1319 1318-older-start", "62.88"),
+    ("1312 1318 1319", "62.88"), ("1312 1319 1318-expired", "80.68"),
+    ("1312 1319-withdrawn-row", "80.68"),
+    ("1312 1318 1319 1312", "62.88"), ("1318 1319 1312", "62.88"),
+    ("1312 1319 1318-older-start", "62.88"),
   ])
   func covered(_ files: String, _ yuan: String) async throws {
     for file in files.split(separator: " ") { try await run("offices/\(file).json") }
@@ -51,7 +53,9 @@ struct CataloguePageTests {
 
   @Test("A table leaves the limits of pages, and its class holds against them")
   func tables() async throws {
-    for file in ["offices/1318.json", "offices/1312.json", "offices/catalogue-plain.csv"] { try await run(file) }
+    for file in ["offices/1318.json", "offices/1312.json", "offices/catalogue-plain.csv"] {
+      try await run(file)
+    }
     #expect(try await covered() == "62.88")
     try await run("offices/catalogue-merged-class.xlsx")
     try await run("offices/1318.json")
@@ -78,7 +82,8 @@ struct CataloguePageTests {
       row(.share, 2_000, from: 20_250_201, updated: 20_250_630, id: "a", withdrawn: true),
     ]
     let right = [
-      "20250101 b 1000 20", "20250201 b 2000 20", "20250301 b 2000 15", "20250401 b 2000 20", "20250701 b 1000 20",
+      "20250101 b 1000 20", "20250201 b 2000 20", "20250301 b 2000 15", "20250401 b 2000 20",
+      "20250701 b 1000 20",
       "20251101 a 0 20",
     ]
     for seed in 0..<100 as Range<UInt64> {
@@ -90,7 +95,9 @@ struct CataloguePageTests {
         periods.derive(grade: nil, classB: row.classBBp, keepsRows: true)
         (state.terms, state.sources.rows) = (periods.terms, periods.rows)
       }
-      let found = state.terms.map { "\($0.fromDate) \($0.charge.grade) \($0.charge.firstSelfPaidBp) \($0.charge.limit)" }
+      let found = state.terms.map {
+        "\($0.fromDate) \($0.charge.grade) \($0.charge.firstSelfPaidBp) \($0.charge.limit)"
+      }
       #expect(found == right, "seed \(seed)")
     }
   }
@@ -98,7 +105,8 @@ struct CataloguePageTests {
   private func covered() async throws -> String? {
     let bytes = try Data(contentsOf: Checkout.fixtures.appending(path: "tables/invoice.xml"))
     return try await chain.ledger.assess(
-      InvoiceParser().parse(Array(bytes)), InvoiceVisit(of: []), by: Self.name, codes: nil, policy: nil)?.eligibleYuan
+      InvoiceParser().parse(Array(bytes)), InvoiceVisit(of: []), by: Self.name, codes: nil,
+      policy: nil)?.eligibleYuan
   }
 
   /// - Returns: The import's notes.
@@ -106,11 +114,13 @@ struct CataloguePageTests {
   private func run(_ file: String, only: [String] = []) async throws -> String {
     var notes = ""
     var catalogue = CatalogueImport(
-      into: Self.name, from: try #require(CalendarDate(number: 20_240_101)), classBPercent: 0, on: chain.ledger,
+      into: Self.name, from: try #require(CalendarDate(number: 20_240_101)), classBPercent: 0,
+      on: chain.ledger,
       by: chain["insurance"].identity)
     catalogue.choice = try RowChoice(only)
     catalogue.noted = { notes += "\($0)\n" }
-    _ = try await catalogue.run(FileList([Checkout.fixtures.appending(path: "tables/\(file)").path]))
+    _ = try await catalogue.run(
+      FileList([Checkout.fixtures.appending(path: "tables/\(file)").path]))
     return notes
   }
 }

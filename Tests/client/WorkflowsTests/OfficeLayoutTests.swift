@@ -10,8 +10,10 @@ struct OfficeLayoutTests {
 
   /// Each file with the values of its rows.
   private static func layouts() throws -> [[String]] {
-    try String(contentsOf: folder.appending(path: "right.tsv"), encoding: .utf8).split(separator: "\n")
-      .dropFirst().map { $0.split(separator: "\t").map(String.init) }.map { [$0[1], $0[3]] }
+    try String(contentsOf: folder.appending(path: "right.tsv"), encoding: .utf8).split(
+      separator: "\n"
+    )
+    .dropFirst().map { $0.split(separator: "\t").map(String.init) }.map { [$0[1], $0[3]] }
   }
 
   @Test(arguments: try layouts())
@@ -40,7 +42,9 @@ struct OfficeLayoutTests {
     let fault = #expect(throws: DocumentFault.self) { try Claims.names(in: file) }
     #expect(fault?.code == "table.hidden_cells" && fault?.value == "460000:C-2")
     var notes = ""
-    let visible = try Claims.names(in: file, choices: TableChoices(cells: .visible)) { notes += "\($0)" }
+    let visible = try Claims.names(in: file, choices: TableChoices(cells: .visible)) {
+      notes += "\($0)"
+    }
     #expect(visible.prefix(2) == ["460000:C-1", "460000:C-3"] && notes.contains("460000:C-2"))
     #expect(try Claims.names(in: file, choices: TableChoices(cells: .all))[1] == "460000:C-2")
   }

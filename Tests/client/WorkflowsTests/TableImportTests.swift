@@ -67,7 +67,9 @@ import Workflows
     for part in ["“停保”", "an earlier row", "not a national code"] { #expect(said.contains(part)) }
   }
 
-  @Test("A text that identifies nobody becomes no person, by any way", arguments: ["460106********9865", "460106201101199000"])
+  @Test(
+    "A text that identifies nobody becomes no person, by any way",
+    arguments: ["460106********9865", "460106201101199000"])
   func nobody(_ text: String) async throws {
     let line = #"{"name": "460000:C1", "person": "\#(text)", "facts": {}}"#
     let runs = try await [

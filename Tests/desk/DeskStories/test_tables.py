@@ -3,6 +3,7 @@
 import datetime
 import io
 import unittest
+from urllib.parse import urlencode
 
 import openpyxl
 
@@ -75,3 +76,20 @@ class Tables(unittest.TestCase):
         self.assertEqual(answer["entries"], 2)
         self.assertIn("2025版甲乙类 → 收费项目等级", answer["notes"][0])
         self.assertIn("state no share", answer["notes"][-1])
+
+    def test_a_table_is_shown_and_then_recorded_as_the_clerk_chooses(self):
+        workbook = openpyxl.load_workbook(FIXTURES / "tables/offices/claims-hidden-row.xlsx")
+        workbook.active["F1"] = "应发数"
+        file = saved(workbook)
+        shown = self.desk.done("/v1/tables/claim", file)
+        self.assertEqual((shown["fault"]["code"], shown["count"]), ("table.hidden_cells", 4))
+        self.assertEqual(self.desk.ask("/v1/claim", file).status, 422)
+        answer = self.desk.ask("/v1/claim?cells=visible", file)
+        self.assertIn("F 应发数", answer.body["value"])
+        query = urlencode({"cells": "visible", "column": "申请金额=F"})
+        self.assertNotIn("fault", self.desk.done(f"/v1/tables/claim?{query}", file))
+        records = self.desk.done(f"/v1/claim?{query}", file)["records"]
+        self.assertEqual(
+            [(row["key"], row["outcome"]) for row in records],
+            [(f"460000:C-{number}", "recorded") for number in (1, 3, 4)],
+        )

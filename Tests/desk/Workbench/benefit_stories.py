@@ -117,6 +117,27 @@ class Benefits(Story):
         handler.presses("确认")
         handler.sees(f"{CLAIM}-C1", "等初审")
 
+    def test_a_table_is_shown_before_it_is_recorded(self):
+        for language, width, series in (("zh", WIDE, "E1"), ("en", PHONE, "E2")):
+            rows = [["证件号码", "统筹区", "险种", "起保日"]]
+            rows += [[f"{series}0000{n}", "460100", "310", f"2025.1.{n}"] for n in (1, 2, 3)]
+            cells = [f"<tr{' hidden' * (row is rows[2])}><td>{'<td>'.join(row)}" for row in rows]
+            table = f"<table>{''.join(cells)}</table>".encode()
+            clerk = self.person("insurance", language, width)
+            clerk.page.goto("/account")
+            with clerk.page.expect_file_chooser() as chooser:
+                clerk.presses("导入表格|Import a table")
+            chooser.value.set_files({"name": "c.xls", "mimeType": "text/html", "buffer": table})
+            clerk.sees("被隐藏、筛掉或划掉了|is hidden, filtered away", f"{series}00002")
+            clerk.inspect("table-open")
+            clerk.front.get_by_label(clerk.words("隐藏、筛掉|Hidden,")).select_option("visible")
+            clerk.sees("读到 2 行|Read: 2 rows")
+            clerk.front.get_by_label("开始日期").select_option("D")
+            clerk.sees("2025-01-03")
+            clerk.inspect("table-chosen")
+            clerk.presses("上链|Record")
+            clerk.sees("件已上链|2 recorded")
+
     def test_a_month_of_all_funds_and_provinces(self):
         facts = {"carePlace": "460100", "enrolmentPlace": "110100", "date": 20250910}
         facts |= {

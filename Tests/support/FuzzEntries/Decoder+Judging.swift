@@ -80,7 +80,9 @@ extension Decoder {
   private static func markupTable(_ input: [UInt8]) throws -> Outcome {
     guard case .text = FileForm(input) else { return .refused }
     let source = ByteSource(input, choices: TableChoices(cells: .visible))
-    let previews = try [.bankAnswer, .catalogue, PayeeTable.sought].map { try TablePreview(source, $0) }
+    let previews = try [.bankAnswer, .catalogue, PayeeTable.sought].map {
+      try TablePreview(source, $0)
+    }
     _ = try? readFile(input)
     return previews.contains { $0 != nil } ? .accepted : .refused
   }

@@ -2921,16 +2921,16 @@ public final class Routes {
    */
   public JsonObject papersEnter(Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
-    return papersEnter(fields, null);
+    return papersEnter(fields, Map.of(), null);
   }
 
   /**
    * POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
    * records them.
    */
-  public JsonObject papersEnter(Map<String, ?> fields, String idempotencyKey)
+  public JsonObject papersEnter(Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
-    return caller.json("POST", "papers", "", fields, Map.of(), Caller.once(idempotencyKey));
+    return caller.json("POST", "papers", "", fields, parameters, Caller.once(idempotencyKey));
   }
 
   /**
@@ -4170,6 +4170,24 @@ public final class Routes {
   public JsonObject statementWithdraw(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "statement/{key}/withdraw", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key is
+   * its kind: claim, account, payees, answer, catalogue, policy or paper.
+   */
+  public JsonObject tablePreview(String key, byte[] file)
+      throws NotProven, Refused, Unanswered {
+    return tablePreview(key, file, Map.of());
+  }
+
+  /**
+   * POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key is
+   * its kind: claim, account, payees, answer, catalogue, policy or paper.
+   */
+  public JsonObject tablePreview(String key, byte[] file, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "tables/{key}", key, file, parameters, null);
   }
 
   /**

@@ -73,7 +73,8 @@ extension AccountOwner {
   func checkNumber(at field: String? = nil) throws(DocumentFault) {
     switch self {
     case .person(let number): try IdentityNumber.check(number, at: field ?? "person")
-    case .unit(let code) where IdentityNumber.flaw(of: code) == .masked || !code.contains { $0.isLetter || $0.isNumber }:
+    case .unit(let code)
+    where IdentityNumber.flaw(of: code) == .masked || !code.contains { $0.isLetter || $0.isNumber }:
       try IdentityNumber.check(code, at: field ?? "unit")
     case .unit: break
     }

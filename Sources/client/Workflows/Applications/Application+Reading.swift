@@ -64,7 +64,9 @@ extension ApplicationSummary {
   /// No field has a line feed or a comma after this, so the digest has one reading.
   func checkForm() throws(LedgerClientFault) {
     try Application.check(number: number)
-    guard identityNumber.isCode(of: 5...32), identityNumber.ifIdentifying != nil, !BlindIndex.hasWrongCheckDigit(identityNumber) else {
+    guard identityNumber.isCode(of: 5...32), identityNumber.ifIdentifying != nil,
+      !BlindIndex.hasWrongCheckDigit(identityNumber)
+    else {
       throw .malformed(
         "applicant.identityNumber", "",
         remedy: "give the number of the identity document without blanks, with its check digit")

@@ -214,7 +214,9 @@ package struct RecordImport<Kind: RecordDomain> {
   private mutating func add(_ new: NewRecord, from place: String) async throws {
     var record = new
     for person in new.persons {
-      do { try person.owner.checkNumber(at: "\(person.part)") } catch { return refuse(place, FileFault(error)) }
+      do { try person.owner.checkNumber(at: "\(person.part)") } catch {
+        return refuse(place, FileFault(error))
+      }
     }
     if let entry = new.entry {
       let name = submitter.name(of: new)

@@ -57,7 +57,9 @@ extension InvoiceRecorder {
         let isFound = if case .byInsuredCode = match { true } else { false }
         let wasMatched = isFound ? false : try await isMatched(blue)
         // A release may have recorded the blue one under a text that identifies nobody.
-        if isFound || wasMatched || invoice.payer.identifier == nil { try completed.puts[place].name(payer: [], isRed: true) }
+        if isFound || wasMatched || invoice.payer.identifier == nil {
+          try completed.puts[place].name(payer: [], isRed: true)
+        }
         continue
       }
       switch match {

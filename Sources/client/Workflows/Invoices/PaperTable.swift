@@ -70,10 +70,13 @@ package struct PaperInvoice: Sendable {
   package var name: String { facts.asset.key }
 
   /// Reads all rows, so that a faulty table enters nothing.
-  package static func all(in file: [UInt8], today: CalendarDate, choices: TableChoices = TableChoices()) throws -> [PaperInvoice] {
+  package static func all(
+    in file: [UInt8], today: CalendarDate, choices: TableChoices = TableChoices()
+  ) throws -> [PaperInvoice] {
     let all = columns.map(\.column)
     let source = ByteSource(file, choices: choices)
-    guard let table = try HeadedTable.one(in: source, with: number, beside: all.filter { $0 != number })
+    guard
+      let table = try HeadedTable.one(in: source, with: number, beside: all.filter { $0 != number })
     else {
       if let fault = try TablePreview(source, SoughtTable(columns))?.fault { throw fault }
       throw Objection.usage("the file is no table with a column 票据号码: see 'invoice paper --help'")

@@ -26,27 +26,36 @@ extension Session {
   /// Records the bank's answer. A file is compared with the order and with earlier answers first,
   /// so that a refused file changes nothing.
   /// - Parameter needsNumber: Refuses a file that names no batch.
-  package func report(_ answer: BankAnswer, to batch: String, needsNumber: Bool, choices: TableChoices = TableChoices()) async throws {
+  package func report(
+    _ answer: BankAnswer, to batch: String, needsNumber: Bool,
+    choices: TableChoices = TableChoices()
+  ) async throws {
     let results: [FundResult]
     switch answer {
     case .one(let one): results = [try await result(one, in: batch)]
     case .file(let bytes, let name):
-      results = try await newResults(in: ByteSource(bytes, choices: choices), named: name, of: batch, needsNumber: needsNumber)
+      results = try await newResults(
+        in: ByteSource(bytes, choices: choices), named: name, of: batch, needsNumber: needsNumber)
     case .packet(let packet):
       let (type, bytes, _) = try await ledger.document(
         in: packet, for: identity, timeMs: clock.nowMs())
       guard type == "payment.result" else { throw Objection("\(packet) is a \(type)") }
       results = try await newResults(
-        in: ByteSource(bytes, choices: choices), named: "\(packet)", of: batch, needsNumber: needsNumber)
+        in: ByteSource(bytes, choices: choices), named: "\(packet)", of: batch,
+        needsNumber: needsNumber)
     }
     try await record(results, of: answer, in: batch)
   }
 
   /// The results that `report` would record from a file. Nothing changes but the reading log.
-  package func results(in file: [UInt8], for batch: String, needsNumber: Bool, choices: TableChoices = TableChoices()) async throws
+  package func results(
+    in file: [UInt8], for batch: String, needsNumber: Bool, choices: TableChoices = TableChoices()
+  ) async throws
     -> [FundResult]
   {
-    try await newResults(in: ByteSource(file, choices: choices), named: "the file", of: batch, needsNumber: needsNumber)
+    try await newResults(
+      in: ByteSource(file, choices: choices), named: "the file", of: batch, needsNumber: needsNumber
+    )
   }
 
   /// Takes an order file that came by hand (签收), as the bank. The ledger takes each batch once.
@@ -126,7 +135,9 @@ extension Session {
     in file: ByteSource, named fileName: String, of name: String, needsNumber: Bool
   ) async throws -> [FundResult] {
     let reading: FileReading
-    do { reading = try FileReader().read(file) } catch { throw error.explained(in: file, as: .bankAnswer) }
+    do { reading = try FileReader().read(file) } catch {
+      throw error.explained(in: file, as: .bankAnswer)
+    }
     for note in reading.notes { notify("note: \(Words(note: note))") }
     let content = reading.content
     guard case .payments(let answer) = content else {
@@ -162,7 +173,8 @@ extension Session {
       guard line.status != .pending else {
         let reason = line.reason == line.code ? "" : line.reason ?? ""
         notes.append(
-          "\(payment) waits, since the answer has no result that is final and understood: \(code) \(reason)")
+          "\(payment) waits, since the answer has no result that is final and understood: \(code) \(reason)"
+        )
         continue
       }
       var result = FundResult()

@@ -50,7 +50,9 @@ extension Session {
     }
     var orders: [FundStatedOrder] = []
     for (name, bytes) in files {
-      guard case .payments(let file) = try FileReader().read(ByteSource(bytes, choices: TableChoices())).content,
+      guard
+        case .payments(let file) = try FileReader().read(ByteSource(bytes, choices: TableChoices()))
+          .content,
         let number = file.number, Records.isNumber(number), !file.isResult
       else { throw Objection("\(name) is no order with a batch number: name the order files") }
       var order = FundStatedOrder()

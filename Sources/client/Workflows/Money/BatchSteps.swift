@@ -14,7 +14,10 @@ extension Session {
   /// Makes a batch of payments from a payee table (生成). Repeating it resumes it.
   /// - Parameter file: The table as it was handed in. Claims that have a payee need no name and
   ///   account.
-  package func generate(batch name: String, from file: [UInt8], _ terms: BatchTerms, choices: TableChoices = TableChoices()) async throws {
+  package func generate(
+    batch name: String, from file: [UInt8], _ terms: BatchTerms,
+    choices: TableChoices = TableChoices()
+  ) async throws {
     let standing = try await terms.payer == nil ? ledger.standing() : standingOfSecondRules()
     let isTied = standing.settings.rulesVersion > 1
     let table = try PayeeTable(file, for: isTied ? .draft : .batch, choices: choices)

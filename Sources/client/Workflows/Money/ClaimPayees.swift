@@ -36,7 +36,8 @@ package struct PayeeEntry: Sendable {
   /// - Parameter region: The region code of claims whose names lack one.
   /// - Parameter noted: Told which columns are read as what.
   package static func all(
-    in file: [UInt8], region: String?, choices: TableChoices = TableChoices(), noted: (Words) -> Void = { _ in }
+    in file: [UInt8], region: String?, choices: TableChoices = TableChoices(),
+    noted: (Words) -> Void = { _ in }
   ) throws -> [PayeeEntry] {
     let table = try PayeeTable(file, for: .holders, choices: choices)
     for note in table.notes { noted(Words(note: note)) }

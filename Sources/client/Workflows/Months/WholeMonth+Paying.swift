@@ -11,7 +11,9 @@ extension WholeMonth {
 
   /// Enters or confirms the payee of each claim that is in no payment, from a table of
   /// institutions. The same table serves every month.
-  package func namePayees(from file: [UInt8], _ decision: Decision, replaces: Bool, choices: TableChoices = TableChoices()) async throws
+  package func namePayees(
+    from file: [UInt8], _ decision: Decision, replaces: Bool, choices: TableChoices = TableChoices()
+  ) async throws
     -> MonthReport
   {
     let payees = try Self.payees(in: ByteSource(file, choices: choices))
@@ -82,11 +84,16 @@ extension WholeMonth {
     return MonthReport(period, rows)
   }
 
-  private static func payees(in source: ByteSource) throws -> [String: (name: String, account: String)] {
+  private static func payees(in source: ByteSource) throws -> [String: (
+    name: String, account: String
+  )] {
     guard let table = try HeadedTable.one(in: source, with: code, beside: [holder, account]) else {
-      let columns = [code, holder, account].map { FormColumn(column: $0, isNeeded: true, guidance: "") }
+      let columns = [code, holder, account].map {
+        FormColumn(column: $0, isNeeded: true, guidance: "")
+      }
       if let fault = try TablePreview(source, SoughtTable(columns))?.fault { throw fault }
-      throw Objection.usage("the file is no table with the columns 医疗机构, 收款人 and 收款账号") }
+      throw Objection.usage("the file is no table with the columns 医疗机构, 收款人 and 收款账号")
+    }
     try table.need([holder, account])
     var payees: [String: (name: String, account: String)] = [:]
     var rows = try table.rows()

@@ -173,7 +173,8 @@ package struct CatalogueImport {
         continue
       }
       let stated: [PublicationSource.Property?] = [
-        .listed, .grade, entry.priceLimit.map { _ in .limit }, entry.statedShare.map { _ in .share },
+        .listed, .grade, entry.priceLimit.map { _ in .limit },
+        entry.statedShare.map { _ in .share },
       ]
       paged[item.code]?.set(item, stating: stated.compactMap(\.self))
       paged[item.code]?.derive(grade: nil, classB: classBPercent * 100, keepsRows: true)
@@ -203,22 +204,35 @@ package struct CatalogueImport {
         periods.derive(grade: grade, classB: classBPercent * 100, keepsRows: keepsRows)
         changes.append(try periods.items(keepingRows: keepsRows))
         let charges = periods.terms.map(\.charge)
-        let has = { (property: PublicationSource.Property) in periods.rows.contains { $0.property == property } }
+        let has = { (property: PublicationSource.Property) in
+          periods.rows.contains { $0.property == property }
+        }
         if !has(.grade), charges.allSatisfy({ $0.grade == .none }) { classless.append(code) }
-        if !has(.share), charges.contains(where: { $0.grade == .b && $0.firstSelfPaidBp == classBPercent * 100 }) {
+        if !has(.share),
+          charges.contains(where: { $0.grade == .b && $0.firstSelfPaidBp == classBPercent * 100 })
+        {
           shareless.append(code)
         }
       }
     }
     let assumed = CatalogueSurvey.notes(
-      classless: (classless.count, classless.first ?? ""), shareless: (shareless.count, shareless.first ?? ""),
+      classless: (classless.count, classless.first ?? ""),
+      shareless: (shareless.count, shareless.first ?? ""),
       classBPercent: classBPercent)
     for note in pages.notes + assumed { noted(note) }
-    if !mark.group.isEmpty { noted("the shares are those of the group \(mark.group), and count for every claim that uses this catalogue") }
+    if !mark.group.isEmpty {
+      noted(
+        "the shares are those of the group \(mark.group), and count for every claim that uses this catalogue"
+      )
+    }
     if !keepsRows {
-      noted("this chain's rules keep no rows of pages, so an older page replaces a newer one: import all in one command")
+      noted(
+        "this chain's rules keep no rows of pages, so an older page replaces a newer one: import all in one command"
+      )
     } else if mark != pagesMark {
-      changes.insert([PublicationItem.with { ($0.code, $0.sources.rows) = (CataloguePages.mark, [mark]) }], at: 0)
+      changes.insert(
+        [PublicationItem.with { ($0.code, $0.sources.rows) = (CataloguePages.mark, [mark]) }], at: 0
+      )
     }
     count += pages.count
     try await send(whole: changes)

@@ -22,7 +22,9 @@ package struct RowChoice: Sendable {
       guard parts.count == 2, let facet = Facet(rawValue: parts[0]),
         chosen.updateValue(parts[1], forKey: facet) == nil
       else {
-        throw .usage("--only is '\(text)': give one of group=, region=, limit-type= and share-type=, each once")
+        throw .usage(
+          "--only is '\(text)': give one of group=, region=, limit-type= and share-type=, each once"
+        )
       }
     }
   }
@@ -72,7 +74,8 @@ struct CataloguePages {
   var notes: [Words] {
     var notes: [Words] = leftOut > 0 ? ["\(leftOut) rows are left out by --only"] : []
     for (series, file, seen) in numbers {
-      let missing = (1...series.count).lazy.filter { !seen.contains($0) }.prefix(21).map(String.init)
+      let missing = (1...series.count).lazy.filter { !seen.contains($0) }.prefix(21).map(
+        String.init)
       guard !missing.isEmpty else { continue }
       let list = missing.prefix(20).joined(separator: ", ") + (missing.count > 20 ? ", …" : "")
       notes.append("\(file) is one of \(series.count) pages; this import lacks the pages \(list)")
@@ -80,7 +83,9 @@ struct CataloguePages {
     return notes
   }
 
-  mutating func add(_ entries: [CatalogueEntry], of file: String, page: (number: Int, of: Int)?) throws {
+  mutating func add(_ entries: [CatalogueEntry], of file: String, page: (number: Int, of: Int)?)
+    throws
+  {
     var properties: Set<PublicationSource.Property> = []
     for (entry, number) in zip(entries, 1...) {
       guard choice.takes(entry) else {
@@ -96,22 +101,30 @@ struct CataloguePages {
       if entry.isValid != false, let group = entry.personGroup { groups.insert(group) }
       count += 1
     }
-    guard count <= Self.rowsMax else { throw Objection("import at most \(Self.rowsMax) rows of pages at once") }
+    guard count <= Self.rowsMax else {
+      throw Objection("import at most \(Self.rowsMax) rows of pages at once")
+    }
     guard let page, page.of > 1 else { return }
     let series = Series(properties: properties, count: page.of)
     if !numbers.contains(where: { $0.series == series }) { numbers.append((series, file, [])) }
-    for place in numbers.indices where numbers[place].series == series { numbers[place].seen.insert(page.number) }
+    for place in numbers.indices where numbers[place].series == series {
+      numbers[place].seen.insert(page.number)
+    }
   }
 
   /// A catalogue has one share for each code, so all its pages are for one group of persons.
   /// - Parameter known: The group of its earlier pages.
   /// - Returns: That of all; empty if no row names one.
   func group(beside known: String) throws -> String {
-    guard count > 0 || leftOut == 0 else { throw Objection("no row is the one that --only names: check it") }
+    guard count > 0 || leftOut == 0 else {
+      throw Objection("no row is the one that --only names: check it")
+    }
     guard groups.count < 2 else {
       throw Objection.several(groups.sorted(), .group, in: publication)
     }
-    guard let group = groups.first, !known.isEmpty, group != known else { return groups.first ?? known }
+    guard let group = groups.first, !known.isEmpty, group != known else {
+      return groups.first ?? known
+    }
     throw Objection(
       "table.other_group: \(publication) has the shares of the group \(known), and these are for \(group): "
         + "publish a catalogue for each group")
@@ -122,7 +135,8 @@ struct CataloguePages {
     guard let region = entry.place, choice[.region] == nil, entry.isValid != false else { return }
     // The nation is 100000, a province 460000 and a city 460100.
     let digits = [2, 4].first { region.dropFirst($0).allSatisfy { $0 == "0" } } ?? region.count
-    guard !["10", "00"].contains(region.prefix(digits)), !own.hasPrefix(region.prefix(digits)) else { return }
+    guard !["10", "00"].contains(region.prefix(digits)), !own.hasPrefix(region.prefix(digits))
+    else { return }
     throw Objection(
       "table.other_region: \(file) has rows of the region \(region), which is not that of \(publication): "
         + "choose with --only region=\(own) or --only region=\(region)")
@@ -139,9 +153,13 @@ struct CataloguePages {
       row.updated = UInt64(updated.date.number) * 1_000_000 + time
     }
     (row.id, row.region) = (entry.rowID.map(RecordNumber.of) ?? "", entry.place ?? "")
-    func stating(_ property: PublicationSource.Property, _ value: Int128, sort: String? = nil) -> PublicationSource {
+    func stating(_ property: PublicationSource.Property, _ value: Int128, sort: String? = nil)
+      -> PublicationSource
+    {
       var own = row
-      (own.property, own.value, own.sort) = (property, Int64(clamping: max(0, value)), sort?.asFact ?? "")
+      (own.property, own.value, own.sort) = (
+        property, Int64(clamping: max(0, value)), sort?.asFact ?? ""
+      )
       if property == .share { own.group = entry.personGroup ?? "" }
       if [.grade, .listed].contains(property) { own.classBBp = classB }
       return own
@@ -150,8 +168,12 @@ struct CataloguePages {
     if let grade = entry.statedGrade.flatMap(ChargeClass.init) {
       rows.append(stating(.grade, Int128(PublicationCharge.Grade(grade.grade).rawValue)))
     }
-    if let limit = entry.priceLimit { rows.append(stating(.limit, limit.millionths / 100, sort: entry.limitType)) }
-    if let share = entry.statedShare { rows.append(stating(.share, share.millionths / 100, sort: entry.shareType)) }
+    if let limit = entry.priceLimit {
+      rows.append(stating(.limit, limit.millionths / 100, sort: entry.limitType))
+    }
+    if let share = entry.statedShare {
+      rows.append(stating(.share, share.millionths / 100, sort: entry.shareType))
+    }
     // A limit or share without its value says nothing of the code.
     let isOfValue = (entry.limitType ?? entry.shareType ?? entry.personGroup) != nil
     return rows.isEmpty && !isOfValue ? [stating(.listed, 0)] : rows
@@ -160,15 +182,23 @@ struct CataloguePages {
 
 extension Objection {
   /// Two rows for different types or regions give a code different values.
-  static func several(_ first: PublicationSource, _ second: PublicationSource, of code: String) -> Objection {
+  static func several(_ first: PublicationSource, _ second: PublicationSource, of code: String)
+    -> Objection
+  {
     guard first.sort != second.sort else {
       return .several([first.region, second.region].sorted(), .region, in: code)
     }
-    return .several([first.sort, second.sort].sorted(), first.property == .limit ? .limitType : .shareType, in: code)
+    return .several(
+      [first.sort, second.sort].sorted(), first.property == .limit ? .limitType : .shareType,
+      in: code)
   }
 
-  fileprivate static func several(_ values: [String], _ facet: RowChoice.Facet, in place: String) -> Objection {
+  fileprivate static func several(_ values: [String], _ facet: RowChoice.Facet, in place: String)
+    -> Objection
+  {
     let options = values.prefix(20).map { "--only \(facet.rawValue)=\($0)" }.joined(separator: ", ")
-    return Objection("table.rows_differ: the rows of \(place) are not for the same cases: choose one of \(options)")
+    return Objection(
+      "table.rows_differ: the rows of \(place) are not for the same cases: choose one of \(options)"
+    )
   }
 }

@@ -81,7 +81,8 @@ struct CatalogueSurvey {
   }
 
   static func notes(
-    classless: (count: Int, first: String), shareless: (count: Int, first: String), classBPercent: UInt32
+    classless: (count: Int, first: String), shareless: (count: Int, first: String),
+    classBPercent: UInt32
   ) -> [Words] {
     var notes: [Words] = []
     if classless.count > 0 {

@@ -53,7 +53,9 @@ struct CodePeriods {
       rows.removeAll { $0 == other }
     }
     rows.append(row)
-    rows.sort { $0.order.lexicographicallyPrecedes($1.order) || $0.order == $1.order && $0.id < $1.id }
+    rows.sort {
+      $0.order.lexicographicallyPrecedes($1.order) || $0.order == $1.order && $0.id < $1.id
+    }
     names[row] = name
   }
 
@@ -63,7 +65,8 @@ struct CodePeriods {
     var last = item.term.untilDate
     // A later class stays.
     let grade = terms.first { $0.untilDate == 0 || $0.untilDate >= first }?.charge.grade
-    if item.hasTerm, let next = terms.first(where: { $0.fromDate > first && $0.charge.grade != grade }),
+    if item.hasTerm,
+      let next = terms.first(where: { $0.fromDate > first && $0.charge.grade != grade }),
       last == 0 || last >= next.fromDate
     {
       last = next.fromDate.day(after: -1)
@@ -96,15 +99,22 @@ struct CodePeriods {
         charge.name = names[row] ?? charge.name
         assumed = row.classBBp
         // Without the rows, a share may be a page's.
-        if keepsRows, assumed > 0, charge.grade == .b, row.property == .grade { charge.firstSelfPaidBp = 0 }
+        if keepsRows, assumed > 0, charge.grade == .b, row.property == .grade {
+          charge.firstSelfPaidBp = 0
+        }
       case (.ended, _), (.nothing, .ended): return nil
       case (.nothing, .nothing):
-        let isPriced = [said(of: .limit, on: day), said(of: .share, on: day)].contains(where: \.isRow)
+        let isPriced = [said(of: .limit, on: day), said(of: .share, on: day)].contains(
+          where: \.isRow)
         guard old != nil || isPriced && (grade != nil || !keepsRows) else { return nil }
-        guard term == nil || term?.what == .charge(charge), limit != nil || share != nil else { return term }
+        guard term == nil || term?.what == .charge(charge), limit != nil || share != nil else {
+          return term
+        }
       }
       if charge.grade == .none, !classing.isRow, let grade { charge.grade = grade }
-      if charge.name.isEmpty { charge.name = terms.first { !$0.charge.name.isEmpty }?.charge.name ?? known.code }
+      if charge.name.isEmpty {
+        charge.name = terms.first { !$0.charge.name.isEmpty }?.charge.name ?? known.code
+      }
       if let old, ![charge.grade, .none].contains(old.grade) { charge.firstSelfPaidBp = 0 }
       if let share { charge.firstSelfPaidBp = UInt32(clamping: share) }
       let isOpen = !said(of: .share, on: day).isRow && charge.firstSelfPaidBp == 0
@@ -142,7 +152,9 @@ struct CodePeriods {
   /// The days on which anything may change.
   private var days: [UInt32] {
     terms.flatMap { [$0.fromDate, $0.untilDate.day(after: 1)] }
-      + rows.flatMap { [$0.fromDate, $0.untilDate.day(after: 1), $0.withdrawn ? $0.lastDay.day(after: 1) : 0] }
+      + rows.flatMap {
+        [$0.fromDate, $0.untilDate.day(after: 1), $0.withdrawn ? $0.lastDay.day(after: 1) : 0]
+      }
   }
 
   private func term(on day: UInt32) -> PublicationTerm? {
@@ -160,13 +172,16 @@ struct CodePeriods {
       if row.withdrawn { return isKnown && day > row.lastDay }
       // The ledger has the row without the end that it has got since.
       let run = terms.filter { row.fromDate...day ~= $0.fromDate }
-      return row.covers(day) || isKnown && run.first?.fromDate == row.fromDate && run.allSatisfy(row.agrees)
+      return row.covers(day)
+        || isKnown && run.first?.fromDate == row.fromDate && run.allSatisfy(row.agrees)
     }
     return hasEnded ? .ended : .nothing
   }
 
   /// The terms that have each day's meaning, with one for equal neighbours.
-  private static func joined(days: [UInt32], meaning: (UInt32) -> PublicationTerm?) -> [PublicationTerm] {
+  private static func joined(days: [UInt32], meaning: (UInt32) -> PublicationTerm?)
+    -> [PublicationTerm]
+  {
     let days = Set(days).subtracting([0]).sorted()
     var terms: [PublicationTerm] = []
     for (day, next) in zip(days, days.dropFirst() + [0]) {
@@ -196,11 +211,16 @@ extension CodePeriods.Said {
 extension PublicationSource {
   /// A row that begins later, or was changed later, goes before another.
   fileprivate var order: [Int64] {
-    [Int64(property.rawValue), Int64(fromDate), Int64(clamping: updated), withdrawn ? 1 : 0, value, Int64(untilDate)]
+    [
+      Int64(property.rawValue), Int64(fromDate), Int64(clamping: updated), withdrawn ? 1 : 0, value,
+      Int64(untilDate),
+    ]
   }
 
   /// The day of a withdrawal; without one, the row never held.
-  fileprivate var lastDay: UInt32 { updated > 0 ? UInt32(clamping: updated / 1_000_000) : fromDate.day(after: -1) }
+  fileprivate var lastDay: UInt32 {
+    updated > 0 ? UInt32(clamping: updated / 1_000_000) : fromDate.day(after: -1)
+  }
 
   fileprivate var withoutAssumption: PublicationSource {
     var row = self
@@ -208,7 +228,9 @@ extension PublicationSource {
     return row
   }
 
-  fileprivate func covers(_ day: UInt32) -> Bool { fromDate <= day && (untilDate == 0 || day <= untilDate) }
+  fileprivate func covers(_ day: UInt32) -> Bool {
+    fromDate <= day && (untilDate == 0 || day <= untilDate)
+  }
 
   fileprivate func agrees(with term: PublicationTerm) -> Bool {
     switch property {
@@ -225,7 +247,9 @@ extension PublicationSource {
   }
 
   fileprivate func withdraws(_ row: PublicationSource) -> Bool {
-    guard withdrawn, property == row.property, updated >= row.updated || updated == 0 else { return false }
+    guard withdrawn, property == row.property, updated >= row.updated || updated == 0 else {
+      return false
+    }
     if !id.isEmpty, id == row.id { return true }
     return (fromDate, value, sort, region) == (row.fromDate, row.value, row.sort, row.region)
       && (updated > row.updated || untilDate == row.untilDate)
@@ -234,7 +258,8 @@ extension PublicationSource {
   /// Whether it withdraws a row, or is a newer version of it.
   fileprivate func ends(_ row: PublicationSource, on day: UInt32) -> Bool {
     if withdrawn { return withdraws(row) && day > lastDay }
-    guard property == row.property, day >= fromDate, fromDate == row.fromDate || !id.isEmpty && id == row.id
+    guard property == row.property, day >= fromDate,
+      fromDate == row.fromDate || !id.isEmpty && id == row.id
     else { return false }
     let endsSooner = untilDate != 0 && (row.untilDate == 0 || untilDate < row.untilDate)
     return updated > row.updated || updated == row.updated && fromDate == row.fromDate && endsSooner
@@ -244,6 +269,7 @@ extension PublicationSource {
 extension UInt32 {
   /// Another day, as yyyymmdd; 0 stays 0, which is no end.
   fileprivate func day(after days: Int) -> UInt32 {
-    CalendarDate(number: self).map { CalendarDate(daysSince1970: $0.daysSince1970 + days).number } ?? 0
+    CalendarDate(number: self).map { CalendarDate(daysSince1970: $0.daysSince1970 + days).number }
+      ?? 0
   }
 }

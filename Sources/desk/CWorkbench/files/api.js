@@ -75,6 +75,11 @@ function forClerks({ code, field, value, remedy }) {
   const compared = comparison({ code, value });
   if (compared && code === 'invoice.same_treatment') return [compared, remedy];
   if (compared) return [compared, t('请核对金额后再办。', 'Check the amounts, then try again.')];
+  if (/\?(cells|column)=/.test(remedy)) {
+    return [t('这张表有需要您选择的单元格或列。', 'The table has cells or columns that need your choice.'),
+      t('请单独选择这个文件，在读到的各行上方选择后再交。',
+        'Choose this file by itself, and answer the question above its rows.')];
+  }
   switch (code) {
     case 'record.same_member':
       return [t('本岗位已经办过这一件。', 'Your post handled this already.'),

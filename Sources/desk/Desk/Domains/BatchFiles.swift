@@ -43,12 +43,15 @@ extension Desk {
       method: "POST", path: "/v1/fund/{key}/answer", name: "fundAnswer",
       summary: "Records the bank's answer to an order, from its file.",
       roles: [Funds.contract.method("report")?.roles ?? []],
-      parameters: tableParameters + ["withoutNumber": .boolean], body: .file, answer: .shape(batchFields),
+      parameters: tableParameters + ["withoutNumber": .boolean], body: .file,
+      answer: .shape(batchFields),
       once: .answer
     ) { desk, call in
       let needsNumber = try !call.flag("withoutNumber")
       let answer = try await desk.changeBatch(call) {
-        try await $0.report(.file(call.body, name: "body"), to: call.key, needsNumber: needsNumber, choices: call.tableChoices())
+        try await $0.report(
+          .file(call.body, name: "body"), to: call.key, needsNumber: needsNumber,
+          choices: call.tableChoices())
       }
       return WebResponse(answer)
     },
@@ -133,7 +136,8 @@ extension Desk {
     session.notify = { note in notes.withLock { $0.append("\(note)") } }
     let results = try await offThePool {
       try await session.results(
-        in: call.body, for: call.key, needsNumber: !call.flag("withoutNumber"), choices: call.tableChoices())
+        in: call.body, for: call.key, needsNumber: !call.flag("withoutNumber"),
+        choices: call.tableChoices())
     }
     var answer: JSON = ["notes": .texts(notes.withLock { $0 })]
     for (name, isPaid) in [("paid", true), ("failed", false)] {

@@ -167,7 +167,9 @@ extension Desk {
       }
     }
     let (table, scan, today) = (try file("table") ?? [], try file("scan"), today)
-    let papers = try await blocking { try PaperInvoice.all(in: table, today: today, choices: call.tableChoices()) }
+    let papers = try await blocking {
+      try PaperInvoice.all(in: table, today: today, choices: call.tableChoices())
+    }
     guard scan == nil || papers.count == 1 else {
       throw Problem.invalid("scan", "", remedy: "send a scan with a table of one invoice")
     }

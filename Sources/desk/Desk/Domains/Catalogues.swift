@@ -17,7 +17,10 @@ extension Desk {
       "Sets the codes of a publication from catalogues (1301 to 1319), or a policy's table. "
       + "Repeating is safe.",
     roles: [Publications.contract.method("setItems")?.roles ?? []],
-    parameters: ["name": .string, "fromDate": .whole, "classBPercent": .whole, "class": .string, "only": .string] + tableParameters,
+    parameters: [
+      "name": .string, "fromDate": .whole, "classBPercent": .whole, "class": .string,
+      "only": .string,
+    ] + tableParameters,
     body: .file,
     answer: .shape([
       "entries": .whole, "notes": .array(.string), "receipts": .array(.shape(receiptFields)),

@@ -64,7 +64,8 @@ extension Kind {
 
 extension Desk {
   static let domainRoutes =
-    identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute, debtsRoute, previewRoute] + monthRoutes
+    identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute, debtsRoute, previewRoute]
+    + monthRoutes
     + applicationRoutes + benefitRoutes
 
   /// Texts for examples, by the name of a field that means different things in the stories.

@@ -40,11 +40,14 @@ extension Desk {
         method: "POST", path: "/v1/months/{key}/payees", name: "monthPayees",
         summary: "Enters or confirms the payees of a month's claims, from a table of institutions.",
         roles: [[AccountContract.handler, AccountContract.reviewer]],
-        parameters: monthParameters + tableParameters + ["replace": .boolean], body: .file, answer: monthAnswer,
+        parameters: monthParameters + tableParameters + ["replace": .boolean], body: .file,
+        answer: monthAnswer,
         once: .answer
       ) { desk, call in
         try await desk.month(call, in: call.query) {
-          try await $0.namePayees(from: call.body, call.reasoned(), replaces: call.flag("replace"), choices: call.tableChoices())
+          try await $0.namePayees(
+            from: call.body, call.reasoned(), replaces: call.flag("replace"),
+            choices: call.tableChoices())
         }
       },
     ] + WholeMonth.Step.allCases.map(monthRoute)

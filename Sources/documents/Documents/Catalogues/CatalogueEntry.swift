@@ -110,7 +110,9 @@ extension CatalogueEntry: Tabular {
 extension ContentReader {
   /// The number of a page, and of all pages.
   var pageNumbers: (number: Int, of: Int)? {
-    let numbers = ["pageNum", "pages"].compactMap { document.first($0).flatMap { Int(document.text(of: $0)) } }
+    let numbers = ["pageNum", "pages"].compactMap {
+      document.first($0).flatMap { Int(document.text(of: $0)) }
+    }
     return numbers.count == 2 ? (numbers[0], numbers[1]) : nil
   }
 

@@ -48,7 +48,9 @@ struct RowTable<Content: Tabular>: Sendable {
     for column in columns {
       let place = { row.place(of: column.column, named: column.name) }
       let written = try text(at: column.column, in: row, as: column)
-      if let twin = column.twin, try !column.usage.isSame(text(at: twin, in: row, as: column), written) {
+      if let twin = column.twin,
+        try !column.usage.isSame(text(at: twin, in: row, as: column), written)
+      {
         throw .twoValues(row, twin, column.column, headings, of: column.label)
       }
       guard let written else {
@@ -77,7 +79,9 @@ struct RowTable<Content: Tabular>: Sendable {
   }
 
   /// A dash in a name or a specification stays text.
-  private func text(at place: Int, in row: TableRow, as column: Column) throws(DocumentFault) -> String? {
+  private func text(at place: Int, in row: TableRow, as column: Column) throws(DocumentFault)
+    -> String?
+  {
     guard column.usage.measure == nil, !column.usage.isKey else {
       return try headings.text(at: place, in: row, column.usage)
     }

@@ -68,7 +68,9 @@ public struct PayeeTable: Sendable {
   /// - Throws: `DocumentFault`, which names the line.
   public init(_ bytes: [UInt8]) throws(DocumentFault) { try self.init(bytes, for: .sealed) }
 
-  package init(_ bytes: [UInt8], for use: Use, choices: TableChoices = .showing) throws(DocumentFault) {
+  package init(_ bytes: [UInt8], for use: Use, choices: TableChoices = .showing)
+    throws(DocumentFault)
+  {
     self.use = use
     let source = ByteSource(bytes, choices: choices)
     let file: TableFile
@@ -82,7 +84,9 @@ public struct PayeeTable: Sendable {
     let further = [Column.bank, Column.city] + (use == .holders ? [Column.region] : [])
     // A table without its first column is told which headings that may have.
     let isLiteral = use == .sealed && !isWorkbook
-    let found = try HeadedTable.all(in: file, columns: Column.single + further, isLiteral: isLiteral) {
+    let found = try HeadedTable.all(
+      in: file, columns: Column.single + further, isLiteral: isLiteral
+    ) {
       $0.contains(first) || use != .sealed && $0.count > 3
     }
     guard var table = found.tables.first else {
@@ -120,13 +124,15 @@ public struct PayeeTable: Sendable {
       $0.contains(Column.payment)
     }
     guard !found.tables.isEmpty else { return nil }
-    return try PayeeTable(source.bytes(most: FileLimits.document.bytes), for: .draft, choices: source.choices)
+    return try PayeeTable(
+      source.bytes(most: FileLimits.document.bytes), for: .draft, choices: source.choices)
   }
 
   /// The columns of a batch's table.
   package static var sought: SoughtTable {
     var table = SoughtTable(
-      Column.single + [Column.bank, Column.city], needing: [Column.payment, Column.claims, Column.amount])
+      Column.single + [Column.bank, Column.city],
+      needing: [Column.payment, Column.claims, Column.amount])
     table.single = Column.single
     table.summed = [Column.amount]
     return table

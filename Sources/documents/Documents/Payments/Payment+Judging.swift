@@ -31,7 +31,9 @@ extension Payment {
       ? notPaid + [aside.trouble, aside.doubt]
       : [
         aside.success, aside.doubt, movedMoney,
-        failed.flatMap { unclearFailure($0, cells, others, isFailedByCode, [name, ordered].compactMap(\.self)) },
+        failed.flatMap {
+          unclearFailure($0, cells, others, isFailedByCode, [name, ordered].compactMap(\.self))
+        },
       ]
     let hesitation = (paid ?? failed) == nil ? nil : against.compactMap(\.self).first
     let isUnsure = hesitation != nil

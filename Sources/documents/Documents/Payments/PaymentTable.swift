@@ -22,7 +22,9 @@ enum PaymentTable {
     number, batch, reference, account, name, amount, paid, currency, purpose, result, isPaid, code,
     reason,
   ]
-  private static let single: [TableColumn] = [number, batch, reference, account, name, amount, paid, currency]
+  private static let single: [TableColumn] = [
+    number, batch, reference, account, name, amount, paid, currency,
+  ]
 
   static var sought: SoughtTable {
     var table = SoughtTable(columns, needing: [account])
@@ -39,7 +41,8 @@ enum PaymentTable {
   /// Parts of the headings of unread columns that may hold the bank's word, or an amount that is
   /// not the payment's.
   private static let messageHints: [String] = [
-    "备注", "注释", "说明", "信息", "描述", "原因", "反馈", "提示", "消息", "意见", "状态", "结果", "情况", "remark", "message", "msg",
+    "备注", "注释", "说明", "信息", "描述", "原因", "反馈", "提示", "消息", "意见", "状态", "结果", "情况", "remark",
+    "message", "msg",
     "desc", "note",
   ]
   private static let otherNumberHints: [String] = [
@@ -84,9 +87,13 @@ enum PaymentTable {
     while let row = try rows.next() { try add(row, ordered: table.summed[0], to: &batch) }
     batch.numberThroughPages()
     // A text that also stands beside a success is no word about a failure.
-    let succeeded = batch.payments.filter { $0.stated == .paid || BankWords($0.remarks, quoting: []).success != nil }
+    let succeeded = batch.payments.filter {
+      $0.stated == .paid || BankWords($0.remarks, quoting: []).success != nil
+    }
     let harmless = Set(succeeded.flatMap(\.messages))
-    for place in batch.payments.indices { batch.payments[place].messages.removeAll(where: harmless.contains) }
+    for place in batch.payments.indices {
+      batch.payments[place].messages.removeAll(where: harmless.contains)
+    }
     readTitles(table.titles, into: &batch)
     for note in table.notes + rows.notes { notes.add(note) }
     try batch.settle(&notes)
@@ -104,7 +111,9 @@ enum PaymentTable {
     batch.number = number
   }
 
-  private static func add(_ row: HeadedRow, ordered amount: TableColumn, to batch: inout PaymentBatch) throws(DocumentFault) {
+  private static func add(
+    _ row: HeadedRow, ordered amount: TableColumn, to batch: inout PaymentBatch
+  ) throws(DocumentFault) {
     guard batch.payments.count < PaymentText.paymentsMax else {
       throw .expandsTooFar("table", what: "too many payments", limit: "\(PaymentText.paymentsMax)")
     }
@@ -123,7 +132,9 @@ enum PaymentTable {
     payment.purpose = try row.text(purpose)
     payment.reason = try row.text(reason)
     try readResult(of: row, into: &payment)
-    if amount != paid, let other = try row.amount(paid) { payment.compare(paid: other, under: paid.label) }
+    if amount != paid, let other = try row.amount(paid) {
+      payment.compare(paid: other, under: paid.label)
+    }
     batch.payments.append(payment)
   }
 

@@ -72,6 +72,23 @@ struct PaymentText {
   /// - Returns: `nil` if the first line does not state a sum as well.
   func batch(_ notes: inout Notes) throws(DocumentFault) -> PaymentBatch? {
     guard let amounts = try amounts() else { return nil }
+    do { return try batch(of: amounts, &notes) } catch {
+      // A column of any table may add up to a cell above it.
+      guard accounts == nil else { throw error }
+      return nil
+    }
+  }
+
+  /// The column in which most rows have an account.
+  private var accounts: Int? {
+    rows[0].indices.first { column in
+      rows.count { Self.isAccount($0[column]) || CodeText.isShortened($0[column]) } * 2 > rows.count
+    }
+  }
+
+  private func batch(
+    of amounts: (column: Int, total: Fen), _ notes: inout Notes
+  ) throws(DocumentFault) -> PaymentBatch {
     for column in rows[0].indices where column != amounts.column {
       if let short = rows.lazy.map({ $0[column] }).first(where: CodeText.isShortened) {
         throw .malformedCode(
@@ -111,9 +128,6 @@ struct PaymentText {
     }
     // Any table has a row that counts those after it by chance. A batch has accounts, and a first
     // line that is no payment.
-    let accounts = rows[0].indices.first { column in
-      rows.count { Self.isAccount($0[column]) || CodeText.isShortened($0[column]) } * 2 > rows.count
-    }
     guard totals.count == 1, columns.count == 1, let accounts,
       head.dropFirst(accounts).first.map(Self.isAccount) != true
         || head.dropFirst(columns[0]).first.flatMap(Fen.init(yuan:)) != totals[0]

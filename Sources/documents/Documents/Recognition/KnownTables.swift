@@ -24,7 +24,9 @@ struct KnownTables {
       description: firstRow.isEmpty
         ? "The workbook has no value in a visible sheet."
         : "The file is a table of no known kind; its widest first row has: \(cells).",
-      remedy: "Name its columns with --column; docs/guides/tables.md has the headings of each kind of table.")
+      remedy: firstRow.isEmpty
+        ? "Show the sheet that is meant, or fetch the file again."
+        : "Name its columns with --column; docs/guides/tables.md has the headings of each kind.")
   }
 
   /// - Returns: `nil` if the file has no known table.
@@ -149,15 +151,19 @@ struct KnownTables {
     // Many tables have as many columns: the flag and the codes must stand in their places too.
     func hasFlags(at column: Int?) -> Bool {
       let fitting = head.rows.count { row in
-        column.flatMap { row[$0] }.flatMap(Bool.init(written:)) != nil && row[0].flatMap(CodeText.read) != nil
+        column.flatMap { row[$0] }.flatMap(Bool.init(written:)) != nil
+          && row[0].flatMap(CodeText.read) != nil
       }
       return fitting * 2 > head.rows.count
     }
-    if head.columns == SettlementTable.columns.count + 1, hasFlags(at: head.columns - 2) {
+    if head.columns == SettlementTable.columns.count + 1, hasFlags(at: head.columns - 2),
+      head.rows.allSatisfy({ $0[3]?.contains(where: \.isNumber) != false })
+    {
       kind = "3202"
       fault = head.fault(SettlementTable.columns, of: SettlementLine.self)
     } else if let layout = CatalogueLayout.all.first(where: { layout in
- layout.columns == head.columns && hasFlags(at: layout.names.first { $1 == "vali_flag" }?.key) }) {
+      layout.columns == head.columns && hasFlags(at: layout.names.first { $1 == "vali_flag" }?.key)
+    }) {
       kind = layout.call
       fault = head.fault(layout.names(of: head.columns), of: CatalogueEntry.self)
     } else {

@@ -67,7 +67,7 @@ public struct SettlementTable: Sendable {
   init?(_ head: TableHead) {
     form = head.form
     for (isResult, columns) in [(true, Self.resultColumns), (false, Self.columns)]
-    where head.header != nil || columns.count <= head.columns {
+    where head.header != nil || columns.count...(columns.count * 4) ~= head.columns {
       let more = (columns.count..<max(columns.count, head.columns)).map { "column \($0 + 1)" }
       let names = head.header ?? columns + more
       let isLine = { (line: SettlementLine) in

@@ -57,7 +57,9 @@ struct ColumnNames: Sendable {
     for place in heading.names.indices.reversed() {
       let groups = heading.names[..<place].map(Self.withoutEnding)
       let below = heading.names[(place + 1)...]
-      guard case (var match, let used)? = match(heading.names[place], beside: groups + below + heading.brackets)
+      guard
+        case (var match, let used)? = match(
+          heading.names[place], beside: groups + below + heading.brackets)
       else { continue }
       let usage = columns[match.column].usage
       let fits =

@@ -27,7 +27,9 @@ struct ColumnUsage: Sendable {
   let role: Role?
 
   /// Takes names and hints with `|` between them.
-  init(_ names: String, hints: String = "", _ measure: TableColumn.Measure? = nil, role: Role? = nil) {
+  init(
+    _ names: String, hints: String = "", _ measure: TableColumn.Measure? = nil, role: Role? = nil
+  ) {
     self.names = names.split(separator: "|").map(String.init)
     self.hints = hints.split(separator: "|").map(String.init)
     self.measure = measure

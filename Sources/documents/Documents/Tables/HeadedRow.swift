@@ -10,7 +10,8 @@ package struct HeadedRow {
   package func outline(of columns: [FormColumn]) throws(DocumentFault) -> Outline {
     var outline = Outline()
     for form in columns {
-      outline.add(form.column.names.last ?? "", form.column.label, try shown(form).map { .text($0) })
+      outline.add(
+        form.column.names.last ?? "", form.column.label, try shown(form).map { .text($0) })
     }
     return outline
   }

@@ -121,7 +121,9 @@ extension DocumentFault {
       code: "document.value_missing", place: column.label, value: present,
       description: "The table has no column \(column.label); the headings in \(place) are: "
         + "\(clipped(present, to: 400)).",
-      remedy: "Name the column with --column \(column.label)=LETTER, or give it one of these headings: \(names).")
+      remedy:
+        "Name the column with --column \(column.label)=LETTER, or give it one of these headings: \(names)."
+    )
   }
 
   static func twoColumns(_ headings: [String], for label: String) -> DocumentFault {

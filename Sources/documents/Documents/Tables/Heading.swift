@@ -21,7 +21,9 @@ struct Heading {
   /// The column's own name.
   var key: String { names.last ?? "" }
 
-  var isInPercent: Bool { (brackets + names.dropFirst()).contains { $0.contains(where: "%百".contains) } }
+  var isInPercent: Bool {
+    (brackets + names.dropFirst()).contains { $0.contains(where: "%百".contains) }
+  }
 
   /// A word which says that amounts are not in yuan.
   var otherUnit: String? {
@@ -60,7 +62,8 @@ struct Heading {
   /// Whether a word is a unit of amounts or shares.
   static func isUnit(_ word: String) -> Bool {
     let clause = String(word.prefix { !",;、".contains($0) })
-    return clause == "%" || ["¥", "￥"].contains(clause) || Payment.isYuan(clause) || isOtherUnit(clause)
+    return clause == "%" || ["¥", "￥"].contains(clause) || Payment.isYuan(clause)
+      || isOtherUnit(clause)
   }
 
   static func isOtherUnit(_ word: String) -> Bool {

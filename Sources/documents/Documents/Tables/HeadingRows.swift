@@ -33,7 +33,8 @@ struct HeadingRows {
     let counts = rows.map { row in
       row.texts().contains(where: \.isValue) ? 0 : row.texts().count
     }
-    guard let most = counts.max(), most * 2 > columns, let place = counts.firstIndex(of: most) else {
+    guard let most = counts.max(), most * 2 > columns, let place = counts.firstIndex(of: most)
+    else {
       return nil
     }
     return HeadingRows(around: place, in: rows) { _ in false }

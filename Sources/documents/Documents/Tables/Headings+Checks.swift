@@ -22,7 +22,9 @@ extension Headings {
   /// The headings with their letters, as refusals list them.
   static func list(_ texts: [String]) -> String {
     texts.indices.filter { !texts[$0].isEmpty }
-      .map { "\(SheetPlace.letters(of: $0)) \(texts[$0].split(whereSeparator: \.isNewline).joined())" }
+      .map {
+        "\(SheetPlace.letters(of: $0)) \(texts[$0].split(whereSeparator: \.isNewline).joined())"
+      }
       .joined(separator: ", ")
   }
 
@@ -80,18 +82,23 @@ extension DocumentFault {
       code: "table.unread_column", place: place, value: heading,
       description: "\(place) has the heading “\(clipped(heading))”, "
         + "which looks like \(label) and is not read.",
-      remedy: "If it is that, give --column \(label)=\(letter); if the table has none, --column \(label)=")
+      remedy:
+        "If it is that, give --column \(label)=\(letter); if the table has none, --column \(label)="
+    )
   }
 
   /// Two columns for one value differ in a row.
   static func twoValues(
     _ row: TableRow, _ first: Int, _ second: Int, _ headings: Headings, of label: String
   ) -> DocumentFault {
-    let both = [first, second].map { "\(SheetPlace.letters(of: $0)) “\(clipped(headings.texts[$0]))”" }
-      .joined(separator: ", ")
+    let both = [first, second].map {
+      "\(SheetPlace.letters(of: $0)) “\(clipped(headings.texts[$0]))”"
+    }
+    .joined(separator: ", ")
     return DocumentFault(
       code: "table.two_columns", place: row.place, value: both,
-      description: "\(row.place) has different values under \(both), and each could be the \(label).",
+      description:
+        "\(row.place) has different values under \(both), and each could be the \(label).",
       remedy: "Name the one that is meant with --column \(label)=LETTER.")
   }
 }

@@ -57,7 +57,9 @@ struct Headings: Sendable {
     guard let first = places.first else { return nil }
     var text = try self.text(at: first, in: row, usage, isAmount: isAmount)
     for place in places.dropFirst() where usage.isCompared {
-      guard let other = try self.text(at: place, in: row, usage, isAmount: isAmount) else { continue }
+      guard let other = try self.text(at: place, in: row, usage, isAmount: isAmount) else {
+        continue
+      }
       if text == nil, fits[place, default: .plain] <= .plain { text = other }
       guard usage.isSame(text, other) else {
         throw .twoValues(row, first, place, self, of: column.label)

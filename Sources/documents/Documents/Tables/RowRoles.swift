@@ -38,7 +38,9 @@ struct RowRoles: Sendable {
     let hasKey = keys.contains { row[$0]?.isIdentifier == true || row.flaws[$0] == .error }
     if hasKey, !first.isLabel, !Self.isSigner(first) { return .values }
     let texts = row.texts()
-    if headingRows.contains(where: { $0 == texts || texts.count > 1 && texts.allSatisfy($0.contains) }) {
+    if headingRows.contains(where: {
+      $0 == texts || texts.count > 1 && texts.allSatisfy($0.contains)
+    }) {
       return .nothing
     }
     if row.hasColumnNumbers, !headingRows.isEmpty { return .nothing }
@@ -61,7 +63,9 @@ struct RowRoles: Sendable {
     if cells[0].text.isLabel || Self.isSigner(cells[0].text) {
       // A label owns the cell after it.
       let free = zip(cells, [nil] + cells.map(Optional.some)).filter { cell, before in
-        let isOwned = before.map { $0.text.last.map("：:".contains) == true || Self.isSigner($0.text) }
+        let isOwned = before.map {
+          $0.text.last.map("：:".contains) == true || Self.isSigner($0.text)
+        }
         return isOwned != true && WrittenDate(cell.text) == nil
       }
       let hasValue = free.contains { cell, _ in
@@ -77,13 +81,15 @@ struct RowRoles: Sendable {
         && labels.allSatisfy { label in
           label.column == firstColumn || keys.contains(label.column) || !read.contains(label.column)
         }
-      return isFigure && !keys.isEmpty && !labels.contains(where: \.text.hasDigit) ? .sum(nil) : .values
+      return isFigure && !keys.isEmpty && !labels.contains(where: \.text.hasDigit)
+        ? .sum(nil) : .values
     }
     let text = cells[0].text
     if text.hasPrefix("#") { return text.last.map("!?A".contains) == true ? .values : .remark }
     guard cells.count == 1 else { return .values }
     // A code alone is a row whose values were lost, or one of a list.
-    let isCode = CodeText.read(text) != nil || CodeText.isShortened(text) || text.withoutRegion != text
+    let isCode =
+      CodeText.read(text) != nil || CodeText.isShortened(text) || text.withoutRegion != text
     return isCode && text.contains { $0.isLetter || $0.isNumber } ? .values : .remark
   }
 

@@ -66,7 +66,8 @@ package struct TableChoices: Hashable, Sendable {
   private static func place(of heading: String, in headings: [String]) -> Int? {
     let sought = Heading.folded(heading)
     let whole = headings.indices.filter { Heading.folded(headings[$0]) == sought }
-    let found = whole.isEmpty ? headings.indices.filter { Heading(headings[$0]).key == sought } : whole
+    let found =
+      whole.isEmpty ? headings.indices.filter { Heading(headings[$0]).key == sought } : whole
     if found.count == 1 { return found[0] }
     return headings.indices.first { SheetPlace.letters(of: $0) == heading.uppercased() }
   }

@@ -109,7 +109,9 @@ struct TableForm: Sendable {
   }
 
   /// The cells of the widest line that could be one of headings.
-  private static func widestWords(_ source: TextSource, _ separator: UInt8) throws(DocumentFault) -> Int? {
+  private static func widestWords(_ source: TextSource, _ separator: UInt8) throws(DocumentFault)
+    -> Int?
+  {
     var lines = try LineReader(source)
     var widest: Int?
     for number in 1...linesMax {

@@ -48,7 +48,8 @@ package struct TablePreview: Sendable {
       for form in forms {
         let head = try TableHead(form, isHeaded: true) { names.match($0) != nil }
         guard let header = head.header else { continue }
-        own.append(HeadedTable(form: head.form, titles: head.titles, headings: Headings(header, names)))
+        own.append(
+          HeadedTable(form: head.form, titles: head.titles, headings: Headings(header, names)))
       }
       if let best = own.max(by: { $0.headings.fits.count < $1.headings.fits.count }) {
         found.append(best)
@@ -66,7 +67,8 @@ package struct TablePreview: Sendable {
     notes = file.notes
     // Further sheets go on with the same table.
     let columns = names.columns.filter(best.has)
-    for var table in found where columns.count(where: table.has) * 2 > columns.count || found.count == 1 {
+    for var table in found
+    where columns.count(where: table.has) * 2 > columns.count || found.count == 1 {
       table.summed = sought.summed
       do { try Self.check(table, sought) } catch { fault = fault ?? error }
       do { try read(table, sought) } catch { fault = fault ?? error }

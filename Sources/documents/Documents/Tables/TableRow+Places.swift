@@ -22,7 +22,9 @@ extension TableRow {
 
   /// The text of a cell that is read. A flaw elsewhere in the row harms nobody.
   /// - Parameter maySum: Whether a number that is merged over rows could be their sum.
-  func value(at column: Int, named name: String, maySum: Bool = true) throws(DocumentFault) -> String? {
+  func value(at column: Int, named name: String, maySum: Bool = true) throws(DocumentFault)
+    -> String?
+  {
     guard let flaw = flaws[column], flaw != .merged || maySum else { return self[column] }
     let place = place(of: column, named: name)
     let text = self[column] ?? ""

@@ -158,7 +158,8 @@ struct TableSums {
     guard sum.label != nil else {
       return DocumentFault(
         code: "document.value_missing", place: place, value: amount.yuan,
-        description: "\(place) has \(amount.yuan) in a row without a number, and it is no sum of other rows.",
+        description:
+          "\(place) has \(amount.yuan) in a row without a number, and it is no sum of other rows.",
         remedy: "Fill in the row, or correct the sum.")
     }
     let before = sums.last { $0.mark.count < sum.mark.count }?.mark.above[2 * index] ?? .zero

@@ -11,7 +11,9 @@ package enum WordList {
       guard forms.count < 2 else { throw .severalSheets(forms) }
       try forms.first?.checkSeen()
       for row in forms.first?.sheetRows ?? [] {
-        for place in 0..<row.count { texts += try [row.value(at: place, named: column.label)].compactMap(\.self) }
+        for place in 0..<row.count {
+          texts += try [row.value(at: place, named: column.label)].compactMap(\.self)
+        }
       }
     } else {
       var lines = try TextLines(source)

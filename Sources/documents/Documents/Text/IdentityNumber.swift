@@ -16,7 +16,9 @@ package enum IdentityNumber {
 
   /// Refuses a text that identifies nobody: no black list or yearly limit would know it. The fault
   /// does not repeat the text.
-  package static func check(_ text: String, at place: @autoclosure () -> String) throws(DocumentFault) {
+  package static func check(_ text: String, at place: @autoclosure () -> String)
+    throws(DocumentFault)
+  {
     guard let flaw = flaw(of: text) else { return }
     throw DocumentFault(
       code: "person.not_identified", place: place(), value: "",
@@ -48,7 +50,9 @@ package enum IdentityNumber {
 
   /// - Parameter bytes: Its letters and digits; 0 for those beyond ASCII.
   private static func isMasked(_ number: [Unicode.Scalar], _ bytes: [UInt8]) -> Bool {
-    let isSign = { (scalar: Unicode.Scalar) in !scalar.properties.isAlphabetic && !("0"..."9" ~= scalar) }
+    let isSign = { (scalar: Unicode.Scalar) in
+      !scalar.properties.isAlphabetic && !("0"..."9" ~= scalar)
+    }
     // Documents have single signs between their parts, as in A123456(7).
     if number.contains(where: { isSign($0) && !"()-/._:〔〕".unicodeScalars.contains($0) }) {
       return number.dropFirst().dropLast().contains(where: isSign) || bytes.count < 15
@@ -57,7 +61,8 @@ package enum IdentityNumber {
       number[$0] == number[$0 - 1] && number[$0] == number[$0 - 2] && !("0"..."9" ~= number[$0])
     }
     guard runs.isEmpty else { return true }
-    guard [15, 18].contains(bytes.count), bytes.allSatisfy({ $0.isDigit || "XO".utf8.contains($0) }) else {
+    guard [15, 18].contains(bytes.count), bytes.allSatisfy({ $0.isDigit || "XO".utf8.contains($0) })
+    else {
       return false
     }
     // A letter for a digit, or one digit for the whole day of birth.
@@ -68,8 +73,11 @@ package enum IdentityNumber {
   /// Whether it begins as the number of an identity card does, and lacks its end.
   private static func isCut(_ digits: [Int]) -> Bool {
     func hasBirthday(years: Range<Int>, century: Int) -> Bool {
-      let parts = [years, years.upperBound..<(years.upperBound + 2), (years.upperBound + 2)..<(years.upperBound + 4)]
-        .map { digits[$0].reduce(0) { $0 * 10 + $1 } }
+      let parts = [
+        years, years.upperBound..<(years.upperBound + 2),
+        (years.upperBound + 2)..<(years.upperBound + 4),
+      ]
+      .map { digits[$0].reduce(0) { $0 * 10 + $1 } }
       return 1_900...2_099 ~= century + parts[0]
         && CalendarDate(year: century + parts[0], month: parts[1], day: parts[2]) != nil
     }

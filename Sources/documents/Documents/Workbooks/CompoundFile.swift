@@ -6,6 +6,10 @@ struct CompoundFile {
     let name: String
     let firstSector: Int
     let bytesCount: Int
+    /// The entries before and after it in its folder's tree.
+    let siblings: [Int]
+    /// The top of a folder's tree.
+    let child: Int
   }
 
   /// Sector numbers from here on are marks, such as the end of a chain.
@@ -38,8 +42,24 @@ struct CompoundFile {
       let units = (0..<32).map { UInt16(entry.number(at: 2 * $0, bytes: 2)) }.prefix { $0 != 0 }
       return Entry(
         name: String(decoding: units, as: UTF16.self).lowercased(),
-        firstSector: entry.number(at: 116, bytes: 4), bytesCount: entry.number(at: 120, bytes: 4))
+        firstSector: entry.number(at: 116, bytes: 4), bytesCount: entry.number(at: 120, bytes: 4),
+        siblings: [68, 72].map { entry.number(at: $0, bytes: 4) },
+        child: entry.number(at: 76, bytes: 4))
     }
+    entries = topEntries
+  }
+
+  /// The root and the entries directly in it: a folder may hold another, embedded workbook.
+  private var topEntries: [Entry] {
+    var found: Set<Int> = [0]
+    var open = entries.first.map { [$0.child] } ?? []
+    while let place = open.popLast() {
+      if entries.indices.contains(place), found.insert(place).inserted {
+        open += entries[place].siblings
+      }
+    }
+    // Some writers leave the tree empty.
+    return found.count > 1 ? found.sorted().map { entries[$0] } : entries
   }
 
   /// - Parameter name: In lower case.

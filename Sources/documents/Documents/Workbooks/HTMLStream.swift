@@ -26,7 +26,8 @@ final class HTMLStream {
     parser.pointee._private = Unmanaged.passUnretained(stream).toOpaque()
     parser.pointee.sax.pointee = handler
     let options = [
-      HTML_PARSE_RECOVER, HTML_PARSE_NONET, HTML_PARSE_NOERROR, HTML_PARSE_NOWARNING, HTML_PARSE_IGNORE_ENC,
+      HTML_PARSE_RECOVER, HTML_PARSE_NONET, HTML_PARSE_NOERROR, HTML_PARSE_NOWARNING,
+      HTML_PARSE_IGNORE_ENC,
     ].reduce(0) { $0 | Int32($1.rawValue) }
     // The handler builds no tree.
     text.withUnsafeBytes { bytes in

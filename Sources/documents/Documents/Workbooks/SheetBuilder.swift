@@ -90,7 +90,8 @@ struct SheetBuilder {
     if !isInOrder { try sortRows() }
     for (first, last) in merged { try fill(from: first, to: last) }
     for (first, last) in ruled {
-      for cell in try filledCells(from: first, to: last) where unseen.cells[cell.row + 1]?[cell.column] == nil {
+      for cell in try filledCells(from: first, to: last)
+      where unseen.cells[cell.row + 1]?[cell.column] == nil {
         try mark(cell, as: .inPart)
       }
     }
@@ -137,7 +138,8 @@ struct SheetBuilder {
   }
 
   /// The cells of an area that have a value.
-  private func filledCells(from first: Address, to last: Address) throws(DocumentFault) -> [Address] {
+  private func filledCells(from first: Address, to last: Address) throws(DocumentFault) -> [Address]
+  {
     var cells: [Address] = []
     for row in rows[position(ofLine: first.row + 1)...] {
       guard row.line <= last.row + 1 else { break }

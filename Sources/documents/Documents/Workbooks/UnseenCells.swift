@@ -59,7 +59,9 @@ extension Workbook.Sheet {
       }
     }
     guard marked.count > Self.namedMax else { return notes }
-    return notes + [Note(sheet: name, meaning: "rows that are hidden or struck out: \(marked.count)")]
+    return notes + [
+      Note(sheet: name, meaning: "rows that are hidden or struck out: \(marked.count)")
+    ]
   }
 }
 
@@ -79,7 +81,8 @@ extension TableForm {
       for column in columns ?? Array(0..<row.count) {
         guard let text = row[column] else { continue }
         if unseen.cells[row.line]?[column] != nil {
-          throw .unseen("\(SheetPlace.cell(column: column, row: row.line, sheet: sheet.name))", text)
+          throw .unseen(
+            "\(SheetPlace.cell(column: column, row: row.line, sheet: sheet.name))", text)
         }
         if !isHeading, unseen.columns.contains(column) {
           throw .unseen(place(ofColumn: column), headingRows.last?[column] ?? text)

@@ -4,7 +4,9 @@
 final class WebTable: HTMLListener {
   private typealias Mark = UnseenCells.Mark
 
-  private static let blocks: Set<String> = ["p", "div", "br", "caption", "li", "h1", "h2", "h3", "h4"]
+  private static let blocks: Set<String> = [
+    "p", "div", "br", "caption", "li", "h1", "h2", "h3", "h4",
+  ]
   private static let silent: Set<String> = ["title", "script", "style", "xml", "select"]
 
   private let budget: WorkbookBudget
@@ -35,9 +37,10 @@ final class WebTable: HTMLListener {
     guard table.hasCells else { return nil }
     // The parser closes what a download has cut off.
     let last = text.indices.reversed().first { place in
-      text[place] == UInt8(ascii: "<") && ["<td", "</table"].contains { tag in
-        text[place...].lazy.map { $0 | 0x20 }.starts(with: tag.utf8)
-      }
+      text[place] == UInt8(ascii: "<")
+        && ["<td", "</table"].contains { tag in
+          text[place...].lazy.map { $0 | 0x20 }.starts(with: tag.utf8)
+        }
     }
     if let last, text[last + 1] != UInt8(ascii: "/") { throw .truncated(bytes: bytes.count) }
     var workbook = Workbook()
@@ -54,7 +57,9 @@ final class WebTable: HTMLListener {
     let around = open.last?.mark
     let mark = around == .hidden ? around : mark(of: name, attributes) ?? around
     open.append((name, mark))
-    func count(_ attribute: String) -> Int { max(1, Int(attributes[attribute].flatMap { UInt16($0) } ?? 1)) }
+    func count(_ attribute: String) -> Int {
+      max(1, Int(attributes[attribute].flatMap { UInt16($0) } ?? 1))
+    }
     switch name {
     case "td", "th":
       try flush()
@@ -68,7 +73,9 @@ final class WebTable: HTMLListener {
       try flush()
       (column, covered) = (0, [:])
     case "col":
-      if mark == .hidden, around == nil { try builder.hide(columns: column, column + count("span") - 1) }
+      if mark == .hidden, around == nil {
+        try builder.hide(columns: column, column + count("span") - 1)
+      }
       column += count("span")
     default: if Self.blocks.contains(name) { try breakLine() }
     }
@@ -103,7 +110,9 @@ final class WebTable: HTMLListener {
     try builder.merge(first, last)
     guard down > 1 else { return }
     try budget.spend(across * MemoryLayout<Int>.size)
-    for column in first.column..<min(column, max(first.column, TableForm.columnsMax)) { covered[column] = last.row }
+    for column in first.column..<min(column, max(first.column, TableForm.columnsMax)) {
+      covered[column] = last.row
+    }
   }
 
   private func breakLine() throws(DocumentFault) {
@@ -144,7 +153,9 @@ final class WebTable: HTMLListener {
   private func readStyleSheet() throws(DocumentFault) {
     for rule in String(decoding: styleSheet, as: UTF8.self).lowercased().split(separator: "}") {
       let parts = rule.split(separator: "{").suffix(2)
-      guard parts.count == 2, let mark = Self.mark(ofStyle: String(parts.last ?? "")) else { continue }
+      guard parts.count == 2, let mark = Self.mark(ofStyle: String(parts.last ?? "")) else {
+        continue
+      }
       for selector in parts.first?.split(separator: ",") ?? [] where selector.contains(".") {
         let name = selector.split(separator: ".").last?.prefix { !$0.isWhitespace } ?? ""
         try budget.spend(64)

@@ -14,7 +14,8 @@ struct XLSFile {
 
   /// Whether a file begins with a record, as those of Excel 2 to 4 do.
   static func isOlder(_ head: [UInt8]) -> Bool {
-    head.count > 4 && head[0] == 9 && [0, 2, 4, 8].contains(head[1]) && 4...16 ~= head[2] && head[3] == 0
+    head.count > 4 && head[0] == 9 && [0, 2, 4, 8].contains(head[1]) && 4...16 ~= head[2]
+      && head[3] == 0
   }
 
   /// - Returns: `nil` for a document of another office program.
@@ -49,7 +50,10 @@ struct XLSFile {
       case .begin: guard try record.number(2) == Self.version else { throw Self.older }
       case .password: throw .encrypted("workbook")
       case .dateSystem: formats.countsFrom1904 = try record.number(2) == 1
-      case .format: try formats.define(format: record.number(2), as: record.text())
+      case .format:
+        // A number in a format that is cut is no amount.
+        let number = try record.number(2)
+        formats.define(format: number, as: (try? record.text()) ?? "0¤")
       case .font:
         try record.skip(2)
         formats.addFont(isStruck: try record.number(2) & 8 != 0)

@@ -37,7 +37,8 @@ struct XLSRecord {
     kind = Kind(rawValue: stream.number(at: 0, bytes: 2))
     bytes = try Self.body(from: &stream)
     while stream.number(at: 0, bytes: 2) == Kind.continuation.rawValue {
-      continuations.append(try Self.body(from: &stream))
+      let body = try Self.body(from: &stream)
+      if !body.isEmpty { continuations.append(body) }
     }
   }
 
@@ -71,15 +72,19 @@ struct XLSRecord {
   /// or two.
   mutating func text(lengthBytes: Int = 2) throws(DocumentFault) -> String {
     let length = try number(lengthBytes)
+    runs = []
+    // Some writers end an empty text here.
+    guard length > 0 || !isAtEnd else { return "" }
     var flags = try number(1)
     let runsCount = flags & 8 == 0 ? 0 : try number(2)
     let pronunciationBytes = flags & 4 == 0 ? 0 : try number(4)
     var units: [UInt16] = []
     while units.count < length {
+      // Some writers leave half a character before a continuation.
+      if bytes.count == 1, flags & 1 == 1 { bytes = [] }
       if bytes.isEmpty { flags = try number(1) }
       if !bytes.isEmpty { units.append(UInt16(try number(1 + flags & 1))) }
     }
-    runs = []
     for _ in 0..<runsCount { try runs.append((number(2), number(2))) }
     try skip(pronunciationBytes)
     return String(decoding: units, as: UTF16.self)

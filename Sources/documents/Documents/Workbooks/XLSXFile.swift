@@ -20,7 +20,9 @@ struct XLSXFile {
       || otherForm(entries) != nil
   }
 
-  private static func key(of part: String) -> String { part.lowercased().replacing("\\", with: "/") }
+  private static func key(of part: String) -> String {
+    part.lowercased().replacing("\\", with: "/")
+  }
 
   /// - Returns: `nil` for another archive, and for one that cannot be opened.
   static func read(_ bytes: [UInt8]) throws(DocumentFault) -> Workbook? {
@@ -57,7 +59,8 @@ struct XLSXFile {
     let path = main.split(separator: "/")
     let index = Index(in: path.dropLast())
     try read(main, into: index)
-    try read((path.dropLast() + ["_rels", "\(path.last ?? "").rels"]).joined(separator: "/"), into: index)
+    try read(
+      (path.dropLast() + ["_rels", "\(path.last ?? "").rels"]).joined(separator: "/"), into: index)
     let styles = Styles()
     if let part = index.partsByType["styles"] { try read(part, into: styles) }
     styles.formats.countsFrom1904 = index.countsFrom1904
@@ -144,7 +147,7 @@ struct XLSXFile {
       case "cellXfs": isInStyles = true
       case "numFmt" where isInFormats:
         formats.define(format: number, as: element["formatCode"] ?? "")
-      case "xf" where isInStyles: 
+      case "xf" where isInStyles:
         try formats.addStyle(withFormat: number, font: element["fontId"].flatMap { Int($0) } ?? 0)
       case "fonts": isInFonts = true
       case "font", "dxf": isStruck = false

@@ -39,14 +39,18 @@ final class XLSXSheet: XMLListener {
       address = SheetBuilder.Address(row: row, column: -1)
       if element.isHidden(size: "ht") { builder.hide(row: row) }
     case "col":
-      guard element.isHidden(size: "width"), let first = element["min"].flatMap({ Int32($0) }) else { break }
-      try builder.hide(columns: Int(first) - 1, Int(element["max"].flatMap { Int32($0) } ?? first) - 1)
+      guard element.isHidden(size: "width"), let first = element["min"].flatMap({ Int32($0) })
+      else { break }
+      try builder.hide(
+        columns: Int(first) - 1, Int(element["max"].flatMap { Int32($0) } ?? first) - 1)
     case "mergeCell":
       let ends = (element["ref"] ?? "").split(separator: ":").compactMap(SheetBuilder.Address.init)
       if ends.count == 2 { try builder.merge(ends[0], ends[1]) }
     case "conditionalFormatting": ruled = element["sqref"] ?? ""
     case "cfRule":
-      guard formats.strikingRules.contains(element["dxfId"].flatMap { Int($0) } ?? -1) else { break }
+      guard formats.strikingRules.contains(element["dxfId"].flatMap { Int($0) } ?? -1) else {
+        break
+      }
       for area in ruled.split(separator: " ") {
         let ends = area.split(separator: ":").compactMap(SheetBuilder.Address.init)
         if let first = ends.first, let last = ends.last { try builder.mayStrike(first, last) }
@@ -101,7 +105,9 @@ struct TextRuns {
   private var isStruck: Bool = false
   private var struckBytes: Int = 0
 
-  var mark: UnseenCells.Mark? { struckBytes == 0 ? nil : struckBytes < bytes.count ? .inPart : .struck }
+  var mark: UnseenCells.Mark? {
+    struckBytes == 0 ? nil : struckBytes < bytes.count ? .inPart : .struck
+  }
 
   var isEmpty: Bool { bytes.isEmpty }
 

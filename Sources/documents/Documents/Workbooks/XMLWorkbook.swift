@@ -127,7 +127,8 @@ final class XMLWorkbook: XMLListener {
     address = SheetBuilder.Address(row: address.row, column: column)
     nextColumn = column + across + 1
     if across + down > 0 {
-      try builder.merge(address, SheetBuilder.Address(row: address.row + down, column: column + across))
+      try builder.merge(
+        address, SheetBuilder.Address(row: address.row + down, column: column + across))
     }
     style = element["StyleID"].flatMap { styles[$0] } ?? rowStyle ?? columnStyles[column] ?? Style()
     (formula, type) = (element["Formula"], nil)

@@ -31,7 +31,8 @@ struct EnterPapers: AsyncParsableCommand {
     }
     let table = URL(filePath: file)
     try await connection.act(as: Claims.recorder) { session in
-      let papers = try PaperInvoice.all(in: Files.read(table), today: session.today, choices: reading.choices())
+      let papers = try PaperInvoice.all(
+        in: Files.read(table), today: session.today, choices: reading.choices())
       let results = try await session.enter(papers, by: staff.person) { paper in
         try paper.scan.map { try Files.read(table.deletingLastPathComponent().appending(path: $0)) }
       }

@@ -69,7 +69,9 @@ struct NamePayees: AsyncParsableCommand {
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    let entries = try PayeeEntry.all(in: Files.read(URL(filePath: file)), region: place, choices: table.choices()) {
+    let entries = try PayeeEntry.all(
+      in: Files.read(URL(filePath: file)), region: place, choices: table.choices()
+    ) {
       Terminal.error("note: \($0)")
     }
     var (entered, confirmed, refused) = (0, 0, 0)

@@ -40,7 +40,8 @@ struct ReportResults: AsyncParsableCommand {
         .packet(packet)
       } else { .one(try one.result(of: [.paid, .failed])) }
     try await connection.act(as: FundContract.bank) { session in
-      try await session.report(answer, to: name.record, needsNumber: !withoutNumber, choices: table.choices())
+      try await session.report(
+        answer, to: name.record, needsNumber: !withoutNumber, choices: table.choices())
       try await summarise(batch: name.record, on: session.ledger, json: json)
     }
   }

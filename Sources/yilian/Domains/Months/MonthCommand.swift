@@ -125,7 +125,9 @@ struct NameMonthPayees: AsyncParsableCommand {
 
   func run() async throws {
     let table = try Files.read(URL(filePath: file))
-    try await month.run { try await $0.namePayees(from: table, why.value, replaces: replace, choices: reading.choices()) }
+    try await month.run {
+      try await $0.namePayees(from: table, why.value, replaces: replace, choices: reading.choices())
+    }
   }
 }
 

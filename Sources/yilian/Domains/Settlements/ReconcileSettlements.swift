@@ -37,7 +37,8 @@ struct ReconcileSettlements: AsyncParsableCommand {
   }
 
   private func run(on ledger: RemoteLedger, reader: Session?) async throws {
-    let report = try await ledger.reconcile(FileList(paths, choices: table.choices()), of: institution, reader: reader)
+    let report = try await ledger.reconcile(
+      FileList(paths, choices: table.choices()), of: institution, reader: reader)
     for note in report.notes { Terminal.error("note: \(note)") }
     if json { try Terminal.json(report) } else { report.show() }
     guard report.differing.isEmpty, report.settlements.isEmpty else {

@@ -77,13 +77,17 @@ struct DressedTable {
     var rows = [chosen.map { $0[0] + ($0.count == 1 ? note : "") }]
     if chosen.contains(where: { $0.count > 1 }) {
       // A group is written once, above its first column.
-      for place in chosen.indices.dropFirst() where chosen[place].count > 1 && chosen[place - 1] != chosen[place] {
-        if chosen[place - 1].count > 1, chosen[place - 1][0] == chosen[place][0] { rows[0][place] = "" }
+      for place in chosen.indices.dropFirst()
+      where chosen[place].count > 1 && chosen[place - 1] != chosen[place] {
+        if chosen[place - 1].count > 1, chosen[place - 1][0] == chosen[place][0] {
+          rows[0][place] = ""
+        }
       }
       rows.append(chosen.map { $0.count > 1 ? $0[1] : "" })
     }
     switch habits.number(0...3) {
-    case 0 where columns.contains(where: \.isAmount): rows.append(columns.map { $0.isAmount ? "（元）" : "" })
+    case 0 where columns.contains(where: \.isAmount):
+      rows.append(columns.map { $0.isAmount ? "（元）" : "" })
     case 1: rows.append(columns.indices.map { $0 == 0 ? "栏次" : "\($0)" })
     default: break
     }
@@ -91,7 +95,9 @@ struct DressedTable {
   }
 
   private mutating func dressed(_ value: String, isAmount: Bool) -> String {
-    if isAmount, let fen = Fen(yuan: value) { return habits.pick(["", "", "￥"]) + habits.amount(fen).withoutSpaceAround }
+    if isAmount, let fen = Fen(yuan: value) {
+      return habits.pick(["", "", "￥"]) + habits.amount(fen).withoutSpaceAround
+    }
     return value.isEmpty ? habits.pick(["", "--", "/"]) : value
   }
 
@@ -103,22 +109,33 @@ struct DressedTable {
       let lines = rows.map { row in
         var cells = row + Array(repeating: "", count: width - row.count)
         while isShort, cells.count == width, cells.last == "" { cells.removeLast() }
-        return cells.map { $0.contains(separator) ? "\"\($0)\"" : $0 }.joined(separator: separator) + "\r\n"
+        return cells.map { $0.contains(separator) ? "\"\($0)\"" : $0 }.joined(separator: separator)
+          + "\r\n"
       }
       return try habits.encoded(lines.joined())
     }
     func markup(_ row: String, hidden mark: String, _ cell: (String) -> String) -> String {
-      rows.enumerated().map { "<\(row)\(hidden.contains($0) ? mark : "")>\($1.map(cell).joined())</\(row)>\n" }.joined()
+      rows.enumerated().map {
+        "<\(row)\(hidden.contains($0) ? mark : "")>\($1.map(cell).joined())</\(row)>\n"
+      }.joined()
     }
     switch habits.number(0...2) {
     case 0:
-      return try WorkbookTests.xlsx(markup("row", hidden: #" hidden="1""#) { #"<c t="inlineStr"><is><t>\#($0)</t></is></c>"# })
+      return try WorkbookTests.xlsx(
+        markup("row", hidden: #" hidden="1""#) { #"<c t="inlineStr"><is><t>\#($0)</t></is></c>"# })
     case 1:
-      let body = markup("tr", hidden: #" style="display: none""#) { "<td>\($0.isEmpty ? "&nbsp;" : $0)" }
-      return try habits.encoded(habits.pick(["", "<!DOCTYPE html><html><body>"]) + "<table>\(body)</table>")
+      let body = markup("tr", hidden: #" style="display: none""#) {
+        "<td>\($0.isEmpty ? "&nbsp;" : $0)"
+      }
+      return try habits.encoded(
+        habits.pick(["", "<!DOCTYPE html><html><body>"]) + "<table>\(body)</table>")
     default:
-      let body = markup("Row", hidden: #" Hidden="1""#) { #"<Cell><Data Type="String">\#($0)</Data></Cell>"# }
-      return Array(#"<?mso-application progid="Excel.Sheet"?><Workbook><Worksheet Name="表"><Table>\#(body)</Table></Worksheet></Workbook>"#.utf8)
+      let body = markup("Row", hidden: #" Hidden="1""#) {
+        #"<Cell><Data Type="String">\#($0)</Data></Cell>"#
+      }
+      return Array(
+        #"<?mso-application progid="Excel.Sheet"?><Workbook><Worksheet Name="表"><Table>\#(body)</Table></Worksheet></Workbook>"#
+          .utf8)
     }
   }
 
@@ -156,16 +173,19 @@ struct DressedTableTests {
       let found = Result { try read(ByteSource(file, choices: TableChoices(cells: .visible))) }
       #expect((try? found.get()) == rows, "seed \(seed): \(found)\n\(table.description)")
       guard table.hasHiddenRow else { continue }
-      let fault = #expect(throws: DocumentFault.self) { try read(ByteSource(file, choices: TableChoices())) }
+      let fault = #expect(throws: DocumentFault.self) {
+        try read(ByteSource(file, choices: TableChoices()))
+      }
       #expect(fault?.code == "table.hidden_cells", "seed \(seed)")
     }
   }
 
   @Test func payees() throws {
-    let plain = [
-      Column(headings: [["进账单号"], ["拨付单号"]], values: (1...5).map { "JZ-\($0)" }),
-      Column(headings: [["受理单号"]], values: (1...5).map { "C-\($0)" }),
-    ] + Self.payee
+    let plain =
+      [
+        Column(headings: [["进账单号"], ["拨付单号"]], values: (1...5).map { "JZ-\($0)" }),
+        Column(headings: [["受理单号"]], values: (1...5).map { "C-\($0)" }),
+      ] + Self.payee
     try check(
       plain, decoy: Self.payer, hiddenRow: ["JZ-9", "C-9", "示例人己", "9900000000000777", "7.00"],
       expecting: (0..<5).map { row in plain.map { $0.values[row] } }
@@ -177,18 +197,21 @@ struct DressedTableTests {
   }
 
   @Test func bankAnswers() throws {
-    let plain = Self.payee + [
-      Column(headings: [["处理结果"], ["入账状态"]], values: ["成功", "失败", "排队中", "成功", "失败"]),
-      Column(headings: [["退票日期"]], values: Self.names.map { _ in "" }),
-      Column(headings: [["失败原因"]], values: ["", "户名不符", "余额不足", "", "前置机连接中断"]),
-    ]
+    let plain =
+      Self.payee + [
+        Column(headings: [["处理结果"], ["入账状态"]], values: ["成功", "失败", "排队中", "成功", "失败"]),
+        Column(headings: [["退票日期"]], values: Self.names.map { _ in "" }),
+        Column(headings: [["失败原因"]], values: ["", "户名不符", "余额不足", "", "前置机连接中断"]),
+      ]
     let statuses = ["paid", "refused", "pending", "paid", "pending"]
     try check(
       plain, decoy: Self.payer, hiddenRow: ["示例人己", "9900000000000777", "7.00", "失败", "", ""],
       expecting: (0..<5).map { [Self.accounts[$0], Self.amounts[$0], statuses[$0]] }
     ) { source in
       guard case .payments(let batch) = try FileReader().read(source).content else { return [] }
-      return batch.payments.map { [$0.account ?? "", "\($0.amount ?? .zero)", $0.status?.rawValue ?? ""] }
+      return batch.payments.map {
+        [$0.account ?? "", "\($0.amount ?? .zero)", $0.status?.rawValue ?? ""]
+      }
     }
   }
 
@@ -199,7 +222,9 @@ struct DressedTableTests {
       Column(headings: [["甲乙类"], ["2025版甲乙类"]], values: ["甲", "乙", "乙", "甲", "乙"]),
       Column(headings: [["自付比例"], ["自付比例", "职工"]], values: ["", "20%", "5%", "", "20%"]),
     ]
-    let packing = ["材质", "数量"].map { Column(headings: [["包装", $0]], values: Self.names.map { _ in "铝塑" }) }
+    let packing = ["材质", "数量"].map {
+      Column(headings: [["包装", $0]], values: Self.names.map { _ in "铝塑" })
+    }
     let shares = ["", "0.2", "0.05", "", "0.2"]
     try check(
       plain, decoy: packing, hiddenRow: ["XZ99ZZA009", "示例药9片", "甲", ""],

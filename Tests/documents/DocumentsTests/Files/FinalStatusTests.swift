@@ -5,7 +5,8 @@ import Testing
 @Suite("Only a final status that is wholly understood fails a payment")
 struct FinalStatusTests {
   private func status(_ text: String) throws -> Payment.Status? {
-    guard case .payments(let batch) = try FileReader().read(ByteSource(Array(text.utf8))).content else { return nil }
+    guard case .payments(let batch) = try FileReader().read(ByteSource(Array(text.utf8))).content
+    else { return nil }
     return batch.payments.first?.status
   }
 
@@ -18,7 +19,9 @@ struct FinalStatusTests {
     try [
       status("处理结果,失败原因", "失败,\(reason)"),
       status("B7|1|100.00\n1|9900000000000201|示例人甲|100.00|医保基金拨付|F|\(reason)"),
-      status("<CMS><rd><PayAmt>10000</PayAmt><RecAccNameCN>示例人甲</RecAccNameCN><Result>6</Result><instrRetMsg>\(reason)</instrRetMsg></rd></CMS>"),
+      status(
+        "<CMS><rd><PayAmt>10000</PayAmt><RecAccNameCN>示例人甲</RecAccNameCN><Result>6</Result><instrRetMsg>\(reason)</instrRetMsg></rd></CMS>"
+      ),
     ]
   }
 
@@ -50,7 +53,8 @@ struct FinalStatusTests {
   }
 
   @Test(arguments: [
-    ("处理结果,实付金额,手续费", "成功,100,2.00", Payment.Status.paid), ("处理结果,到账日期,账户余额", "成功,20251010,5.00", .paid),
+    ("处理结果,实付金额,手续费", "成功,100,2.00", Payment.Status.paid),
+    ("处理结果,到账日期,账户余额", "成功,20251010,5.00", .paid),
     ("处理结果,实发金额,备注", "失败,0.00,十月医保报销", .refused), ("处理状态,处理结果,开户行", "已处理,失败,示例银行", .refused),
     ("是否成功,原因", "否,账户已销户", .refused),
   ])

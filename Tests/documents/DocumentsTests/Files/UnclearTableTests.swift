@@ -7,7 +7,8 @@ struct UnclearTableTests {
   private static let names = ["进账单号", "受理单号", "收款人", "收款账号", "金额"]
   private static let first = ["P1", "C1", "示例人甲", "9900000000000201", "5"]
   private static let second = ["P2", "C2", "示例人乙", "9900000000000202", "7"]
-  private static let plain = [names, first, second].map { $0.joined(separator: ",") + "\n" }.joined()
+  private static let plain = [names, first, second].map { $0.joined(separator: ",") + "\n" }
+    .joined()
 
   /// The payments, or the code and place of the refusal.
   private func read(_ file: [UInt8], cells: String? = nil, columns: [String] = []) -> String {
@@ -34,7 +35,8 @@ struct UnclearTableTests {
     let cells = "<td>\(Self.second.joined(separator: "<td>"))"
     let xml = [Self.names, Self.first, Self.second].map { row in
       let style = row == Self.second ? #" StyleID="s""# : ""
-      return "<Row>\(row.map { #"<Cell\#(style)><Data Type="String">\#($0)</Data></Cell>"# }.joined())</Row>"
+      return
+        "<Row>\(row.map { #"<Cell\#(style)><Data Type="String">\#($0)</Data></Cell>"# }.joined())</Row>"
     }
     let seen = WorkbookTests.row(Self.names) + WorkbookTests.row(Self.first)
     let texts = [
@@ -42,11 +44,15 @@ struct UnclearTableTests {
       page("<tr style='text-decoration: line-through'>\(cells)"),
       #"<Workbook><Style ID="s"><Font StrikeThrough="1"/></Style><Worksheet>\#(xml.joined())</Worksheet></Workbook>"#,
     ]
-    let files = try texts.map { Array($0.utf8) } + [
-      WorkbookTests.xlsx(seen + WorkbookTests.row(Self.second).replacing("<row>", with: #"<row ht="0">"#)),
-      WorkbookTests.xlsx(
-        seen + WorkbookTests.row(Self.second).replacing("<t>", with: "<r><rPr><strike/></rPr><t>").replacing("</t>", with: "</t></r>")),
-    ]
+    let files =
+      try texts.map { Array($0.utf8) } + [
+        WorkbookTests.xlsx(
+          seen + WorkbookTests.row(Self.second).replacing("<row>", with: #"<row ht="0">"#)),
+        WorkbookTests.xlsx(
+          seen
+            + WorkbookTests.row(Self.second).replacing("<t>", with: "<r><rPr><strike/></rPr><t>")
+            .replacing("</t>", with: "</t></r>")),
+      ]
     for file in files {
       #expect(read(file).hasPrefix("table.hidden_cells at ") && read(file).hasSuffix("row 3"))
       #expect(read(file, cells: "visible") == "P1 201 5.00")
@@ -59,7 +65,8 @@ struct UnclearTableTests {
     let file = try Fixtures.bytes("tables/payees-unseen.xls")
     #expect(read(file) == "table.hidden_cells at sheet 明细, column D")
     #expect(read(file, cells: "visible") == "P1 201 5.00")
-    #expect(read(file, cells: "all", columns: ["收款账号=E"]) == "P1 201 5.00; P2 202 7.00; P3 203 9.00")
+    #expect(
+      read(file, cells: "all", columns: ["收款账号=E"]) == "P1 201 5.00; P2 202 7.00; P3 203 9.00")
   }
 
   @Test("A hidden column matters only if it is read")
@@ -68,7 +75,9 @@ struct UnclearTableTests {
     #expect(read(file).hasSuffix("column D") && read(file, cells: "visible") == "JZ-1 201 100.00")
     #expect(read(file, cells: "all").hasPrefix("table.two_columns"))
     let rows = [Self.names + ["电话"], Self.first + ["1"]].map(WorkbookTests.row).joined()
-    #expect(try read(WorkbookTests.xlsx(rows, after: #"<col min="6" max="6" hidden="1"/>"#)) == "P1 201 5.00")
+    #expect(
+      try read(WorkbookTests.xlsx(rows, after: #"<col min="6" max="6" hidden="1"/>"#))
+        == "P1 201 5.00")
   }
 
   @Test("A cell that is struck out in part has no visible value")
@@ -81,27 +90,37 @@ struct UnclearTableTests {
   @Test("A filtered table's sum may count its hidden rows, or not", arguments: ["5", "12"])
   func filteredSum(_ sum: String) {
     let hidden = "<tr hidden><td>\(Self.second.joined(separator: "<td>"))"
-    #expect(read(page("\(hidden)<tr><td colspan=4>合计<td>\(sum)"), cells: "visible") == "P1 201 5.00")
+    #expect(
+      read(page("\(hidden)<tr><td colspan=4>合计<td>\(sum)"), cells: "visible") == "P1 201 5.00")
   }
 
   @Test("The user names a column by its heading or letter")
   func naming() throws {
     let text = Self.plain.replacing("金额", with: "应发数")
-    let fault = #expect(throws: DocumentFault.self) { try PayeeTable(Array(text.utf8), for: .batch) }
-    #expect(fault?.value.contains("E 应发数") == true && fault?.remedy.contains("--column 金额=") == true)
-    for choice in ["金额=应发数", "amount＝e"] { #expect(read(text, columns: [choice]) == read(Self.plain)) }
+    let fault = #expect(throws: DocumentFault.self) {
+      try PayeeTable(Array(text.utf8), for: .batch)
+    }
+    #expect(
+      fault?.value.contains("E 应发数") == true && fault?.remedy.contains("--column 金额=") == true)
+    for choice in ["金额=应发数", "amount＝e"] {
+      #expect(read(text, columns: [choice]) == read(Self.plain))
+    }
     let unknown = Self.plain.replacing(Self.names.joined(separator: ","), with: "甲,乙,丙,丁,戊")
-    #expect(read(unknown, columns: zip(Self.names, "ABCDE").map { "\($0)=\($1)" }) == read(Self.plain))
+    #expect(
+      read(unknown, columns: zip(Self.names, "ABCDE").map { "\($0)=\($1)" }) == read(Self.plain))
     #expect(read(Self.plain, columns: ["金额=应付"]) == "table.unknown_value at --column 金额")
     #expect(read(Self.plain, columns: ["数=E"]) == "table.unknown_value at --column")
-    #expect(read(text.replacing("应发数", with: "应发（万元）"), columns: ["金额=E"]).hasPrefix("payment.other_unit"))
+    #expect(
+      read(text.replacing("应发数", with: "应发（万元）"), columns: ["金额=E"]).hasPrefix("payment.other_unit")
+    )
   }
 
   @Test(
     "Another party's column, a former value and an unclear one are not read",
     arguments: [
       ("收款账号", "账号（付款方）", "document.value_missing"), ("收款账号", "收款账号（原）", "document.value_missing"),
-      ("金额", "金额（扣款）", "table.unread_column"), ("收款人,收款账号,金额\n", "收款人,垫资,金额\n,,,账号,\n", "table.unread_column"),
+      ("金额", "金额（扣款）", "table.unread_column"),
+      ("收款人,收款账号,金额\n", "收款人,垫资,金额\n,,,账号,\n", "table.unread_column"),
     ])
   func qualified(_ old: String, _ new: String, _ code: String) {
     #expect(read(Self.plain.replacing(old, with: new)).hasPrefix(code))
@@ -112,7 +131,9 @@ struct UnclearTableTests {
     let text = "进账单号,受理单号,收款人,收款账号,金额,银行卡号\nP1,C1,甲,9900000000000201,5,"
     #expect(read(text + "9900 0000 0000 0201\n") == "P1 201 5.00")
     #expect(read(text + "9900000000000777\n") == "table.two_columns at line 2")
-    #expect(try PayeeTable(Array((text + "9900000000000777\n").utf8)).payees[0].account == "9900000000000201")
+    #expect(
+      try PayeeTable(Array((text + "9900000000000777\n").utf8)).payees[0].account
+        == "9900000000000201")
   }
 
   @Test(
@@ -129,9 +150,12 @@ struct UnclearTableTests {
 
   @Test("A page is read with its spans and paragraphs, and refused if it is cut or too costly")
   func pages() {
-    let merged = page("<tr><td>P2<td>C2<td rowspan=2>乙<td rowspan=2>9900000000000202<td>7<tr><td>P3<td>C3<td>9")
+    let merged = page(
+      "<tr><td>P2<td>C2<td rowspan=2>乙<td rowspan=2>9900000000000202<td>7<tr><td>P3<td>C3<td>9")
     #expect(read(merged) == "P1 201 5.00; P2 202 7.00; P3 202 9.00")
-    #expect(read(merged.replacing("<table>", with: "<p>单位：万元</p><table>")).hasPrefix("payment.other_unit"))
+    #expect(
+      read(merged.replacing("<table>", with: "<p>单位：万元</p><table>")).hasPrefix("payment.other_unit")
+    )
     #expect(read(String(merged.dropLast(8))).hasPrefix("document.truncated"))
     let attributes = (0..<50_000).map { " a\($0)='>'" }.joined()
     for bomb in ["<tr\(attributes)>", String(repeating: "<div>", count: 300)] {
@@ -143,7 +167,9 @@ struct UnclearTableTests {
 
   @Test("A refusal is not the fault of a kind that was only guessed")
   func guesses() {
-    let codes = [Array("甲,乙,丙\n1,示例,9.50\n2,示例,3.25\n".utf8), [9, 4, 6, 0, 0, 0, 0x10, 0, 0xFF, 0xFF]].map { file in
+    let codes = [
+      Array("甲,乙,丙\n1,示例,9.50\n2,示例,3.25\n".utf8), [9, 4, 6, 0, 0, 0, 0x10, 0, 0xFF, 0xFF],
+    ].map { file in
       #expect(throws: DocumentFault.self) { try FileReader().read(ByteSource(file)) }?.code
     }
     #expect(codes == ["file.unknown_kind", "file.other_kind"])
@@ -155,22 +181,27 @@ struct UnclearTableTests {
     let open = try #require(try TablePreview(ByteSource(file), PayeeTable.sought))
     #expect(open.headings.last == "应发数" && open.fault?.place == "金额" && open.count == 2)
     let choices = try TableChoices(cells: nil, columns: ["金额=E"])
-    let named = try #require(try TablePreview(ByteSource(file, choices: choices), PayeeTable.sought))
-    #expect(named.fault == nil && named.rows.map { $0[4] } == ["5.00", "7.00"] && named.letters[4] == "E")
+    let named = try #require(
+      try TablePreview(ByteSource(file, choices: choices), PayeeTable.sought))
+    #expect(
+      named.fault == nil && named.rows.map { $0[4] } == ["5.00", "7.00"] && named.letters[4] == "E")
     #expect(try TablePreview(ByteSource(Array("<CMS/>".utf8)), .bankAnswer) == nil)
   }
 }
 
 @Suite struct IdentityNumberTests {
   @Test(arguments: [
-    "460106********9865", "460106XXXXXXXX9865", "4601062011011998**", "460106xxxx9865", "460106……9865", "460106000000009865",
-    "46O106201101199865", "460106201101199000", "46010620110119986", "4.60106E+17", "460106-20110119-9865",
+    "460106********9865", "460106XXXXXXXX9865", "4601062011011998**", "460106xxxx9865",
+    "460106……9865", "460106000000009865",
+    "46O106201101199865", "460106201101199000", "46010620110119986", "4.60106E+17",
+    "460106-20110119-9865",
     "`460106201101199865", "E1234***8", "E12?45678", "-", "", "无", "unknown", "000000",
   ])
   func nobody(_ text: String) { #expect(IdentityNumber.flaw(of: text) != nil) }
 
   @Test(arguments: [
-    "460106201101199865", "46010620110119986x", "４６０１０６ 20110119 9865", "460106201101199866", "990101800101011", "E12345678",
+    "460106201101199865", "46010620110119986x", "４６０１０６ 20110119 9865", "460106201101199866",
+    "990101800101011", "E12345678",
     "A123456(7)", "军字第2001988号", "CAN110081080314", "97020000000000051", "91460000MA5T000001",
   ])
   func somebody(_ text: String) { #expect(IdentityNumber.flaw(of: text) == nil) }

@@ -56,7 +56,7 @@ export class Routes {
   /**
    * POST /v1/account. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
-  accountImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string; 'place'?: string }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  accountImport(file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'name'?: string; 'owner'?: string; 'place'?: string }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
   /**
    * GET /v1/lists/account.listed/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -424,7 +424,7 @@ export class Routes {
   /**
    * POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
-  claimImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string; 'place'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  claimImport(file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'name'?: string; 'owner'?: string; 'place'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
   /**
    * GET /v1/lists/claim.agency/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -582,7 +582,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/answer. Records the bank's answer to an order, from its file.
    */
-  fundAnswer(key: string, file: Uint8Array, parameters?: { 'withoutNumber'?: boolean }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  fundAnswer(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'withoutNumber'?: boolean }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
   /**
    * POST /v1/fund/{key}/approve. Calls `fund.approve`, and answers with the proven receipt.
    */
@@ -655,7 +655,7 @@ export class Routes {
    * POST /v1/fund/{key}/readAnswer. Compares the bank's file with the order, and counts its new
    * results. Records none.
    */
-  fundReadAnswer(key: string, file: Uint8Array, parameters?: { 'withoutNumber'?: boolean }): Promise<{ 'failed'?: number; 'failedFen'?: number; 'notes'?: Array<string>; 'paid'?: number; 'paidFen'?: number }>;
+  fundReadAnswer(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'withoutNumber'?: boolean }): Promise<{ 'failed'?: number; 'failedFen'?: number; 'notes'?: Array<string>; 'paid'?: number; 'paidFen'?: number }>;
   /**
    * POST /v1/fund/{key}/receive. Calls `fund.receive`, and answers with the proven receipt.
    */
@@ -713,7 +713,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/table. Makes a batch from a payee table: a workbook or CSV.
    */
-  fundTable(key: string, file: Uint8Array, parameters?: { 'account'?: string; 'bank'?: string; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  fundTable(key: string, file: Uint8Array, parameters?: { 'account'?: string; 'bank'?: string; 'cells'?: 'visible' | 'all'; 'column'?: string; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
   /**
    * GET /v1/totals/fund. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
@@ -889,7 +889,7 @@ export class Routes {
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
    * table of institutions.
    */
-  monthPayees(key: string, file: Uint8Array, parameters?: { 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthPayees(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month.
    */
@@ -939,7 +939,7 @@ export class Routes {
    * POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
    * records them.
    */
-  papersEnter(fields: { 'scan'?: string; 'table'?: string }, idempotencyKey?: string): Promise<{ 'invoices'?: Array<{ 'entry'?: 'entered' | 'recorded' | 'known'; 'invoice'?: string; 'refusal'?: string }>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  papersEnter(fields: { 'scan'?: string; 'table'?: string }, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string }, idempotencyKey?: string): Promise<{ 'invoices'?: Array<{ 'entry'?: 'entered' | 'recorded' | 'known'; 'invoice'?: string; 'refusal'?: string }>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * GET /v1/patientPage. The address of the page for insured persons; empty if the desk knows
    * none.
@@ -1045,7 +1045,7 @@ export class Routes {
    * POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301 to
    * 1319), or a policy's table. Repeating is safe.
    */
-  publicationItems(key: string, file: Uint8Array, parameters?: { 'class'?: string; 'classBPercent'?: number; 'fromDate'?: number; 'name'?: string }, idempotencyKey?: string): Promise<{ 'entries'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  publicationItems(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'class'?: string; 'classBPercent'?: number; 'column'?: string; 'fromDate'?: number; 'name'?: string; 'only'?: string }, idempotencyKey?: string): Promise<{ 'entries'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
@@ -1356,6 +1356,11 @@ export class Routes {
    */
   statementWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key is
+   * its kind: claim, account, payees, answer, catalogue, policy or paper.
+   */
+  tablePreview(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string }): Promise<{ 'columns'?: Array<{ 'letter'?: string; 'name'?: string; 'needed'?: boolean }>; 'count'?: number; 'fault'?: Problem; 'headings'?: Array<string>; 'notes'?: Array<string>; 'reason'?: string; 'rows'?: Array<Array<string>> }>;
+  /**
    * GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven.
    */
   todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'recordRed' | 'attribute' | 'compare' | 'reserveShare' | 'correctClaim' | 'linkBar' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
@@ -1539,14 +1544,17 @@ export type PublicationsCharge = { 'firstSelfPaidBp'?: number; 'grade'?: Publica
 export type PublicationsChargeGrade = 'NONE' | 'A' | 'B';
 export type PublicationsFacts = { 'document'?: string; 'fromDate'?: number; 'published'?: number; 'sort'?: PublicationsFactsSort; 'title'?: string; 'untilDate'?: number };
 export type PublicationsFactsSort = 'POLICY' | 'CATALOGUE' | 'STYLE' | 'RULE' | 'CODES' | 'PLAN';
-export type PublicationsItem = { 'code'?: string; 'endedDate'?: number; 'term'?: PublicationsTerm };
-export type PublicationsItemState = { 'code'?: string; 'publication'?: string; 'terms'?: Array<PublicationsTerm>; 'version'?: number };
+export type PublicationsItem = { 'code'?: string; 'endedDate'?: number; 'sources'?: PublicationsSources; 'term'?: PublicationsTerm };
+export type PublicationsItemState = { 'code'?: string; 'publication'?: string; 'sources'?: PublicationsSources; 'terms'?: Array<PublicationsTerm>; 'version'?: number };
 export type PublicationsMapping = { 'code'?: string };
 export type PublicationsPut = { 'draft'?: RecordsDraft; 'facts'?: PublicationsFacts };
 export type PublicationsRow = { 'again'?: PublicationsAgain; 'benefit'?: PublicationsBenefit; 'care'?: Array<RecordsCare>; 'fund'?: RecordsFund; 'grade'?: string; 'group'?: string; 'place'?: PublicationsRowPlace; 'yearly'?: boolean };
 export type PublicationsRowPlace = 'ANYWHERE' | 'LOCAL' | 'FILED' | 'UNFILED';
 export type PublicationsScheme = { 'rows'?: Array<PublicationsRow> };
 export type PublicationsSetItems = { 'items'?: Array<PublicationsItem>; 'operator'?: string; 'record'?: string };
+export type PublicationsSource = { 'classBBp'?: number; 'fromDate'?: number; 'group'?: string; 'id'?: string; 'property'?: PublicationsSourceProperty; 'region'?: string; 'sort'?: string; 'untilDate'?: number; 'updated'?: number; 'value'?: number; 'withdrawn'?: boolean };
+export type PublicationsSourceProperty = 'LISTED' | 'GRADE' | 'LIMIT' | 'SHARE';
+export type PublicationsSources = { 'rows'?: Array<PublicationsSource> };
 export type PublicationsState = { 'facts'?: PublicationsFacts; 'head'?: RecordsHead; 'status'?: PublicationsStateStatus };
 export type PublicationsStateStatus = 'PROPOSED' | 'IN_FORCE' | 'WITHDRAWN' | 'ANNULLED';
 export type PublicationsTerm = { 'benefit'?: PublicationsBenefit; 'charge'?: PublicationsCharge; 'fromDate'?: number; 'mapping'?: PublicationsMapping; 'scheme'?: PublicationsScheme; 'threshold'?: PublicationsThreshold; 'untilDate'?: number };

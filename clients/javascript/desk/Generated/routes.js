@@ -816,8 +816,8 @@ export class Routes {
     return this.#caller.file('GET', 'templates/paper', {  });
   }
 
-  papersEnter(fields, idempotencyKey) {
-    return this.#caller.json('POST', 'papers', { fields, idempotencyKey, once: true });
+  papersEnter(fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'papers', { fields, parameters, idempotencyKey, once: true });
   }
 
   patientPage() {
@@ -1158,6 +1158,10 @@ export class Routes {
 
   statementWithdraw(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'statement/{key}/withdraw', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
+  tablePreview(key, file, parameters) {
+    return this.#caller.json('POST', 'tables/{key}', { key, file, parameters });
   }
 
   todos() {

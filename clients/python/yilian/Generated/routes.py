@@ -965,10 +965,10 @@ class Routes:
         """GET /v1/templates/paper. An empty workbook with the columns of paper invoices."""
         return self._caller.file("GET", "templates/paper")
 
-    def papers_enter(self, fields: dict, idempotency_key: str | None = None) -> dict:
+    def papers_enter(self, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
         records them."""
-        return self._caller.json("POST", "papers", fields=fields, idempotency_key=idempotency_key, once=True)
+        return self._caller.json("POST", "papers", fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
     def patient_page(self) -> dict:
         """GET /v1/patientPage. The address of the page for insured persons; empty if the desk
@@ -1390,6 +1390,11 @@ class Routes:
         """POST /v1/statement/{key}/withdraw. Calls `statement.withdraw`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "statement/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def table_preview(self, key: str, file: bytes, parameters: dict | None = None) -> dict:
+        """POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key
+        is its kind: claim, account, payees, answer, catalogue, policy or paper."""
+        return self._caller.json("POST", "tables/{key}", key=key, file=file, parameters=parameters)
 
     def todos(self) -> dict:
         """GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven."""

@@ -5,6 +5,7 @@ import { h, svg } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
 import { addressOf, kindNamed, pluralOf, recordTable, shown } from '../kinds.js';
 import { yearDialog } from '../Money/year.js';
+import { tableActions } from '../Pages/imports.js';
 import { readerTable } from '../Pages/readings.js';
 import { factsSection, proofSection, recordHeading } from '../Pages/record.js';
 import {
@@ -43,6 +44,7 @@ const listPage = () => [
   heading({
     title: t('要看谁的账户？', 'Whose account do you need?'),
     below: t('证件号不会留在地址和浏览记录里。', 'The number stays out of addresses and the history.'),
+    actions: tableActions(kindNamed('account')),
   }),
   h('div.halves',
     section(t('个人', 'A person'), null, form([identityControl()], t('查询', 'Look up'), lookUp)),

@@ -67,7 +67,7 @@ export function paperPage() {
     const box = dialog(t('导入表格', 'Import a table'), note(recorded(file.name)),
       form([tableControl('paper', file)], t('录入', 'Enter'), async (/** @type {any} */ { table }) => {
         imported.replaceChildren(h('div', await enter(file, undefined, table)));
-        box.close();
+        /** @type {HTMLDialogElement} */ (box).close();
       }));
   }
   /** @type {(values: any, say: import('./work.js').Say) => Promise<void>} */

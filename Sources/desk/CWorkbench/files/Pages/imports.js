@@ -1,6 +1,6 @@
 // Imports of files: the question before, the list of what became of each, and earlier lists.
 
-import { call, Problem, randomName } from '../api.js';
+import { call, Problem, randomName, request } from '../api.js';
 import { download, fill, h, joined } from '../dom.js';
 import { form } from '../forms.js';
 import { kindNamed, linkTo, pluralOf } from '../kinds.js';
@@ -70,6 +70,20 @@ export function importDialog(kind, files, { given = {}, earlier, replaced } = {}
   }
   const box = dialog(t(`${files.length} 个文件上链`, `Record ${counted(files.length, 'file')}`), names,
     form(controls, t('上链', 'Record'), record));
+}
+
+/**
+ * The buttons of a kind whose records people list in a table.
+ * @param {any} kind
+ */
+export function tableActions(kind) {
+  async function saveTemplate() {
+    const response = /** @type {Response} */ (await request('GET', `/templates/${kind.name}`));
+    download(`${kind.name}-template.xlsx`, await response.blob());
+  }
+  const choose = () => chooseFiles((/** @type {File[]} */ files) => importDialog(kind, files), {});
+  return kind.hasTemplate && kind.imports && [
+    button(t('导入表格', 'Import a table'), choose), button(t('导入模板', 'Template'), saveTemplate)];
 }
 
 /**

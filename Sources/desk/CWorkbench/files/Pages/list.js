@@ -14,7 +14,7 @@ import { go } from '../router.js';
 import { amount, counted, t } from '../words.js';
 import { chipsOf } from './chips.js';
 import { droppedFiles, meantFiles } from './dropped.js';
-import { importDialog } from './imports.js';
+import { importDialog, tableActions } from './imports.js';
 
 const ROWS = 50;
 const FOR_PEOPLE = { columns: 'all', codes: 'words', lastRow: 'total' };
@@ -65,8 +65,8 @@ export async function listPage(kind, { query }) {
           button(t('文件上链', 'Record files'), choose({ multiple: true }), { key: 'I' }),
           button(t('文件夹上链', 'Record a folder'), choose({ webkitdirectory: true }),
             { look: 'folder' }),
-          kind.hasTemplate && button(t('导入模板', 'Template'), () => saveTemplate(kind)),
         ],
+        tableActions(kind),
         button(t('导出', 'Export'), () => exportList(kind, query), { key: 'X' }), printButton(),
       ],
     }),
@@ -114,12 +114,6 @@ function totalLine(kind, { count, sums, complete }) {
       fields.map((field) => t(`，${labelOf(field)}合计 ${amount(sums[field.name])}\u00a0元`,
         `; ${labelOf(field).toLowerCase()} ¥${amount(sums[field.name])}`)), t('。', '.')),
     badge('reported', t('工作台统计，未经证明', 'Counted by the desk, not proven')));
-}
-
-/** The empty workbook that an import of this kind reads. */
-async function saveTemplate(kind) {
-  const response = await request('GET', `/templates/${kind.name}`);
-  download(`${kind.name}-template.xlsx`, await response.blob());
 }
 
 /** All that the filters find, from the first row on, whichever page is on the screen. */
