@@ -15,8 +15,10 @@ struct CataloguePageTests {
   private static let name = "460000:ML"
   private let chain: MemoryChain
 
-  init() async throws {
-    chain = try MemoryChain()
+  init() async throws { try await self.init(MemoryChain(rules: TestRules.atLeast(3))) }
+
+  private init(_ chain: MemoryChain) async throws {
+    self.chain = chain
     let facts = PublicationFacts(.catalogue, title: "目录", document: "", from: 20_240_101, until: 0)
     try await chain["insurance"].submit(chain["insurance"].publish(Self.name, facts, documents: []))
   }
@@ -60,6 +62,46 @@ struct CataloguePageTests {
     try await run("offices/catalogue-merged-class.xlsx")
     try await run("offices/1318.json")
     #expect(try await covered() == "54.88")
+  }
+
+  @Test("A choice of type decides only where rows differ, also against a row that the ledger has")
+  func types() throws {
+    func row(_ property: PublicationSource.Property, _ value: Int64, sort: String = "")
+      -> PublicationSource
+    {
+      PublicationSource.with {
+        ($0.property, $0.value, $0.sort, $0.fromDate) = (property, value, sort, 20_250_101)
+      }
+    }
+    let choice = try RowChoice(["limit-type=1"])
+    var periods = CodePeriods("X1", nil)
+    func limit() -> [Int64] {
+      periods.derive(grade: nil, classB: 0, keepsRows: true)
+      return periods.terms.map(\.charge.limit)
+    }
+    for row in [row(.grade, 1), row(.limit, 30, sort: "2")] {
+      try periods.add(row, name: nil, choice)
+    }
+    #expect(limit() == [30])
+    #expect(throws: Objection.self) { try periods.add(row(.limit, 20, sort: "1"), name: nil) }
+    for row in [row(.limit, 20, sort: "1"), row(.limit, 30, sort: "2")] {
+      try periods.add(row, name: nil, choice)
+    }
+    #expect(limit() == [20])
+  }
+
+  @Test("Under version 2 of the rules the ledger keeps no rows, and the pages still add up")
+  func earlierRules() async throws {
+    let earlier = try await CataloguePageTests(MemoryChain(rules: 2))
+    for file in ["1318", "1319", "1312", "1312"] {
+      #expect(try await earlier.run("offices/\(file).json").contains("keep no rows"))
+    }
+    #expect(try await earlier.covered() == "62.88")
+    let item = PublicationItem.with { ($0.code, $0.sources) = ("X1", PublicationSources()) }
+    await #expect(throws: (any Error).self) {
+      try await earlier.chain["insurance"].submit(
+        PublicationMethods.setItems { ($0.record, $0.items) = (Self.name, [item]) })
+    }
   }
 
   @Test("Any order and repetition of rows makes the same terms")

@@ -2,6 +2,7 @@ import BuiltinContracts
 import Cryptography
 import LedgerModel
 import SwiftProtobuf
+import TestSupport
 import Testing
 import Wire
 
@@ -231,6 +232,10 @@ struct ForwardingTests {
       let item = PublicationItem.with {
         ($0.code, $0.term.fromDate) = ("X1", 20_260_101)
         ($0.term.charge.name, $0.term.charge.limit) = ("药", limit)
+        // The destination refuses a packet that carries them.
+        if limit == 2, TestRules.version > 2 {
+          $0.sources.rows = [PublicationSource.with { $0.fromDate = 20_260_101 }]
+        }
       }
       let set = PublicationSetItems.with { ($0.record, $0.items) = (Self.name, [item]) }
       try origin.given("fund", Exchange.call("setItems", set, of: "publication"))

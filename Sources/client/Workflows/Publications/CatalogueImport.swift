@@ -187,6 +187,7 @@ package struct CatalogueImport {
   private mutating func add(_ pages: CataloguePages) async throws {
     var mark = PublicationSource.with { $0.fromDate = pagesMark?.fromDate ?? first.number }
     mark.group = try pages.group(beside: pagesMark?.group ?? "")
+    for note in pages.notes { noted(note) }
     guard pages.count > 0 else { return }
     try await finishSending()
     let keepsRows = try await ledger.standing().settings.has(.benefits)
@@ -196,10 +197,12 @@ package struct CatalogueImport {
     for codes in pages.rows.keys.sorted().chunks(of: Self.codesAtOnce) {
       for (code, state) in zip(codes, try await states(of: codes)) {
         var periods = CodePeriods(code, state)
-        let own = (pages.rows[code] ?? []).filter { ["", mark.group].contains($0.row.group) }
+        let own = (pages.rows[code] ?? []).filter {
+          mark.group.isEmpty || ["", mark.group].contains($0.row.group)
+        }
         // A withdrawal may settle what two other rows leave open.
         for (row, name) in own.filter(\.row.withdrawn) + own.filter({ !$0.row.withdrawn }) {
-          try periods.add(row, name: name)
+          try periods.add(row, name: name, choice)
         }
         periods.derive(grade: grade, classB: classBPercent * 100, keepsRows: keepsRows)
         changes.append(try periods.items(keepingRows: keepsRows))
@@ -219,7 +222,7 @@ package struct CatalogueImport {
       classless: (classless.count, classless.first ?? ""),
       shareless: (shareless.count, shareless.first ?? ""),
       classBPercent: classBPercent)
-    for note in pages.notes + assumed { noted(note) }
+    for note in assumed { noted(note) }
     if !mark.group.isEmpty {
       noted(
         "the shares are those of the group \(mark.group), and count for every claim that uses this catalogue"

@@ -31,6 +31,14 @@ package struct RowChoice: Sendable {
 
   subscript(facet: Facet) -> String? { chosen[facet] }
 
+  /// Whether it decides for a row, against another that gives the same code another value.
+  func prefers(_ row: PublicationSource, to other: PublicationSource) -> Bool {
+    guard row.sort == other.sort else {
+      return row.sort == chosen[row.property == .limit ? .limitType : .shareType]
+    }
+    return row.region == chosen[.region]
+  }
+
   /// A row that names no group, region or type holds for all.
   func takes(_ entry: CatalogueEntry) -> Bool {
     let own: [(Facet, String?)] = [
@@ -72,7 +80,8 @@ struct CataloguePages {
 
   /// What was left out, and which pages are missing.
   var notes: [Words] {
-    var notes: [Words] = leftOut > 0 ? ["\(leftOut) rows are left out by --only"] : []
+    var notes: [Words] =
+      leftOut > 0 ? ["\(leftOut) rows are for another group or region, and left out"] : []
     for (series, file, seen) in numbers {
       let missing = (1...series.count).lazy.filter { !seen.contains($0) }.prefix(21).map(
         String.init)
@@ -88,11 +97,11 @@ struct CataloguePages {
   {
     var properties: Set<PublicationSource.Property> = []
     for (entry, number) in zip(entries, 1...) {
-      guard choice.takes(entry) else {
+      let isOfGroup = [nil, entry.personGroup ?? choice[.group]].contains(choice[.group])
+      guard isOfGroup, try isOfRegion(entry, in: file) else {
         leftOut += 1
         continue
       }
-      try checkRegion(of: entry, in: file)
       try entry.checkCharge(at: "\(file), entry \(number)")
       let own = rows(of: entry)
       let name = (entry.name ?? entry.registeredName ?? entry.genericName)?.asFact
@@ -116,9 +125,6 @@ struct CataloguePages {
   /// - Parameter known: The group of its earlier pages.
   /// - Returns: That of all; empty if no row names one.
   func group(beside known: String) throws -> String {
-    guard count > 0 || leftOut == 0 else {
-      throw Objection("no row is the one that --only names: check it")
-    }
     guard groups.count < 2 else {
       throw Objection.several(groups.sorted(), .group, in: publication)
     }
@@ -130,13 +136,16 @@ struct CataloguePages {
         + "publish a catalogue for each group")
   }
 
-  private func checkRegion(of entry: CatalogueEntry, in file: String) throws {
+  /// - Throws: For a row of another region, unless the user has chosen one.
+  private func isOfRegion(_ entry: CatalogueEntry, in file: String) throws -> Bool {
     let own = publication.prefix { $0 != ":" }
-    guard let region = entry.place, choice[.region] == nil, entry.isValid != false else { return }
+    guard let region = entry.place else { return true }
     // The nation is 100000, a province 460000 and a city 460100.
-    let digits = [2, 4].first { region.dropFirst($0).allSatisfy { $0 == "0" } } ?? region.count
-    guard !["10", "00"].contains(region.prefix(digits)), !own.hasPrefix(region.prefix(digits))
-    else { return }
+    let prefix = region.prefix([2, 4].first { region.dropFirst($0).allSatisfy { $0 == "0" } } ?? 6)
+    if ["10", "00"].contains(prefix) || (choice[.region] ?? String(own)).hasPrefix(prefix) {
+      return true
+    }
+    guard choice[.region] == nil, entry.isValid != false else { return false }
     throw Objection(
       "table.other_region: \(file) has rows of the region \(region), which is not that of \(publication): "
         + "choose with --only region=\(own) or --only region=\(region)")
@@ -146,8 +155,13 @@ struct CataloguePages {
   private func rows(of entry: CatalogueEntry) -> [PublicationSource] {
     var row = PublicationSource()
     row.fromDate = (entry.from ?? first).number
-    row.untilDate = entry.until.map { max($0.number, row.fromDate) } ?? 0
+    row.untilDate = entry.until?.number ?? 0
     row.withdrawn = entry.isValid == false
+    // A row that ends before it begins holds on no day, whatever an older version of it said.
+    if row.untilDate != 0, row.untilDate < row.fromDate {
+      guard entry.from != nil else { return [] }
+      (row.withdrawn, row.untilDate) = (true, row.fromDate)
+    }
     if let updated = entry.updated {
       let time = UInt64((updated.time ?? "").filter(\.isNumber).prefix(6)) ?? 0
       row.updated = UInt64(updated.date.number) * 1_000_000 + time
@@ -168,10 +182,11 @@ struct CataloguePages {
     if let grade = entry.statedGrade.flatMap(ChargeClass.init) {
       rows.append(stating(.grade, Int128(PublicationCharge.Grade(grade.grade).rawValue)))
     }
-    if let limit = entry.priceLimit {
+    if let limit = entry.priceLimit ?? (row.withdrawn && entry.limitType != nil ? .zero : nil) {
       rows.append(stating(.limit, limit.millionths / 100, sort: entry.limitType))
     }
-    if let share = entry.statedShare {
+    let isOfShare = row.withdrawn && (entry.shareType ?? entry.personGroup) != nil
+    if let share = entry.statedShare ?? (isOfShare ? .zero : nil) {
       rows.append(stating(.share, share.millionths / 100, sort: entry.shareType))
     }
     // A limit or share without its value says nothing of the code.

@@ -31,7 +31,9 @@ struct CodePeriods {
   }
 
   /// - Throws: If it contradicts another row, and nothing says which counts.
-  mutating func add(_ new: PublicationSource, name: String?) throws {
+  mutating func add(_ new: PublicationSource, name: String?, _ choice: RowChoice = RowChoice())
+    throws
+  {
     var row = new
     if let same = rows.first(where: { $0.withoutAssumption == new.withoutAssumption }) {
       if row.classBBp == 0 { row.classBBp = same.classBBp }
@@ -39,18 +41,19 @@ struct CodePeriods {
     }
     for other in rows where other.contradicts(row) {
       guard other.sort == row.sort, other.region == row.region else {
-        throw Objection.several(other, row, of: known.code)
+        if choice.prefers(other, to: row) { return }
+        guard choice.prefers(row, to: other) else {
+          throw Objection.several(other, row, of: known.code)
+        }
+        rows.removeAll { $0 == other }
+        continue
       }
       guard other.fromDate == row.fromDate, other.updated == row.updated,
         !rows.contains(where: { $0.withdraws(other) || $0.withdraws(row) })
       else { continue }
-      guard row.updated == 0 else {
-        throw Objection(
-          "table.repeated_code: two rows give \(known.code) different values from \(row.fromDate), "
-            + "and have the same 数据更新时间: leave one out, or set the code by a table")
-      }
-      // Rows that say not when they were changed can only replace each other.
-      rows.removeAll { $0 == other }
+      throw Objection(
+        "table.repeated_code: two rows give \(known.code) different values from \(row.fromDate), "
+          + "and have the same 数据更新时间: leave one out, or set the code by a table")
     }
     rows.append(row)
     rows.sort {
@@ -246,19 +249,26 @@ extension PublicationSource {
       && (covers(other.fromDate) || other.covers(fromDate))
   }
 
+  /// Whether both are about one property, for the same cases.
+  private func isLike(_ row: PublicationSource) -> Bool {
+    property == row.property
+      && [(sort, row.sort), (region, row.region), (group, row.group)].allSatisfy {
+        $0 == $1 || $0.isEmpty || $1.isEmpty
+      }
+  }
+
   fileprivate func withdraws(_ row: PublicationSource) -> Bool {
-    guard withdrawn, property == row.property, updated >= row.updated || updated == 0 else {
-      return false
-    }
+    guard withdrawn, isLike(row), updated >= row.updated || updated == 0 else { return false }
     if !id.isEmpty, id == row.id { return true }
-    return (fromDate, value, sort, region) == (row.fromDate, row.value, row.sort, row.region)
+    // A withdrawn limit or share may have lost its value.
+    return fromDate == row.fromDate && (value == row.value || value == 0 && property != .grade)
       && (updated > row.updated || untilDate == row.untilDate)
   }
 
-  /// Whether it withdraws a row, or is a newer version of it.
+  /// Whether it withdraws a row, or is a newer version of it. A class holds until that begins.
   fileprivate func ends(_ row: PublicationSource, on day: UInt32) -> Bool {
     if withdrawn { return withdraws(row) && day > lastDay }
-    guard property == row.property, day >= fromDate,
+    guard isLike(row), day >= fromDate || [.limit, .share].contains(property),
       fromDate == row.fromDate || !id.isEmpty && id == row.id
     else { return false }
     let endsSooner = untilDate != 0 && (row.untilDate == 0 || untilDate < row.untilDate)

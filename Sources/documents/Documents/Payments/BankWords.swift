@@ -182,11 +182,3 @@ struct BankWords {
       || ["not ", "no ", "not_", "be "].contains(where: text.hasSuffix)
   }
 }
-
-extension String {
-  /// Whether it says what a payment is for, as 医保基金拨付 does.
-  var isPurpose: Bool {
-    ["医保", "基金", "报销", "待遇", "医疗", "补", "津贴", "救助", "结算", "垫付"].contains { contains($0) }
-      && !contains { "已请".contains($0) } && last != "中"
-  }
-}

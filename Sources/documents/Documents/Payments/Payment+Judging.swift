@@ -28,11 +28,13 @@ extension Payment {
     let isFailedByCode = code == .refused || code == .returned
     let against =
       paid != nil
-      ? notPaid + [aside.trouble, aside.doubt]
+      ? notPaid + [
+        aside.trouble, aside.doubt, unclearSuccess(cells, [name, ordered].compactMap(\.self)),
+      ]
       : [
-        aside.success, aside.doubt, movedMoney,
+        aside.success, aside.doubt, againstFailure,
         failed.flatMap {
-          unclearFailure($0, cells, others, isFailedByCode, [name, ordered].compactMap(\.self))
+          unclearFailure($0, cells, isFailedByCode, [name, ordered].compactMap(\.self))
         },
       ]
     let hesitation = (paid ?? failed) == nil ? nil : against.compactMap(\.self).first
@@ -49,18 +51,20 @@ extension Payment {
     }
   }
 
+  /// A status that says more than that the payment was made. XML has its own codes for that.
+  private func unclearSuccess(_ cells: [String], _ names: [String]) -> String? {
+    (statusCode == nil ? statuses ?? cells : []).first { cell in
+      BankWords([cell], quoting: names).success != nil
+        && !FinalWords.isWholeSuccess(cell, quoting: names)
+    }
+  }
+
   /// The cell that keeps a failure from being final; `nil` if all was understood.
   private func unclearFailure(
-    _ failed: String, _ cells: [String], _ others: [String], _ isByCode: Bool, _ names: [String]
+    _ failed: String, _ cells: [String], _ isByCode: Bool, _ names: [String]
   ) -> String? {
     let said = { FinalWords($0, quoting: names) }
-    let warnings = others.filter { cell in
-      let words = BankWords([cell], quoting: names)
-      return (words.trouble ?? words.step) != nil
-    }
-    if let unclear = (cells + warnings + messages).first(where: { said($0) == .unclear }) {
-      return unclear
-    }
+    if let unclear = (cells + messages).first(where: { said($0) == .unclear }) { return unclear }
     if let statuses, !(statuses.isEmpty && isByCode) {
       return statuses.contains { said($0) == .final } ? nil : statuses.first ?? failed
     }

@@ -30,6 +30,7 @@ extension PaymentBatch {
     guard !payments.isEmpty || count != nil else {
       throw .missing("明细", sought: ["the payments of the batch"])
     }
+    forgetHarmlessMessages()
     let all = payments
     payments = []
     var places: [String: Int] = [:]
@@ -50,6 +51,19 @@ extension PaymentBatch {
     if let total, DecimalNumber(total) != sum() {
       throw .amountsDiffer(place: "总金额", stated: total, sum: sum(), of: "the payments")
     }
+  }
+}
+
+extension PaymentBatch {
+  /// A text that also stands beside a success is no word about a failure, unless it asks for something.
+  fileprivate mutating func forgetHarmlessMessages() {
+    let succeeded = payments.filter { payment in
+      !payment.messages.isEmpty
+        && (payment.stated == .paid || BankWords(payment.remarks, quoting: []).success != nil)
+    }
+    let texts: [String] = succeeded.flatMap(\.messages)
+    let harmless = Set(texts).filter { !$0.contains("请") && !$0.contains("系统") }
+    for place in payments.indices { payments[place].messages.removeAll(where: harmless.contains) }
   }
 }
 
@@ -80,6 +94,11 @@ extension Payment {
     stated = status
     remarks = [reason, detail, hasError ? replyText : nil].compactMap(\.self)
     reason = remarks.first
+    if let replyText, case let words = BankWords([replyText], quoting: []),
+      (words.success ?? words.step) == nil
+    {
+      messages = [replyText]
+    }
     result = result ?? (hasError ? replyCode : nil)
   }
 

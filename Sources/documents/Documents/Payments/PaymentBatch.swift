@@ -96,8 +96,8 @@ public struct Payment: Hashable, Sendable {
   var statuses: [String]?
   /// Cells that are not read, and may be the bank's word. A failure waits unless they are understood.
   var messages: [String] = []
-  /// A cell which speaks against a failure: an amount that was paid.
-  var movedMoney: String?
+  /// A cell which speaks against a failure: an amount that was paid, or a second try.
+  var againstFailure: String?
   /// Cells such as the purpose. Their words can make the payment wait, and decide nothing.
   var asides: [String] = []
   /// A cell which speaks against a success without any words, such as a flag of returned payments.

@@ -5,14 +5,15 @@ enum PaymentTable {
   private static let account: TableColumn = TableColumn("收款账号", "账号", "account")
   private static let name: TableColumn = TableColumn("收款人", "户名", "name")
   private static let amount: TableColumn = TableColumn("金额", "amount")
-  private static let paid: TableColumn = TableColumn("实付金额", "实发金额", "paid")
+  private static let paid: TableColumn = TableColumn(
+    "实付金额", "实发金额", "到账金额", "入账金额", "发放金额", "发生额", "paid")
   private static let currency: TableColumn = TableColumn("币种", "currency")
   private static let purpose: TableColumn = TableColumn("用途", "摘要", "附言", "purpose")
   // No name of a result, code or reason goes before another: all such columns are read.
   private static let result: TableColumn = TableColumn(
     ["处理结果", "结果", "状态", "result", "status"]
-      + (BankWords.payments + ["明细", "银行", "银行处理"]).flatMap { [$0 + "结果", $0 + "状态"] })
-  private static let isPaid: TableColumn = TableColumn("是否成功")
+      + (BankWords.payments + ["明细", "指令", "银行", "银行处理"]).flatMap { [$0 + "结果", $0 + "状态"] })
+  private static let isPaid: TableColumn = TableColumn("是否成功", "成功标志")
   private static let reference: TableColumn = TableColumn("业务编号", "进账单号", "payment")
   private static let code: TableColumn = TableColumn(
     "返回码", "返回代码", "结果代码", "结果码", "响应码", "状态码", "错误码", "code")
@@ -33,21 +34,6 @@ enum PaymentTable {
     table.summed = [amount]
     return table
   }
-
-  /// Parts of the headings of unread columns: those whose value speaks against a success, and
-  /// those whose zero or no does.
-  private static let failureHints: [String] = ["退", "冲", "撤", "失败"]
-  private static let successHints: [String] = ["成功", "到账", "入账", "实付"]
-  /// Parts of the headings of unread columns that may hold the bank's word, or an amount that is
-  /// not the payment's.
-  private static let messageHints: [String] = [
-    "备注", "注释", "说明", "信息", "描述", "原因", "反馈", "提示", "消息", "意见", "状态", "结果", "情况", "remark",
-    "message", "msg",
-    "desc", "note",
-  ]
-  private static let otherNumberHints: [String] = [
-    "费", "余额", "限额", "总", "计", "日期", "时间", "号", "码", "笔", "率", "是否", "标", "状态", "fee", "balance",
-  ]
 
   /// Banks may list what was paid and what failed on sheets of their own.
   /// - Returns: `nil` for a file without such a table.
@@ -84,16 +70,20 @@ enum PaymentTable {
     try table.needAtMostOne(of: single)
     var batch = PaymentBatch()
     var rows = try table.rows()
-    while let row = try rows.next() { try add(row, ordered: table.summed[0], to: &batch) }
+    // Any column can make a line wait.
+    try table.form.checkSeen(RowRoles(table.headings, table.form))
+    let further = table.headings.unread.map { FurtherColumn(table.headings.texts[$0], at: $0) }
+    var unpaid: [Int] = []
+    while let row = try rows.next() {
+      if try row.text(paid) == nil { unpaid.append(batch.payments.count) }
+      try add(row, ordered: table.summed[0], further, to: &batch)
+    }
+    // Some banks never fill in the column.
+    for place in unpaid where unpaid.count < batch.payments.count {
+      batch.payments[place].compare(paid: .zero, under: paid.label)
+    }
     batch.numberThroughPages()
-    // A text that also stands beside a success is no word about a failure.
-    let succeeded = batch.payments.filter {
-      $0.stated == .paid || BankWords($0.remarks, quoting: []).success != nil
-    }
-    let harmless = Set(succeeded.flatMap(\.messages))
-    for place in batch.payments.indices {
-      batch.payments[place].messages.removeAll(where: harmless.contains)
-    }
+    batch.heed(titles: table.titles.flatMap { $0.texts() }, remarks: rows.notes.map(\.value))
     readTitles(table.titles, into: &batch)
     for note in table.notes + rows.notes { notes.add(note) }
     try batch.settle(&notes)
@@ -112,7 +102,8 @@ enum PaymentTable {
   }
 
   private static func add(
-    _ row: HeadedRow, ordered amount: TableColumn, to batch: inout PaymentBatch
+    _ row: HeadedRow, ordered amount: TableColumn, _ further: [FurtherColumn],
+    to batch: inout PaymentBatch
   ) throws(DocumentFault) {
     guard batch.payments.count < PaymentText.paymentsMax else {
       throw .expandsTooFar("table", what: "too many payments", limit: "\(PaymentText.paymentsMax)")
@@ -132,6 +123,9 @@ enum PaymentTable {
     payment.purpose = try row.text(purpose)
     payment.reason = try row.text(reason)
     try readResult(of: row, into: &payment)
+    for column in further {
+      if let text = row.row[column.place] { column.add(text, to: &payment) }
+    }
     if amount != paid, let other = try row.amount(paid) {
       payment.compare(paid: other, under: paid.label)
     }
@@ -155,25 +149,7 @@ enum PaymentTable {
     }
     payment.statuses = row.headings[result].isEmpty ? nil : try row.texts(result)
     payment.asides = try row.texts(purpose)
-    payment.messages = payment.asides.filter { !$0.isPurpose && $0.contains(where: "已请中".contains) }
-    for place in row.headings.unread {
-      guard let text = row.row[place] else { continue }
-      let heading = row.headings.texts[place].lowercased()
-      let has = { (hints: [String]) in hints.contains { heading.contains($0) } }
-      let isNo = Bool(written: text) == false || text.isMarkOfNothing
-      if has(messageHints), !isNo, !text.isPurpose { payment.messages.append(text) }
-      if let other = Fen(yuan: text), !has(otherNumberHints + failureHints) {
-        if has(successHints + ["实", "已"]) {
-          payment.compare(paid: other, under: heading)
-        } else if has(["额", "元", "amount"]) || text.contains("."), other != payment.amount, !isNo {
-          payment.objection = payment.objection ?? "\(heading) \(other)"
-        }
-      }
-      if has(isNo ? successHints : failureHints) {
-        payment.objection = payment.objection ?? "\(heading) \(text)"
-      }
-      payment.asides.append(text)
-    }
+    for text in payment.asides { payment.add(message: text) }
   }
 
   /// The answer to 是否成功. A payment that has not succeeded yet need not have failed.
@@ -200,15 +176,18 @@ enum PaymentTable {
   }
 }
 
-extension Payment {
-  /// A payment in part is neither paid nor failed.
-  fileprivate mutating func compare(paid: Fen, under heading: String) {
-    if paid != amount { objection = objection ?? "\(heading) \(paid)" }
-    if paid != .zero { movedMoney = "\(heading) \(paid)" }
-  }
-}
-
 extension PaymentBatch {
+  /// A title may say that nothing is paid yet, and a remark that a failed line was sent again.
+  fileprivate mutating func heed(titles: [String], remarks: [String]) {
+    let open = titles.first { title in ["校验结果", "尚未", "已撤销", "已作废"].contains { title.contains($0) }
+    }
+    let again = (titles + remarks).first { $0.contains(/已.{0,20}[补重]发/) }
+    for place in payments.indices {
+      payments[place].objection = payments[place].objection ?? open
+      payments[place].againstFailure = payments[place].againstFailure ?? again
+    }
+  }
+
   /// Numbers the payments anew if 序号 begins again on each page. A line that comes twice does not.
   fileprivate mutating func numberThroughPages() {
     let numbers = payments.map { $0.number.flatMap { Int32($0) }.map(Int.init) ?? 0 }

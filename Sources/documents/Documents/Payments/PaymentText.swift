@@ -251,10 +251,21 @@ struct PaymentText {
       let first = payment.stated == .refused ? result ?? 0 : 0
       payment.remarks = said.filter { $0 >= first }.map { row[$0] }
       payment.asides = said.filter { $0 < first }.map { row[$0] } + (text(aside).map { [$0] } ?? [])
-      // Without a code or a word of failure, what was taken for the purpose may be the status.
-      let saysFailed = payment.stated != nil || payment.remarks.contains { $0.contains("失败") }
-      payment.messages = text(aside).flatMap { saysFailed || $0.isPurpose ? nil : [$0] } ?? []
-      payment.objection = result.flatMap { row[($0 + 1)...].first { ["N", "否"].contains($0) } }
+      for cell in payment.asides where !["银行", "支行", "分行", "社"].contains(where: cell.hasSuffix) {
+        payment.add(message: cell)
+      }
+      payment.objection = result.flatMap { column in
+        row[(column + 1)...].first {
+          ["N", "否"].contains($0) || $0.first.map("未待".contains) == true
+        }
+      }
+      for column in row.indices where column != amount && row[column].contains(".") {
+        // It may be what was paid.
+        guard let other = Fen(yuan: row[column]), other != payment.amount, other != .zero else {
+          continue
+        }
+        payment.objection = payment.objection ?? row[column]
+      }
       payment.mayCountRows = number == nil
       return payment
     }

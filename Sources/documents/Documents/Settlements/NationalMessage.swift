@@ -71,6 +71,10 @@ extension ContentReader {
     {
       return .cataloguePage(try catalogue(besides: page))
     }
+    // The last page of a query may have no row.
+    if pageNumbers != nil, document.first("data").map({ document.nodes[$0].hasElements }) != true {
+      return .cataloguePage([])
+    }
     if let body = try marks.onlyHolder(of: ["medfee_sumamt", "medfee_amt"]) {
       return .settlement(try settlement(at: body, envelope))
     }

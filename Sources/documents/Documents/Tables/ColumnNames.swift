@@ -97,12 +97,18 @@ struct ColumnNames: Sendable {
     let usage = columns[column].usage
     if usage.isOwner(word) { return .owned }
     if word.isEmpty || matches[word]?.column == column { return .plain }
+    if isGroup, ["上", "去", "原", "旧"].contains(where: word.hasPrefix), usage.measure != nil {
+      return .other
+    }
     guard usage.hasOwner else {
       return isGroup || Heading.isUnit(word) || Heading.isInstruction(word) ? .plain : .remarked
     }
+    guard usage.role != .result else { return Heading.isInstruction(word) ? .plain : .other }
     if Self.general.contains(where: word.hasPrefix) { return .plain }
     if Self.isOther(word) { return .other }
-    return Heading.isInstruction(word) ? .plain : isGroup ? .grouped : .remarked
+    let isSort = ["卡", "证", "护照", "存折", "全称", "对公", "对私"].contains { word.contains($0) }
+    return Heading.isInstruction(word) || isSort && !isGroup
+      ? .plain : isGroup ? .grouped : .remarked
   }
 
   /// Words for people and sides end alike: 代办人, 付款方, 户主, 家属.

@@ -14,10 +14,14 @@ struct ColumnUsage: Sendable {
     /// A word in it is never taken for an empty cell.
     case status
     case quantity
+    /// What a bank says of the payment, and not of a review or a message.
+    case result
   }
 
   private static let insured: [String] = ["参保", "患者", "病人", "本人", "就诊", "交款"]
-  private static let paid: [String] = ["收款", "收方", "对方", "入账", "转入", "贷方", "领款", "持卡", "payee"]
+  private static let paid: [String] = [
+    "收款", "收方", "对方", "入账", "转入", "贷方", "领款", "持卡", "开户", "payee",
+  ]
 
   /// Further names, the likeliest first. A column with one of its own names goes before them.
   let names: [String]
@@ -52,6 +56,7 @@ struct ColumnUsage: Sendable {
     switch role {
     case .person, .personName: Self.insured
     case .account, .holder: Self.paid
+    case .result: BankWords.payments + ["银行", "回盘", "返回"]
     default: []
     }
   }
@@ -61,7 +66,8 @@ struct ColumnUsage: Sendable {
   func isNoValue(_ text: String) -> Bool {
     switch role {
     case .status: text.isMarkOfNothing && !text.contains(where: \.isLetter)
-    case .bound: text.isMarkOfNothing || ["长期", "长期有效", "永久", "至今", "不限", "无限制"].contains(text)
+    case .bound:
+      text.isMarkOfNothing || ["长期", "长期有效", "永久", "至今", "不限", "不限价", "无限制"].contains(text)
     default: text.isMarkOfNothing
     }
   }
@@ -124,12 +130,15 @@ struct ColumnUsage: Sendable {
     // Payments.
     "进账单号": ColumnUsage("进帐单号|拨付单号|支付单号|付款单号", role: .key),
     "受理单号": ColumnUsage("受理编号|受理号|申报单号|申报编号|报销单号", role: .key),
-    "收款人": ColumnUsage("收款户名|收款人户名|收款人姓名|收款人名称|收款账户名称|收款方名称|账户名称|开户名|姓名", role: .holder),
+    "收款人": ColumnUsage(
+      "收款户名|收款人户名|收款人姓名|收款人名称|收款账户名称|收款方名称|账户名称|开户名|开户名称|开户人|持卡人|收款单位|姓名", role: .holder),
     "开户行": ColumnUsage("", role: .holder), "开户地": ColumnUsage("", role: .holder),
     "收款账号": ColumnUsage(
       "收款人账号|收款帐号|收款方账号|收款账户|收款卡号|银行账号|对方账号|银行卡号|卡号|帐号", hints: "账号|卡号", role: .account),
     "金额": ColumnUsage("支付金额|付款金额|交易金额|转账金额|实付金额|实发金额|代发金额|报销金额", hints: "金额", .yuan),
     "实付金额": ColumnUsage("", .yuan),
+    "处理结果": ColumnUsage("", role: .result), "是否成功": ColumnUsage("", role: .result),
+    "返回码": ColumnUsage("", role: .result),
     "原进账单号": ColumnUsage("原进帐单号|原拨付单号"),
     "币种": ColumnUsage("币别|货币"),
     // Claims and enrolments.

@@ -77,6 +77,10 @@ package struct HeadedRow {
 
   package func amount(_ column: TableColumn) throws(DocumentFault) -> Fen? {
     guard let text = try headings.text(of: column, in: row, isAmount: true) else { return nil }
+    for column in headings.units {
+      guard let unit = row[column], Heading.isOtherUnit(unit.lowercased()) else { continue }
+      throw .otherUnit(place: row.place(of: column, named: headings.texts[column]), value: unit)
+    }
     // Capitals such as 壹万元 are yuan; digits before 万 are not.
     let isScaled = text.contains("万") && text.withoutWideLetters.utf8.contains(where: \.isDigit)
     guard !isScaled, !text.contains(where: { $0.isCurrencySymbol && !"¥￥".contains($0) }) else {

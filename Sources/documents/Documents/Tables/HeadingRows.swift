@@ -135,7 +135,13 @@ extension TableRow {
   var hasColumnNumbers: Bool {
     let all = texts()
     let numbers = all.drop { !$0.contains(where: \.isNumber) && CodeText.read($0) == nil }
-    guard numbers.count > 2, numbers.count * 2 > all.count else { return false }
+    let isLettered =
+      all.count > 2 && all.dropLast(numbers.count).allSatisfy { "甲乙丙丁戊己庚辛".contains($0) }
+    guard
+      isLettered
+        ? all.starts(with: ["甲", "乙"]) || numbers.count > 2
+        : numbers.count > 2 && numbers.count * 2 > all.count
+    else { return false }
     return zip(numbers, 1...).allSatisfy { text, number in
       let own = text.withoutWideLetters.prefix { $0 != "=" }.filter { !"()".contains($0) }
       return Int(own) ?? (own.count == 1 ? own.first?.wholeNumberValue : nil) == number

@@ -7,7 +7,11 @@ extension Headings {
     try checkUnits(of: form, titles: titles)
     for column in columns {
       guard let place = self[column].first else { continue }
-      let isUnclear = fits[place] == (column.usage.measure == .yuan ? .remarked : .grouped)
+      let usage = column.usage
+      // Classes or shares for several cases are compared row by row.
+      let isAlone = self[column].count == 1 && [.share, .grade].contains(usage.measure)
+      let isUnclear =
+        fits[place, default: .plain] > .plain && (usage.hasOwner || usage.isCompared || isAlone)
       if isUnclear { throw .unclearColumn(texts[place], at: place, of: form, like: column) }
     }
   }

@@ -11,11 +11,15 @@ struct Headings: Sendable {
   private var found: [TableColumn: [Int]] = [:]
   /// By the place of each column that has a known name.
   private(set) var fits: [Int: ColumnNames.Fit] = [:]
+  /// The columns that may give the unit of a row's amounts.
+  let units: [Int]
 
   init(_ texts: [String], _ names: ColumnNames, isLiteral: Bool = false) {
     self.texts = texts
     self.isLiteral = isLiteral
     columns = names.columns
+    units =
+      isLiteral ? [] : texts.indices.filter { ["单位", "金额单位"].contains(Heading(texts[$0]).key) }
     let all: [Candidate] = texts.indices.compactMap { place in
       (isLiteral ? names.matchName(texts[place]) : names.match(texts[place])).map { (place, $0) }
     }
@@ -37,7 +41,7 @@ struct Headings: Sendable {
       if left.contains(where: isBetter) { left = left.filter(isBetter) }
     }
     prefer { $0.match.fit == .chosen }
-    if left.contains(where: { $0.match.fit == .owned }) {
+    if usage.role != .result, left.contains(where: { $0.match.fit == .owned }) {
       prefer {
         [.owned, .remarked].contains($0.match.fit) || usage.isOwner(Heading(texts[$0.place]).key)
       }
@@ -45,6 +49,9 @@ struct Headings: Sendable {
     guard !usage.isCompared || isLiteral else { return left }
     if usage.measure == nil { prefer { $0.match.fit <= .plain } }
     prefer { $0.match.rank == 0 }
+    if usage.role == .holder, !isLiteral, left.first?.match.rank != 0 {
+      prefer { usage.isOwner(Heading(texts[$0.place]).key) }
+    }
     return left
   }
 

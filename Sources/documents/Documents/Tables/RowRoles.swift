@@ -11,14 +11,20 @@ struct RowRoles: Sendable {
 
   private typealias Cell = (column: Int, text: String)
 
-  /// What stands before a signature without a colon.
-  private static let signers: [String] = ["制表", "填表", "经办", "审核", "复核", "审批", "出纳", "会计", "负责人"]
+  /// Parts of what stands before a signature without a colon.
+  private static let signers: [String] = [
+    "制表", "填表", "经办人", "审核", "复核", "审批", "出纳", "会计", "负责人", "盖章", "签字", "领导",
+  ]
 
   /// The columns of amounts, with the name of each.
   let amounts: [(column: Int, label: String)]
   let keys: [Int]
   private let read: Set<Int>
   private let firstColumn: Int
+  /// The column 序号.
+  private let serial: Int?
+  /// The columns whose values are words, and decide money.
+  private let grades: [Int]
   private let headingRows: [[String]]
 
   init(_ headings: Headings, _ form: TableForm) {
@@ -29,77 +35,111 @@ struct RowRoles: Sendable {
     keys = columns.filter(\.usage.isKey).flatMap { headings[$0] }.sorted()
     read = Set(columns.flatMap { headings[$0] })
     firstColumn = headings.texts.firstIndex { !$0.isEmpty } ?? 0
+    serial = headings.texts.firstIndex { Heading($0).key == "序号" }
+    grades = columns.filter { $0.usage.measure == .grade }.flatMap { headings[$0] }
     headingRows = form.headingRows.map { $0.texts() }
   }
 
   func role(of row: TableRow) -> Role {
-    if keys.first == 0, row[0]?.isIdentifier == true { return .values }
+    let isSummed = !keys.isEmpty && !amounts.isEmpty && row.has("计") && hasSumWord(row)
+    if !isSummed, keys.first == 0, row[0]?.isIdentifier == true { return .values }
     guard let first = row.texts(most: 1).first else { return .nothing }
     let hasKey = keys.contains { row[$0]?.isIdentifier == true || row.flaws[$0] == .error }
-    if hasKey, !first.isLabel, !Self.isSigner(first) { return .values }
+    let isPlain = first.utf8.first?.isDigit == true || !row.isSum && !isLabel(first, of: row)
+    if hasKey, isPlain, !isSummed { return .values }
     let texts = row.texts()
     if headingRows.contains(where: {
       $0 == texts || texts.count > 1 && texts.allSatisfy($0.contains)
-    }) {
+    })
+      || !headingRows.isEmpty && row.hasColumnNumbers
+    {
       return .nothing
     }
-    if row.hasColumnNumbers, !headingRows.isEmpty { return .nothing }
-    if row.isSum || !keys.isEmpty && !hasKey, let label = SumLabel(texts) { return .sum(label) }
+    if row.isSum || isSummed || !keys.isEmpty && !hasKey, let label = SumLabel(texts) {
+      return .sum(label)
+    }
     var cells: [Cell] = (0..<row.count).compactMap { column in
       row[column].flatMap { $0.isMarkOfNothing ? nil : (column, $0) }
     }
-    if let serial = cells.first, serial.text.isCount, !isKeyOrAmount(serial.column) {
+    if isNumberedNote(cells) { return .remark }
+    if let first = cells.first, first.text.isCount, !isKeyOrAmount(first.column) {
       cells.removeFirst()
-      // A numbered note.
-      if cells.count == 1, cells[0].text.count > 12 || cells[0].text.hasSuffix("。"), !hasKey {
-        return .remark
-      }
     }
     cells.removeAll { isAmount($0.column) && DecimalNumber($0.text) == .zero }
-    return cells.isEmpty ? .nothing : role(ofRest: cells)
+    guard !cells.isEmpty else { return .nothing }
+    return isLabel(cells[0].text, of: row) ? role(ofLabelled: cells, hasKey) : role(ofRest: cells)
+  }
+
+  /// A remark may stand in the first column of a row of values.
+  private func role(ofLabelled cells: [Cell], _ hasKey: Bool) -> Role {
+    guard !isKeyOrAmount(cells[0].column), cells[0].column != serial else { return .remark }
+    let values = zip(cells.dropFirst(), cells).filter { $1.text.last.map("：:".contains) != true }
+      .map(\.0)
+    let hasValues =
+      amounts.isEmpty
+      ? values.contains {
+        keys.contains($0.column) && $0.text.isIdentifier && WrittenDate($0.text) == nil
+      }
+      : (hasKey || keys.isEmpty)
+        && values.contains { isAmount($0.column) && DecimalNumber($0.text) != nil }
+    return hasValues ? .values : .remark
   }
 
   private func role(ofRest cells: [Cell]) -> Role {
-    if cells[0].text.isLabel || Self.isSigner(cells[0].text) {
-      // A label owns the cell after it.
-      let free = zip(cells, [nil] + cells.map(Optional.some)).filter { cell, before in
-        let isOwned = before.map {
-          $0.text.last.map("：:".contains) == true || Self.isSigner($0.text)
-        }
-        return isOwned != true && WrittenDate(cell.text) == nil
-      }
-      let hasValue = free.contains { cell, _ in
-        isKeyOrAmount(cell.column) && (cell.text.isIdentifier || DecimalNumber(cell.text) != nil)
-      }
-      return hasValue ? .values : .remark
-    }
     let words = cells.filter { !isAmount($0.column) || DecimalNumber($0.text) == nil }
     if words.count < cells.count {
       let labels = words.filter { !$0.text.replacing("笔", with: "").isCount }
-      let isFigure =
-        labels.count < 2 && words.count < 3
-        && labels.allSatisfy { label in
-          label.column == firstColumn || keys.contains(label.column) || !read.contains(label.column)
-        }
-      return isFigure && !keys.isEmpty && !labels.contains(where: \.text.hasDigit)
-        ? .sum(nil) : .values
+      guard !keys.isEmpty, labels.count < 2, words.count < 3 else { return .values }
+      guard let label = labels.first else { return .sum(nil) }
+      guard !label.text.hasDigit else { return .values }
+      // A word in the place of a number is no value.
+      if keys.contains(label.column) || label.column == serial {
+        return .sum(SumLabel(subject: label.text))
+      }
+      return label.column == firstColumn || !read.contains(label.column) ? .sum(nil) : .values
     }
     let text = cells[0].text
     if text.hasPrefix("#") { return text.last.map("!?A".contains) == true ? .values : .remark }
-    guard cells.count == 1 else { return .values }
+    guard cells.count == 1 else {
+      let hasValue = cells.contains {
+        $0.text.hasDigit || $0.text.utf8.count == $0.text.count || grades.contains($0.column)
+      }
+      return hasValue || keys.isEmpty ? .values : .remark
+    }
     // A code alone is a row whose values were lost, or one of a list.
     let isCode =
       CodeText.read(text) != nil || CodeText.isShortened(text) || text.withoutRegion != text
-    return isCode && text.contains { $0.isLetter || $0.isNumber } ? .values : .remark
+    let isDay = !keys.contains(cells[0].column) && WrittenDate(text) != nil
+    return isCode && !isDay && text.contains { $0.isLetter || $0.isNumber } ? .values : .remark
+  }
+
+  /// Such as `1, 本表一式两份。`
+  private func isNumberedNote(_ cells: [Cell]) -> Bool {
+    guard cells.count == 2, cells[0].text.isCount, case let text = cells[1].text,
+      text.first?.isASCII == false, !isAmount(cells[0].column)
+    else { return false }
+    return text.hasSuffix("。") || text.count > (amounts.isEmpty ? 12 : 6) && !text.hasSuffix("号")
+  }
+
+  /// Whether a cell that is read is a word for a sum, and nothing else.
+  private func hasSumWord(_ row: TableRow) -> Bool {
+    read.contains { ["合计", "总计", "小计", "本页小计", "本页合计"].contains(row[$0]?.filter(\.isLetter)) }
+  }
+
+  /// Whether a row's first text is that of a signature, a fact about the table or an example.
+  private func isLabel(_ text: String, of row: TableRow) -> Bool {
+    guard text.utf8.first.map({ $0 >= 0x80 }) == true else { return false }
+    if text.isLabel || text.count <= 8 && Self.signers.contains(where: { text.contains($0) }) {
+      return true
+    }
+    let isForNumber = (keys + [serial].compactMap(\.self)).contains { row[$0] == text }
+    return isForNumber && !text.hasDigit && text.last.map("号数人员例".contains) == true
   }
 
   private func isAmount(_ column: Int) -> Bool { amounts.contains { $0.column == column } }
 
   private func isKeyOrAmount(_ column: Int) -> Bool { keys.contains(column) || isAmount(column) }
 
-  private static func isSigner(_ text: String) -> Bool {
-    text.utf8.count <= 15 && signers.contains(where: text.hasPrefix)
-  }
 }
 
 extension String {

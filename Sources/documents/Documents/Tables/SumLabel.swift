@@ -1,6 +1,6 @@
 /// The words of a row that adds up others, such as `甲县 汇总` or `共4笔，合计1640.75元`.
 struct SumLabel: Equatable, Sendable {
-  private static let totals: [String] = ["合计", "总计", "共计", "总金额", "总额"]
+  private static let totals: [String] = ["合计", "总计", "共计", "总金额", "总额", "大写"]
   private static let parts: [String] = ["小计", "累计", "汇总"]
   /// What may stand before the total of all rows.
   private static let whole: [String] = ["", "人民币", "金额", "大写", "小写", "全部", "本批", "批次", "grand"]
@@ -10,8 +10,16 @@ struct SumLabel: Equatable, Sendable {
   let subject: String
   /// Whether it claims to add up all rows.
   let isTotal: Bool
+  /// Such as 小计; `nil` if a subject stands alone.
+  let word: String?
   /// The label and the cells after it.
   let text: String
+
+  /// For a row that has only a word and an amount.
+  init(subject: String) {
+    self.subject = subject
+    (isTotal, word, text) = (false, nil, "")
+  }
 
   /// - Parameter texts: The cells of a row.
   init?(_ texts: [String]) {
@@ -19,6 +27,7 @@ struct SumLabel: Equatable, Sendable {
       let label = texts[place].withoutWideLetters.lowercased().filter { !$0.isWhitespace }
       guard let (word, range) = Self.word(in: label) else { continue }
       subject = label[..<range.lowerBound].filter { $0.isLetter || $0.isNumber }
+      self.word = word
       isTotal =
         !Self.parts.contains(word) && texts[..<place].allSatisfy { Int($0) != nil }
         && (Self.whole.contains(subject) || subject.hasPrefix("共"))
@@ -31,6 +40,8 @@ struct SumLabel: Equatable, Sendable {
   /// The amounts in digits that its sentence has.
   var figures: [DecimalNumber] {
     let amount = /[0-9][0-9,]*(?:\.[0-9]{2}(?![0-9.万])|(?:\.[0-9]+)?(?=元))/
+    // `合计：160`.
+    if text.first == ":", let bare = DecimalNumber(String(text.dropFirst())) { return [bare] }
     return text.prefix(400).matches(of: amount).compactMap { DecimalNumber(String($0.output)) }
   }
 

@@ -69,6 +69,9 @@ struct TableRow: Sendable {
 
   var bytesCount: Int { bytes.count }
 
+  /// Whether any cell has a text, without making the cells' texts.
+  func has(_ text: String) -> Bool { bytes.offset(of: text) != nil }
+
   /// The text of a cell without quotes and white space around it; `nil` for an empty cell and for
   /// `null`.
   subscript(column: Int) -> String? {

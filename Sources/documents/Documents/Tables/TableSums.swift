@@ -60,13 +60,21 @@ struct TableSums {
   /// - Parameter checked: The columns whose labelled sums must be right.
   func check(_ checked: [Int]) throws(DocumentFault) {
     // A 合计 at the foot of each page is that page's.
-    let isPaged = Set(sums.filter { $0.label?.isTotal == true }.map(\.mark.count)).count > 1
+    let totals = Dictionary(grouping: sums.filter { $0.label?.isTotal == true }, by: \.label?.word)
+    let paged = totals.filter { $1.first?.mark.count != $1.last?.mark.count }.keys
+    // What follows the last total, such as 其中职工, divides it.
+    let end = sums.firstIndex { $0.label?.isTotal == true && $0.mark.count == count } ?? sums.count
     var searches = 0
-    for sum in sums where sum.label == nil || !hasBadCell {
+    for (place, sum) in sums.enumerated() {
+      let isBare = sum.label?.word == nil
+      guard isBare ? sum.label == nil || place < end : !hasBadCell else { continue }
+      for (column, name) in roles.amounts where checked.contains(column) {
+        _ = try sum.row.value(at: column, named: name, maySum: false)
+      }
       for (columns, amounts) in statements(of: sum, checked) {
         let series = columns.flatMap { [2 * $0, 2 * $0 + 1] }
         let isWhole = series.contains { amounts.contains(running[$0]) }
-        let isTotal = sum.label?.isTotal == true && !isPaged
+        let isTotal = sum.label?.isTotal == true && !paged.contains(sum.label?.word)
         if isWhole || !isTotal && series.contains(where: { isRun(amounts, of: sum, in: $0) }) {
           continue
         }
@@ -80,7 +88,7 @@ struct TableSums {
   /// What a row states: for each statement, one of the amounts is the sum of one of the columns.
   private func statements(of sum: Sum, _ checked: [Int]) -> [([Int], [DecimalNumber])] {
     let columns = roles.amounts.indices.filter {
-      sum.label == nil || checked.contains(roles.amounts[$0].column)
+      sum.label?.word == nil || checked.contains(roles.amounts[$0].column)
     }
     var found = columns.compactMap { column in
       amount(column, of: sum.row).map { ([column], [$0]) }
@@ -88,7 +96,10 @@ struct TableSums {
     guard let label = sum.label, !columns.isEmpty else { return found }
     let figures = label.figures
     let hasCell = roles.amounts.indices.contains { amount($0, of: sum.row) != nil }
-    if !hasCell, !figures.isEmpty { found.append((columns, figures + [figures.reduce(.zero, +)])) }
+    if !hasCell, !figures.isEmpty, figures != [DecimalNumber(millionths: Int128(count) * 1_000_000)]
+    {
+      found.append((columns, figures + [figures.reduce(.zero, +)]))
+    }
     if let amount = label.inCapitals { found.append((columns, [amount])) }
     return found
   }
@@ -120,7 +131,7 @@ struct TableSums {
       }
     }
     return found.values.joined().contains(where: amounts.contains)
-      || found.isEmpty && !label.isTotal && amounts[0] == .zero && label.subject != "本页"
+      || found.isEmpty && amounts[0] == .zero && BankWords([label.subject], quoting: []).hasResult
   }
 
   private func amount(_ index: Int, of row: TableRow) -> DecimalNumber? {
@@ -155,12 +166,12 @@ struct TableSums {
   ) -> DocumentFault {
     let (column, name) = roles.amounts[index]
     let place = sum.row.place(of: column, named: name)
-    guard sum.label != nil else {
+    guard sum.label?.word != nil else {
       return DocumentFault(
         code: "document.value_missing", place: place, value: amount.yuan,
         description:
           "\(place) has \(amount.yuan) in a row without a number, and it is no sum of other rows.",
-        remedy: "Fill in the row, or correct the sum.")
+        remedy: "Fill in the row, correct the sum, or delete the row.")
     }
     let before = sums.last { $0.mark.count < sum.mark.count }?.mark.above[2 * index] ?? .zero
     let run = DecimalNumber(millionths: sum.mark.above[2 * index].millionths - before.millionths)

@@ -27,7 +27,7 @@ struct ValueRows: ~Copyable {
         notes.add(remark: "a remark, left out", of: row)
       case .sum(let label):
         // A second pass, which a table without sums never needs.
-        if !areSumsChecked, label == nil || !summed.isEmpty {
+        if !areSumsChecked, label?.word == nil || !summed.isEmpty {
           try TableSums(form, roles).check(summed)
           areSumsChecked = true
         }

@@ -33,11 +33,22 @@ package enum IdentityNumber {
     }
     let letters = Array(number.filter { $0.properties.isAlphabetic || "0"..."9" ~= $0 })
     let bytes = letters.map { $0.isASCII ? UInt8($0.value) : 0 }
-    guard bytes.contains(where: \.isDigit), Set(letters).count > 1 else { return .missing }
+    guard bytes.contains(where: \.isDigit),
+      Set(letters.count > 9 ? letters.dropLast() : letters).count > 1
+    else { return .missing }
     if CodeText.isShortened(String(number)) { return .cut }
     if isMasked(Array(number), bytes) { return .masked }
+    let runs = number.split { !("0"..."9" ~= $0) && $0 != "X" }
+    if runs.contains(where: { $0.count == 18 }),
+      runs.count > 1 || number.first.map({ "0"..."9" ~= $0 }) != true
+    {
+      return letters.count < number.count || number.first?.properties.isAlphabetic == true
+        ? .signs : nil
+    }
     guard bytes.dropLast().allSatisfy(\.isDigit) else { return nil }
     if [15, 18].contains(bytes.count), letters.count < number.count { return .signs }
+    // The last digits alone.
+    if bytes.count < 7 { return bytes.allSatisfy(\.isDigit) ? .cut : nil }
     return isCut(bytes.map { Int($0) - 0x30 }) ? .cut : nil
   }
 
@@ -57,10 +68,14 @@ package enum IdentityNumber {
     if number.contains(where: { isSign($0) && !"()-/._:〔〕".unicodeScalars.contains($0) }) {
       return number.dropFirst().dropLast().contains(where: isSign) || bytes.count < 15
     }
-    let runs = number.indices.dropFirst(2).filter {
-      number[$0] == number[$0 - 1] && number[$0] == number[$0 - 2] && !("0"..."9" ~= number[$0])
+    // One run of letters or signs stands for digits: 460106XXXX9865, but not AAA123456.
+    let runs = number.split { "0"..."9" ~= $0 }
+    if runs.count == 1, case let run = runs[0], run.count > 1 {
+      let isRepeated = Set(run).count == 1
+      if 3..<18 ~= run.startIndex ? isRepeated || run.count > 5 : isRepeated && run.count > 3 {
+        return true
+      }
     }
-    guard runs.isEmpty else { return true }
     guard [15, 18].contains(bytes.count), bytes.allSatisfy({ $0.isDigit || "XO".utf8.contains($0) })
     else {
       return false
@@ -72,7 +87,7 @@ package enum IdentityNumber {
 
   /// Whether it begins as the number of an identity card does, and lacks its end.
   private static func isCut(_ digits: [Int]) -> Bool {
-    func hasBirthday(years: Range<Int>, century: Int) -> Bool {
+    func hasBirthday(in digits: [Int], years: Range<Int>, century: Int) -> Bool {
       let parts = [
         years, years.upperBound..<(years.upperBound + 2),
         (years.upperBound + 2)..<(years.upperBound + 4),
@@ -81,11 +96,18 @@ package enum IdentityNumber {
       return 1_900...2_099 ~= century + parts[0]
         && CalendarDate(year: century + parts[0], month: parts[1], day: parts[2]) != nil
     }
-    guard 14...18 ~= digits.count, hasBirthday(years: 6..<10, century: 0) else { return false }
+    // A phone number has 11 digits, and leads to an account.
+    if 12...13 ~= digits.count {
+      return digits[0] != 0
+        && hasBirthday(in: digits.prefix(12) + [0, 1], years: 6..<10, century: 0)
+    }
+    guard 14...18 ~= digits.count, hasBirthday(in: digits, years: 6..<10, century: 0) else {
+      return false
+    }
     switch digits.count {
     // A spreadsheet keeps 15 digits. Some issued numbers have a wrong check digit.
     case 18: return digits.suffix(3) == [0, 0, 0] && checkDigit(of: digits) != "0"
-    case 15: return !hasBirthday(years: 6..<8, century: 1_900)
+    case 15: return !hasBirthday(in: digits, years: 6..<8, century: 1_900)
     default: return true
     }
   }

@@ -13,8 +13,8 @@ final class WebTable: HTMLListener {
   private var builder: SheetBuilder
   /// The open elements, each with what it and those around it do to a text.
   private var open: [(name: String, mark: Mark?)] = []
-  /// What the page's style sheets do to each class.
-  private var classes: [Substring: Mark] = [:]
+  /// What the page's style sheets do to a class, an id or an element: `.name`, `#name` or `name`.
+  private var rules: [String: Mark] = [:]
   private var styleSheet: [UInt8] = []
   private var hasCells: Bool = false
   private var row: Int = -1
@@ -63,7 +63,10 @@ final class WebTable: HTMLListener {
     switch name {
     case "td", "th":
       try flush()
-      while covered[column, default: -1] >= max(0, row) { column += 1 }
+      while covered[column, default: -1] >= max(0, row) {
+        try budget.spend(MemoryLayout<Int>.size)
+        column += 1
+      }
       try startCell(across: min(count("colspan"), TableForm.columnsMax), down: count("rowspan"))
     case "tr":
       try flush()
@@ -137,29 +140,49 @@ final class WebTable: HTMLListener {
   }
 
   private func mark(of name: String, _ attributes: [String: String]) -> Mark? {
-    if attributes["hidden"] != nil { return .hidden }
-    let named = attributes["class"]?.lowercased().split(separator: " ").compactMap { classes[$0] }
-    return attributes["style"].flatMap(Self.mark) ?? named?.first
+    if attributes["hidden"] != nil || name == "tr" && attributes["height"] == "0" { return .hidden }
+    let names =
+      rules.isEmpty
+      ? []
+      : (attributes["class"] ?? "").split(separator: " ").map { ".\($0)" } + [
+        "#\(attributes["id"] ?? "")", name,
+      ]
+    return attributes["style"].flatMap(Self.mark) ?? names.lazy.compactMap {
+      self.rules[$0.lowercased()]
+    }.first
       ?? (["s", "strike", "del"].contains(name) ? .struck : nil)
   }
 
   private static func mark(ofStyle style: String) -> Mark? {
-    let text = style.lowercased().filter { !$0.isWhitespace }
-    if text.contains("display:none") || text.contains("visibility:hidden") { return .hidden }
-    return text.contains("line-through") && !text.contains("line-through:none") ? .struck : nil
+    let settings = style.lowercased().filter { !$0.isWhitespace }.split(
+      whereSeparator: ";!".contains)
+    let hiding = [
+      "display:none", "visibility:hidden", "visibility:collapse", "font-size:0", "font-size:0px",
+    ]
+    if settings.contains(where: { hiding.contains(String($0)) }) { return .hidden }
+    return settings.contains { $0.contains("line-through") && !$0.hasSuffix(":none") }
+      ? .struck : nil
   }
 
-  /// Takes rules such as `.xl65 {display: none}`.
+  /// Takes the last class or id of each selector. One without either may pick any row or cell.
   private func readStyleSheet() throws(DocumentFault) {
     for rule in String(decoding: styleSheet, as: UTF8.self).lowercased().split(separator: "}") {
       let parts = rule.split(separator: "{").suffix(2)
       guard parts.count == 2, let mark = Self.mark(ofStyle: String(parts.last ?? "")) else {
         continue
       }
-      for selector in parts.first?.split(separator: ",") ?? [] where selector.contains(".") {
-        let name = selector.split(separator: ".").last?.prefix { !$0.isWhitespace } ?? ""
+      for selector in parts.first?.split(separator: ",") ?? [] {
         try budget.spend(64)
-        classes[name] = mark
+        if let start = selector.lastIndex(where: ".#".contains), !selector.contains(":") {
+          let name = selector[start...].dropFirst().prefix {
+            $0.isLetter || $0.isNumber || "-_".contains($0)
+          }
+          rules["\(selector[start])\(name)"] = mark
+        } else if selector.split(whereSeparator: { !$0.isLetter }).contains(where: {
+          $0 == "tr" || $0 == "td"
+        }) {
+          rules["td"] = .inPart
+        }
       }
     }
     styleSheet = []

@@ -113,12 +113,15 @@ struct XLSFile {
         if let address = formula.take() { try builder.set(address, to: record.text()) }
       case .row:
         let row = try record.number(2)
-        try record.skip(10)
-        if try record.number(2) & 0x20 != 0 { builder.hide(row: row) }
+        try record.skip(4)
+        // In twentieths of a point.
+        let isLow = try 1..<80 ~= record.number(2)
+        try record.skip(4)
+        if try record.number(2) & 0x20 != 0 || isLow { builder.hide(row: row) }
       case .columns:
         let (first, last, width) = try (record.number(2), record.number(2), record.number(2))
         try record.skip(2)
-        if try record.number(1) & 1 != 0 || width == 0 { try builder.hide(columns: first, last) }
+        if try record.number(1) & 1 != 0 || width < 128 { try builder.hide(columns: first, last) }
       case .mergedCells:
         for _ in try 0..<record.number(2) { try merge(&record, in: &builder) }
       case .sharedText, .text, .richText, .number, .shortNumber, .shortNumbers, .flagOrError,

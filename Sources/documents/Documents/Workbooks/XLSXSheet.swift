@@ -37,9 +37,10 @@ final class XLSXSheet: XMLListener {
     case "row":
       let row = element["r"].flatMap { Int32($0) }.map { Int($0) - 1 } ?? address.row + 1
       address = SheetBuilder.Address(row: row, column: -1)
-      if element.isHidden(size: "ht") { builder.hide(row: row) }
+      if element.isHidden(size: "ht", below: 4) { builder.hide(row: row) }
     case "col":
-      guard element.isHidden(size: "width"), let first = element["min"].flatMap({ Int32($0) })
+      guard element.isHidden(size: "width", below: 1),
+        let first = element["min"].flatMap({ Int32($0) })
       else { break }
       try builder.hide(
         columns: Int(first) - 1, Int(element["max"].flatMap { Int32($0) } ?? first) - 1)
@@ -158,7 +159,10 @@ extension XMLStream.Element {
   var isOn: Bool { self["val"] == nil || isSet("val") }
 
   /// Whether a row or column is hidden, or too small to be seen.
-  func isHidden(_ flag: StaticString = "hidden", size: StaticString) -> Bool {
-    isSet(flag) || self[size].map { $0 == "0" || $0.hasPrefix("0.") } == true
+  func isHidden(_ flag: StaticString = "hidden", size: StaticString, below least: Int128) -> Bool {
+    isSet(flag)
+      || self[size].flatMap { DecimalNumber(String($0.prefix(6))) }.map {
+        $0.millionths < least * 1_000_000
+      } == true
   }
 }

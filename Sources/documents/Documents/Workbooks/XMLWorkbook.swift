@@ -56,7 +56,7 @@ final class XMLWorkbook: XMLListener {
     case "S" where isInData: style.mark = .inPart
     case "Row":
       let row = element.number("Index").map { $0 - 1 } ?? nextRow
-      if element.isHidden("Hidden", size: "Height") { builder.hide(row: row) }
+      if element.isHidden("Hidden", size: "Height", below: 4) { builder.hide(row: row) }
       address = SheetBuilder.Address(row: row, column: 0)
       (nextRow, nextColumn) = (row + 1 + (element.number("Span") ?? 0), 0)
       rowStyle = element["StyleID"].flatMap { styles[$0] }
@@ -113,7 +113,9 @@ final class XMLWorkbook: XMLListener {
     let first = element.number("Index").map { $0 - 1 } ?? nextColumn
     let last = first + (element.number("Span") ?? 0)
     nextColumn = last + 1
-    if element.isHidden("Hidden", size: "Width") { try builder.hide(columns: first, last) }
+    if element.isHidden("Hidden", size: "Width", below: 4) {
+      try builder.hide(columns: first, last)
+    }
     guard let style = element["StyleID"].flatMap({ styles[$0] }) else { return }
     for column in stride(from: first, through: min(last, TableForm.columnsMax), by: 1) {
       try budget.spend(1)

@@ -40,14 +40,16 @@ struct UnclearTableTests {
     }
     let seen = WorkbookTests.row(Self.names) + WorkbookTests.row(Self.first)
     let texts = [
-      page("<tr hidden>\(cells)"), page("<tr class=x>\(cells)", style: "tr.x { display: none }"),
+      page("<tr hidden>\(cells)"),
+      page("<tr id=r>\(cells)", style: "#r > td { visibility: collapse }"),
+      page("<tr class=x>\(cells)", style: "tr.x { display: none }"),
       page("<tr style='text-decoration: line-through'>\(cells)"),
       #"<Workbook><Style ID="s"><Font StrikeThrough="1"/></Style><Worksheet>\#(xml.joined())</Worksheet></Workbook>"#,
     ]
     let files =
       try texts.map { Array($0.utf8) } + [
         WorkbookTests.xlsx(
-          seen + WorkbookTests.row(Self.second).replacing("<row>", with: #"<row ht="0">"#)),
+          seen + WorkbookTests.row(Self.second).replacing("<row>", with: #"<row ht="1">"#)),
         WorkbookTests.xlsx(
           seen
             + WorkbookTests.row(Self.second).replacing("<t>", with: "<r><rPr><strike/></rPr><t>")
@@ -119,7 +121,7 @@ struct UnclearTableTests {
     "Another party's column, a former value and an unclear one are not read",
     arguments: [
       ("收款账号", "账号（付款方）", "document.value_missing"), ("收款账号", "收款账号（原）", "document.value_missing"),
-      ("金额", "金额（扣款）", "table.unread_column"),
+      ("金额", "金额（扣款）", "table.unread_column"), ("收款账号", "账号（本单位）", "table.unread_column"),
       ("收款人,收款账号,金额\n", "收款人,垫资,金额\n,,,账号,\n", "table.unread_column"),
     ])
   func qualified(_ old: String, _ new: String, _ code: String) {
@@ -142,7 +144,10 @@ struct UnclearTableTests {
       ("合计,,,,7", "document.amounts_differ"), ("本页小计,,,,7", "document.amounts_differ"),
       ("甲县 汇总,,,,13", "document.amounts_differ"), ("共2笔，合计13.00元,,,,", "document.amounts_differ"),
       ("合计（大写）,壹拾叁元整,,,12", "document.amounts_differ"), (",,,,7", "document.value_missing"),
-      (",,示例人丙,,12", "document.value_missing"), ("注：金额单位为万元,,,,", "payment.other_unit"),
+      ("合计：13,,,,", "document.amounts_differ"),
+      ("P1~P2,C1~C2,合计,9900000000000201,13", "document.amounts_differ"),
+      ("大写,壹拾叁元整,,,", "document.amounts_differ"), (",,示例人丙,,12", "document.value_missing"),
+      ("注：金额单位为万元,,,,", "payment.other_unit"),
     ])
   func wrongSums(_ row: String, _ code: String) {
     #expect(read(Self.plain + row + "\n").hasPrefix(code))
@@ -196,13 +201,16 @@ struct UnclearTableTests {
     "46O106201101199865", "460106201101199000", "46010620110119986", "4.60106E+17",
     "460106-20110119-9865",
     "`460106201101199865", "E1234***8", "E12?45678", "-", "", "无", "unknown", "000000",
+    "460106201101", "ID460106201101199865", "460106201101199865/1", "460106XX9865", "460106--9865",
+    "9865",
   ])
   func nobody(_ text: String) { #expect(IdentityNumber.flaw(of: text) != nil) }
 
   @Test(arguments: [
     "460106201101199865", "46010620110119986x", "４６０１０６ 20110119 9865", "460106201101199866",
     "990101800101011", "E12345678",
-    "A123456(7)", "军字第2001988号", "CAN110081080314", "97020000000000051", "91460000MA5T000001",
+    "A123456(7)", "AAA123456", "13800019901", "460106201101199865B1", "军字第2001988号",
+    "CAN110081080314", "97020000000000051", "91460000MA5T000001",
   ])
   func somebody(_ text: String) { #expect(IdentityNumber.flaw(of: text) == nil) }
 }
