@@ -42,7 +42,8 @@ enum FinalWords: Comparable {
     ),
     (
       .result(.cause),
-      "余额不足|限额|额度|超限|金额错误|金额有误|二类户|三类户|黑名单|其他|其它|撤销|否决|"
+      "不能入账|无法入账|"
+        + "余额不足|限额|额度|超限|金额错误|金额有误|二类户|三类户|黑名单|其他|其它|撤销|否决|"
         + "取消|insufficient|notenough|limit|exceeded"
     ),
     (.aboutTopic(.cause), "异常|不足|受限|限制|管控|不允许|不能|不可|无法|暂停|不收不付|只付不收|error|abnormal"),
@@ -51,7 +52,7 @@ enum FinalWords: Comparable {
     (
       .filler,
       BankWords.payments.joined(separator: "|") + "|"
-        + "全部|状态|原因|已|已经|被|该|此|的|与|和|或|及|为|是|因|于|处于|转|收款|收方|对方|"
+        + "额|全部|状态|原因|已|已经|被|该|此|的|与|和|或|及|为|是|因|于|处于|转|收款|收方|对方|"
         + "转入|入金|方|人|行|银行|他行|客户|个人|对公|对私|社保|金融|功能|服务|业务|非柜面|"
         + "信息|号|号码|类型|性质|格式|长度|位|校验|验证|输入|司法|长期|一类|二类|三类|类|ⅱ|ⅲ|"
         + "超|超过|超出|单笔|单日|日|年|累计|可用|余额|金额|审批|元|ii|iii|payment|transaction|"
@@ -71,6 +72,7 @@ enum FinalWords: Comparable {
     (
       true,
       BankWords.payments.joined(separator: "|") + "|"
+        + "人民币|cny|rmb|"
         + "成功|已|全部|全额|完成|完毕|结果|状态|银行|对方|收款|账户|受理|提交|处理完成|无异常|"
         + "正常|s|ok|success|successful|successfully|succeeded|paid|payment|transaction|"
         + "transfer"

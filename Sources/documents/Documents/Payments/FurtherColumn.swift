@@ -6,7 +6,7 @@ struct FurtherColumn {
   private let isOfFailure: Bool
   /// Its zero or no speaks against a success.
   private let isOfSuccess: Bool
-  /// The bank has sent the payment again, or will.
+  /// The bank has sent the payment again, or will, or it has arrived.
   private let isOfRepetition: Bool
   /// It names somebody or something, and is no word of the bank.
   private let isName: Bool
@@ -20,9 +20,9 @@ struct FurtherColumn {
     }
     self.place = place
     self.heading = text
-    isOfFailure = has("退|冲|撤|失败")
-    isOfSuccess = has("成功|到账|入账|实付")
-    isOfRepetition = has("补发|重发|重试|再次|后续|retry")
+    isOfFailure = has("退|冲|撤|失败|未")
+    isOfSuccess = has("成功|到账|入账|实付") && !has("未")
+    isOfRepetition = has("补发|重发|重试|再次|后续|到账时间|到账日期|retry")
     let endings = "行|名|名称|人|员|号|地|地址|省|市|区|县|镇|类型|类别|方式|渠道|机构|单位|网点|电话|标志|name|bank"
     isName =
       endings.split(separator: "|").contains { parts.key.hasSuffix($0) } && !has("状态|结果|错误|是否终")
@@ -63,6 +63,11 @@ extension Payment {
   mutating func add(message: String) {
     guard message.contains(where: \.isLetter), !FinalWords.isPurpose(message) else { return }
     messages.append(message)
+    compare(paidIn: message)
+  }
+
+  /// Takes the amount of a text such as 实付60元.
+  mutating func compare(paidIn message: String) {
     guard message.contains("实"), let found = message.firstMatch(of: /实[付发]\D{0,3}([0-9.,]+)/),
       let paid = Fen(yuan: String(found.1))
     else { return }

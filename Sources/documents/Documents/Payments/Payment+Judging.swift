@@ -66,7 +66,11 @@ extension Payment {
     let said = { FinalWords($0, quoting: names) }
     if let unclear = (cells + messages).first(where: { said($0) == .unclear }) { return unclear }
     if let statuses, !(statuses.isEmpty && isByCode) {
-      return statuses.contains { said($0) == .final } ? nil : statuses.first ?? failed
+      // A status in a code is none that is known.
+      let isKnown = statuses.allSatisfy {
+        said($0) > .nothing || !$0.utf8.contains(where: \.isDigit)
+      }
+      return isKnown && statuses.contains { said($0) == .final } ? nil : statuses.first ?? failed
     }
     return isByCode || cells.contains { said($0) == .final } ? nil : failed
   }

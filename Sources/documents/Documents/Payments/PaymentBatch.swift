@@ -145,7 +145,7 @@ extension Payment: Tabular {
     Field(\.statusCode, "statusCode", "状态码", "Result", "RTNFLG", "STSCOD").hidden,
     Field(\.stage, "stage", "请求状态", "REQSTS").hidden,
     .code(\.queriedNumber, "queriedNumber", "原序号", "QryiSeqno").hidden,
-    Field(\.detail, "detail", "结果描述", "ERRDSP", "RTNNAR").hidden,
+    Field(\.detail, "detail", "结果描述", "ERRDSP", "RTNNAR", "BankRem").hidden,
     Field(\.replyCode, "replyCode", "明细返回码", "iRetCode").hidden,
     Field(\.replyText, "replyText", "明细返回描述", "iRetMsg").hidden,
     Field(\.result, "result", "返回码", "instrRetCode", "ERRCOD"),

@@ -150,6 +150,7 @@ enum PaymentTable {
     payment.statuses = row.headings[result].isEmpty ? nil : try row.texts(result)
     payment.asides = try row.texts(purpose)
     for text in payment.asides { payment.add(message: text) }
+    for text in payment.remarks { payment.compare(paidIn: text) }
   }
 
   /// The answer to 是否成功. A payment that has not succeeded yet need not have failed.
@@ -184,7 +185,7 @@ extension PaymentBatch {
     let again = (titles + remarks).first { $0.contains(/已.{0,20}[补重]发/) }
     for place in payments.indices {
       payments[place].objection = payments[place].objection ?? open
-      payments[place].againstFailure = payments[place].againstFailure ?? again
+      payments[place].againstFailure = payments[place].againstFailure ?? again ?? open
     }
   }
 

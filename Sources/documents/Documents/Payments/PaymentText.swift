@@ -217,6 +217,11 @@ struct PaymentText {
         || text.count > 2 && text.first == "E" && text.utf8.dropFirst().allSatisfy(\.isDigit)
     }
 
+    private static func isBank(_ text: String) -> Bool {
+      ["银行", "支行", "分行", "社"].contains(where: text.hasSuffix)
+        && !text.contains(where: "已待".contains)
+    }
+
     private static func hasLetters(_ text: String) -> Bool { text.contains(where: \.isLetter) }
 
     /// `0000`, `00`, `S` and the like; a single digit or a currency says nothing of a payment.
@@ -251,13 +256,13 @@ struct PaymentText {
       let first = payment.stated == .refused ? result ?? 0 : 0
       payment.remarks = said.filter { $0 >= first }.map { row[$0] }
       payment.asides = said.filter { $0 < first }.map { row[$0] } + (text(aside).map { [$0] } ?? [])
-      for cell in payment.asides where !["银行", "支行", "分行", "社"].contains(where: cell.hasSuffix) {
+      for cell in payment.asides where !Self.isBank(cell) {
         payment.add(message: cell)
       }
-      payment.objection = result.flatMap { column in
-        row[(column + 1)...].first {
-          ["N", "否"].contains($0) || $0.first.map("未待".contains) == true
-        }
+      // After the code of a success, nothing may say more.
+      payment.objection = said.filter { $0 > result ?? .max }.map { row[$0] }.first { cell in
+        !FinalWords.isWholeSuccess(cell, quoting: [payment.name ?? ""])
+          && !FinalWords.isPurpose(cell) && !Self.isBank(cell)
       }
       for column in row.indices where column != amount && row[column].contains(".") {
         // It may be what was paid.

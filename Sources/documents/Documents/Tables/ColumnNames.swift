@@ -106,6 +106,10 @@ struct ColumnNames: Sendable {
     guard usage.role != .result else { return Heading.isInstruction(word) ? .plain : .other }
     if Self.general.contains(where: word.hasPrefix) { return .plain }
     if Self.isOther(word) { return .other }
+    // A translation, as in 收款账号(Account No.).
+    if columns[column].names.contains(where: { $0.first?.isASCII == true && word.hasPrefix($0) }) {
+      return .plain
+    }
     let isSort = ["卡", "证", "护照", "存折", "全称", "对公", "对私"].contains { word.contains($0) }
     return Heading.isInstruction(word) || isSort && !isGroup
       ? .plain : isGroup ? .grouped : .remarked

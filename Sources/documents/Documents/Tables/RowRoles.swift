@@ -67,22 +67,19 @@ struct RowRoles: Sendable {
     }
     cells.removeAll { isAmount($0.column) && DecimalNumber($0.text) == .zero }
     guard !cells.isEmpty else { return .nothing }
-    return isLabel(cells[0].text, of: row) ? role(ofLabelled: cells, hasKey) : role(ofRest: cells)
+    return isLabel(cells[0].text, of: row) ? role(ofLabelled: cells) : role(ofRest: cells)
   }
 
-  /// A remark may stand in the first column of a row of values.
-  private func role(ofLabelled cells: [Cell], _ hasKey: Bool) -> Role {
-    guard !isKeyOrAmount(cells[0].column), cells[0].column != serial else { return .remark }
-    let values = zip(cells.dropFirst(), cells).filter { $1.text.last.map("：:".contains) != true }
-      .map(\.0)
-    let hasValues =
-      amounts.isEmpty
-      ? values.contains {
-        keys.contains($0.column) && $0.text.isIdentifier && WrittenDate($0.text) == nil
-      }
-      : (hasKey || keys.isEmpty)
-        && values.contains { isAmount($0.column) && DecimalNumber($0.text) != nil }
-    return hasValues ? .values : .remark
+  /// A row of values may begin with a remark, or with a number such as 琼财：1号.
+  private func role(ofLabelled cells: [Cell]) -> Role {
+    guard cells[0].column != serial else { return .remark }
+    let free = zip(cells.dropFirst(), cells).filter { $1.text.last.map("：:".contains) != true }.map(
+      \.0)
+    let hasKey = free.contains {
+      keys.contains($0.column) && $0.text.hasDigit && WrittenDate($0.text) == nil
+    }
+    let hasAmount = free.contains { isAmount($0.column) && DecimalNumber($0.text) != nil }
+    return (hasKey || keys.isEmpty) && (hasAmount || amounts.isEmpty && hasKey) ? .values : .remark
   }
 
   private func role(ofRest cells: [Cell]) -> Role {
@@ -92,11 +89,11 @@ struct RowRoles: Sendable {
       guard !keys.isEmpty, labels.count < 2, words.count < 3 else { return .values }
       guard let label = labels.first else { return .sum(nil) }
       guard !label.text.hasDigit else { return .values }
-      // A word in the place of a number is no value.
-      if keys.contains(label.column) || label.column == serial {
+      // A word in the place of a number, or in a column that is not read, is no value.
+      if keys.contains(label.column) || label.column == serial || !read.contains(label.column) {
         return .sum(SumLabel(subject: label.text))
       }
-      return label.column == firstColumn || !read.contains(label.column) ? .sum(nil) : .values
+      return label.column == firstColumn ? .sum(nil) : .values
     }
     let text = cells[0].text
     if text.hasPrefix("#") { return text.last.map("!?A".contains) == true ? .values : .remark }
@@ -129,7 +126,9 @@ struct RowRoles: Sendable {
   /// Whether a row's first text is that of a signature, a fact about the table or an example.
   private func isLabel(_ text: String, of row: TableRow) -> Bool {
     guard text.utf8.first.map({ $0 >= 0x80 }) == true else { return false }
-    if text.isLabel || text.count <= 8 && Self.signers.contains(where: { text.contains($0) }) {
+    if text.isLabel
+      || text.count <= 8 && !text.hasDigit && Self.signers.contains(where: { text.contains($0) })
+    {
       return true
     }
     let isForNumber = (keys + [serial].compactMap(\.self)).contains { row[$0] == text }

@@ -1,6 +1,6 @@
 /// The words of a row that adds up others, such as `甲县 汇总` or `共4笔，合计1640.75元`.
 struct SumLabel: Equatable, Sendable {
-  private static let totals: [String] = ["合计", "总计", "共计", "总金额", "总额", "大写"]
+  private static let totals: [String] = ["合计", "总计", "共计", "总金额", "总额", "总数", "大写"]
   private static let parts: [String] = ["小计", "累计", "汇总"]
   /// What may stand before the total of all rows.
   private static let whole: [String] = ["", "人民币", "金额", "大写", "小写", "全部", "本批", "批次", "grand"]

@@ -69,7 +69,10 @@ struct TableSums {
       let isBare = sum.label?.word == nil
       guard isBare ? sum.label == nil || place < end : !hasBadCell else { continue }
       for (column, name) in roles.amounts where checked.contains(column) {
-        _ = try sum.row.value(at: column, named: name, maySum: false)
+        guard let text = try sum.row.value(at: column, named: name, maySum: false),
+          text.utf8.allSatisfy({ $0 < 0x80 }), !text.isMarkOfNothing, DecimalNumber(text) == nil
+        else { continue }
+        throw .malformedAmount(place: sum.row.place(of: column, named: name), value: text)
       }
       for (columns, amounts) in statements(of: sum, checked) {
         let series = columns.flatMap { [2 * $0, 2 * $0 + 1] }

@@ -59,6 +59,11 @@ enum NumberFormat: Equatable {
     }
   }
 
+  /// Whether a format hides its cell, as `;;;` does.
+  static func showsNothing(_ code: String) -> Bool {
+    code.contains(";") && code.prefix { $0 != ";" }.allSatisfy("\" ".contains)
+  }
+
   private static func isOtherUnit(_ sign: Character) -> Bool {
     "万亿千分角美港欧日".contains(sign) || sign.isCurrencySymbol && !"¥￥".contains(sign)
   }
@@ -108,7 +113,7 @@ struct CellFormats {
   mutating func define(format number: Int, as code: String) {
     guard codes.count < WorkbookBudget.formatsMax else { return }
     codes[number] = NumberFormat(code: code)
-    if code.hasPrefix(";;") { blank.insert(number) }
+    if NumberFormat.showsNothing(code) { blank.insert(number) }
   }
 
   mutating func addStyle(withFormat number: Int, font: Int) throws(DocumentFault) {

@@ -144,7 +144,7 @@ final class WebTable: HTMLListener {
     let names =
       rules.isEmpty
       ? []
-      : (attributes["class"] ?? "").split(separator: " ").map { ".\($0)" } + [
+      : (attributes["class"] ?? "").split(whereSeparator: \.isWhitespace).map { ".\($0)" } + [
         "#\(attributes["id"] ?? "")", name,
       ]
     return attributes["style"].flatMap(Self.mark) ?? names.lazy.compactMap {

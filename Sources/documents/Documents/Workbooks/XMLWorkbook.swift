@@ -105,7 +105,7 @@ final class XMLWorkbook: XMLListener {
     if "Font" ~= element.name, element.isSet("StrikeThrough") { styles[styleName]?.mark = .struck }
     if "NumberFormat" ~= element.name, let code = element["Format"] {
       styles[styleName]?.format = Self.namedFormats[code] ?? NumberFormat(code: code)
-      if code.hasPrefix(";;") { styles[styleName]?.mark = .hidden }
+      if NumberFormat.showsNothing(code) { styles[styleName]?.mark = .hidden }
     }
   }
 

@@ -153,6 +153,11 @@ struct UnclearTableTests {
     #expect(read(Self.plain + row + "\n").hasPrefix(code))
   }
 
+  @Test("A row of values may begin like a remark", arguments: ["琼财：1号", "审批一号"])
+  func numbersInWords(_ number: String) {
+    #expect(read(Self.plain.replacing("P2", with: number)) == "P1 201 5.00; \(number) 202 7.00")
+  }
+
   @Test("A page is read with its spans and paragraphs, and refused if it is cut or too costly")
   func pages() {
     let merged = page(
