@@ -173,7 +173,8 @@ extension Session {
       guard line.status != .pending else {
         let reason = line.reason == line.code ? "" : line.reason ?? ""
         notes.append(
-          "\(payment) waits, since the answer has no result that is final and understood: \(code) \(reason)"
+          "\(payment) waits, since the answer has no result that is final and understood: "
+            + "\(code) \(reason)"
         )
         continue
       }

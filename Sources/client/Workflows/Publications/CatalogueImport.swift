@@ -225,12 +225,14 @@ package struct CatalogueImport {
     for note in assumed { noted(note) }
     if !mark.group.isEmpty {
       noted(
-        "the shares are those of the group \(mark.group), and count for every claim that uses this catalogue"
+        "the shares are those of the group \(mark.group), and count for every claim "
+          + "that uses this catalogue"
       )
     }
     if !keepsRows {
       noted(
-        "this chain's rules keep no rows of pages, so an older page replaces a newer one: import all in one command"
+        "this chain's rules keep no rows of pages, so an older page replaces a newer one: "
+          + "import all in one command"
       )
     } else if mark != pagesMark {
       changes.insert(

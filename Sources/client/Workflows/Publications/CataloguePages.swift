@@ -132,8 +132,8 @@ struct CataloguePages {
       return groups.first ?? known
     }
     throw Objection(
-      "table.other_group: \(publication) has the shares of the group \(known), and these are for \(group): "
-        + "publish a catalogue for each group")
+      "table.other_group: \(publication) has the shares of the group \(known), and these are "
+        + "for \(group): publish a catalogue for each group")
   }
 
   /// - Throws: For a row of another region, unless the user has chosen one.
@@ -147,8 +147,8 @@ struct CataloguePages {
     }
     guard choice[.region] == nil, entry.isValid != false else { return false }
     throw Objection(
-      "table.other_region: \(file) has rows of the region \(region), which is not that of \(publication): "
-        + "choose with --only region=\(own) or --only region=\(region)")
+      "table.other_region: \(file) has rows of the region \(region), which is not that of "
+        + "\(publication): choose with --only region=\(own) or --only region=\(region)")
   }
 
   /// One row for each property that an entry is about.

@@ -133,8 +133,8 @@ struct CodePeriods {
     let limit = PublicationContract.Limit.self
     guard terms.count <= limit.terms, rows.count <= limit.sources else {
       throw Objection(
-        "table.too_many_periods: \(known.code) would have \(terms.count) periods from \(rows.count) rows: "
-          + "publish a new catalogue with a later first day")
+        "table.too_many_periods: \(known.code) would have \(terms.count) periods from "
+          + "\(rows.count) rows: publish a new catalogue with a later first day")
     }
     let kept = zip(known.terms, terms).prefix { $0 == $1 }.count
     var items = terms[kept...].map { term in PublicationItem.with { $0.term = term } }

@@ -55,7 +55,7 @@ extension PaymentBatch {
 }
 
 extension PaymentBatch {
-  /// A text that also stands beside a success is no word about a failure, unless it asks for something.
+  /// A text that also stands beside a success is no word about a failure, unless it is a request.
   fileprivate mutating func forgetHarmlessMessages() {
     let succeeded = payments.filter { payment in
       !payment.messages.isEmpty

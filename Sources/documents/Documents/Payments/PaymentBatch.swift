@@ -94,7 +94,7 @@ public struct Payment: Hashable, Sendable {
   var remarks: [String] = []
   /// The cells in a table's columns of statuses; `nil` if it has no such column.
   var statuses: [String]?
-  /// Cells that are not read, and may be the bank's word. A failure waits unless they are understood.
+  /// Further cells that may be the bank's word. A failure waits unless they are understood.
   var messages: [String] = []
   /// A cell which speaks against a failure: an amount that was paid, or a second try.
   var againstFailure: String?

@@ -54,8 +54,8 @@ package struct HeadedTable: Sendable {
     throw .missing(column, among: headings.texts, of: form)
   }
 
-  /// Refuses a table that has two columns for one of these, unless they agree on a person, an account
-  /// or an amount.
+  /// Refuses a table that has two columns for one of these, unless they agree on a person, an
+  /// account or an amount.
   package func needAtMostOne(of columns: [TableColumn]) throws(DocumentFault) {
     for column in columns where headings[column].count > 1 {
       guard column.usage.isCompared else {
@@ -122,7 +122,8 @@ extension DocumentFault {
       description: "The table has no column \(column.label); the headings in \(place) are: "
         + "\(clipped(present, to: 400)).",
       remedy:
-        "Name the column with --column \(column.label)=LETTER, or give it one of these headings: \(names)."
+        "Name the column with --column \(column.label)=LETTER, or give it one of these "
+        + "headings: \(names)."
     )
   }
 

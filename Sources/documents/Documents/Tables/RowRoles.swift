@@ -48,13 +48,10 @@ struct RowRoles: Sendable {
     let isPlain = first.utf8.first?.isDigit == true || !row.isSum && !isLabel(first, of: row)
     if hasKey, isPlain, !isSummed { return .values }
     let texts = row.texts()
-    if headingRows.contains(where: {
+    let isHeading = headingRows.contains {
       $0 == texts || texts.count > 1 && texts.allSatisfy($0.contains)
-    })
-      || !headingRows.isEmpty && row.hasColumnNumbers
-    {
-      return .nothing
     }
+    if isHeading || !headingRows.isEmpty && row.hasColumnNumbers { return .nothing }
     if row.isSum || isSummed || !keys.isEmpty && !hasKey, let label = SumLabel(texts) {
       return .sum(label)
     }
@@ -73,13 +70,17 @@ struct RowRoles: Sendable {
   /// A row of values may begin with a remark, or with a number such as 琼财：1号.
   private func role(ofLabelled cells: [Cell]) -> Role {
     guard cells[0].column != serial else { return .remark }
-    let free = zip(cells.dropFirst(), cells).filter { $1.text.last.map("：:".contains) != true }.map(
-      \.0)
+    let free = zip(cells.dropFirst(), cells).compactMap { cell, before in
+      before.text.last.map("：:".contains) == true ? nil : cell
+    }
     let hasKey = free.contains {
       keys.contains($0.column) && $0.text.hasDigit && WrittenDate($0.text) == nil
     }
     let hasAmount = free.contains { isAmount($0.column) && DecimalNumber($0.text) != nil }
-    return (hasKey || keys.isEmpty) && (hasAmount || amounts.isEmpty && hasKey) ? .values : .remark
+    // An entry of a catalogue needs no amount.
+    let isEntry =
+      amounts.isEmpty || free.contains { $0.column == keys.first && $0.text.isIdentifier }
+    return hasKey && (hasAmount || isEntry) || keys.isEmpty && hasAmount ? .values : .remark
   }
 
   private func role(ofRest cells: [Cell]) -> Role {
@@ -138,7 +139,6 @@ struct RowRoles: Sendable {
   private func isAmount(_ column: Int) -> Bool { amounts.contains { $0.column == column } }
 
   private func isKeyOrAmount(_ column: Int) -> Bool { keys.contains(column) || isAmount(column) }
-
 }
 
 extension String {

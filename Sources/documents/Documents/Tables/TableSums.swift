@@ -1,5 +1,5 @@
-/// Checks the sums of a table. A sum adds up the rows between it and another sum, a heading, a remark
-/// or an end of the table, or those that have its subject in a cell.
+/// Checks the sums of a table. A sum adds up the rows between it and another sum, a heading, a
+/// remark or an end of the table, or those that have its subject in a cell.
 struct TableSums {
   /// A place between rows of values.
   private struct Mark {

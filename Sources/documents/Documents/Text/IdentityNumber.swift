@@ -68,7 +68,7 @@ package enum IdentityNumber {
     if number.contains(where: { isSign($0) && !"()-/._:〔〕".unicodeScalars.contains($0) }) {
       return number.dropFirst().dropLast().contains(where: isSign) || bytes.count < 15
     }
-    // One run of letters or signs stands for digits: 460106XXXX9865, but not AAA123456.
+    // One run of letters or signs stands for digits: 460106xx9865, but not AAA123456.
     let runs = number.split { "0"..."9" ~= $0 }
     if runs.count == 1, case let run = runs[0], run.count > 1 {
       let isRepeated = Set(run).count == 1

@@ -91,8 +91,8 @@ final class HTMLStream {
     }
   }
 
-  /// libxml2 compares each attribute of a tag with each other one. Every `<` is tried as a tag, since
-  /// only the parser knows which stand in comments and scripts.
+  /// libxml2 compares each attribute of a tag with each other one. Every `<` is tried as a tag,
+  /// since only the parser knows which stand in comments and scripts.
   private static func checkTags(_ text: [UInt8]) throws(DocumentFault) {
     var left = (4 << 20) + 32 * text.count
     for start in text.indices where text[start] == UInt8(ascii: "<") {

@@ -66,7 +66,7 @@ extension Workbook.Sheet {
 }
 
 extension TableForm {
-  /// Refuses a sheet whose values depend on what it hides or strikes out, unless the user has chosen.
+  /// Refuses a sheet whose values depend on what it hides or strikes out, until the user chooses.
   /// - Parameters:
   ///   - columns: Those that are read; `nil` for all.
   ///   - roles: Tells the rows that are read; `nil` for all.

@@ -157,7 +157,7 @@ final class XMLWorkbook: XMLListener {
     }
   }
 
-  /// A spreadsheet would have put zeros after the 15th digit, so other digits there are the account's.
+  /// A spreadsheet would have put zeros after the 15th digit, so other digits there are true.
   private func shown(number: String) -> String {
     let isWhole = number.utf8.allSatisfy(\.isDigit) && number.dropFirst(15).contains { $0 != "0" }
     return isWhole ? number : style.format.text(of: number, countsFrom1904: false) ?? number

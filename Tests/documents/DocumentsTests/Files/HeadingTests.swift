@@ -92,6 +92,11 @@ struct HeadingTests {
     }
   }
 
+  @Test("An entry whose name looks like a remark is an entry")
+  func labelledName() throws {
+    #expect(try entries("名称,目录编码,限价\n氯化钠：注射液,X1,\n药,X2,5\n").map(\.code) == ["X1", "X2"])
+  }
+
   @Test("Classes are read as people write them, and none is guessed")
   func classes() {
     #expect(["甲", "甲类药品", "01", "A类", "医保甲类"].allSatisfy { ChargeClass($0)?.grade == .a })
