@@ -256,7 +256,7 @@ extension EndToEnd {
       try await office.done("invoice import @second.xml")
       try office.write(
         "claims.jsonl",
-        [("S", person), ("T", "X")].map { name, person in
+        [("S", person), ("T", "X1")].map { name, person in
           """
           {"name": "460000:\(name)", "person": "\(person)", "facts": {"business": "SCATTERED", \
           "agency": "insurance-bureau", "insurance": "390", "date": 20251009, "totalFen": 189720, \
