@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 internal import Documents
 internal import HTTPServer
 internal import Wording
@@ -17,7 +18,7 @@ extension Desk {
     method: "POST", path: "/v1/tables/{key}", name: "tablePreview",
     summary: "Shows a table as it would be read, and records nothing. The key is its kind: "
       + "claim, account, payees, answer, catalogue, policy or paper.",
-    parameters: tableParameters, body: .file,
+    roles: [tableSenders], parameters: tableParameters, body: .file,
     answer: .shape([
       "headings": .array(.string),
       "columns": .array(.shape(["name": .string, "needed": .boolean, "letter": .string])),
@@ -25,6 +26,16 @@ extension Desk {
       "reason": .string,
     ])
   ) { desk, call in try await desk.readers.use(by: call.user) { try await preview(call) } }
+
+  /// The roles of the routes that take these tables.
+  private static let tableSenders: [String] = Set(
+    [
+      Kind.all.flatMap { $0.importer?.table == nil ? [] : $0.importer?.roles ?? [] },
+      Publications.contract.method("setItems")?.roles ?? [],
+      Funds.contract.method("report")?.roles ?? [],
+      [FundContract.treasurer, AccountContract.handler, AccountContract.reviewer],
+    ].joined()
+  ).sorted()
 
   private static let soughtTables: [String: SoughtTable] = [
     Claims.name: Claims.table?.sought, Accounts.name: Accounts.table?.sought,
