@@ -182,7 +182,9 @@ class Month(unittest.TestCase):
         self.record("settlement", *(settlement(f"C{n}", c, 20220105) for n, c in enumerate(codes)))
         facts = {"business": "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310"}
         facts |= {"date": 20220201, "askedFen": 1, "basis": "filing/460000:F"}
-        self.record("claim", {"name": "460000:YJ-202201-310-C007-1", "person": "X1", "facts": facts})
+        self.record(
+            "claim", {"name": "460000:YJ-202201-310-C007-1", "person": "X1", "facts": facts}
+        )
         claim = ("month", "claim", 202201, "--place", 460000, "--json")
         with subprocess.Popen(self.command(*claim), stderr=subprocess.PIPE, text=True) as run:
             next(line for line in run.stderr if line.startswith("256 of 260 institutions"))
