@@ -78,7 +78,7 @@ struct CataloguePages {
     self.choice = choice
   }
 
-  /// What was left out, and which pages are missing.
+  /// Notes on data that was left out, and on missing pages.
   var notes: [Words] {
     var notes: [Words] =
       leftOut > 0 ? ["\(leftOut) rows are for another group or region, and left out"] : []

@@ -8,7 +8,7 @@ internal import Wording
 /// Class, limit and share each have their own periods. The result depends on the set of rows alone,
 /// so neither the order of pages nor their repetition changes it.
 struct CodePeriods {
-  /// What the rows say of a property on a day.
+  /// The state of a property on a day, according to the rows.
   fileprivate enum Said {
     case row(PublicationSource)
     case ended

@@ -1,4 +1,4 @@
-/// What a bank's cell says of a failure, if every word of it is understood.
+/// A bank's statement of a failure in a cell, if every word of it is understood.
 ///
 /// A failed payment is ordered again. So one unknown word, which may be 重试 or 系统繁忙, makes it wait.
 /// - Source: docs/spec/24-other-files.md.
@@ -7,7 +7,7 @@ enum FinalWords: Comparable {
   case unclear
   /// Only codes, or words such as 已处理.
   case nothing
-  /// What a failure may have for its cause, and a queued payment too: 余额不足.
+  /// Causes of a failure, which a queued payment may have too: 余额不足.
   case cause
   /// The payment has failed, or the payee's data cannot be paid to.
   case final
@@ -59,7 +59,7 @@ enum FinalWords: Comparable {
         + "transfer|bank|number|no|is|was|has|been|does|the|funds|balance"
     ),
   ])
-  /// What the payer is asked to do about the payee's data. 请核实交易结果 is not that.
+  /// Requests to the payer about the payee's data. 请核实交易结果 is none.
   private static let advice: Vocabulary<Bool> = Vocabulary([
     (
       true,

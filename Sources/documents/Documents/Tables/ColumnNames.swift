@@ -1,6 +1,6 @@
 /// The columns that a reader looks for, by every name that a heading may give them.
 struct ColumnNames: Sendable {
-  /// What the further words of a heading say about its column.
+  /// The meaning of the further words of a heading for its column.
   enum Fit: Comparable, Sendable {
     /// The user named the column.
     case chosen

@@ -1,6 +1,6 @@
 /// The names that provinces, hospitals and banks give a column beside its own.
 struct ColumnUsage: Sendable {
-  /// What a column's values are to their row.
+  /// The role of a column's values in their row.
   enum Role: Sendable {
     /// A number that names the row.
     case key
@@ -14,7 +14,7 @@ struct ColumnUsage: Sendable {
     /// A word in it is never taken for an empty cell.
     case status
     case quantity
-    /// What a bank says of the payment, and not of a review or a message.
+    /// A bank's status of the payment, and not of a review or a message.
     case result
   }
 

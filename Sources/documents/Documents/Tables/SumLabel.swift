@@ -2,11 +2,11 @@
 struct SumLabel: Equatable, Sendable {
   private static let totals: [String] = ["合计", "总计", "共计", "总金额", "总额", "总数", "大写"]
   private static let parts: [String] = ["小计", "累计", "汇总"]
-  /// What may stand before the total of all rows.
+  /// Words that may stand before the total of all rows.
   private static let whole: [String] = ["", "人民币", "金额", "大写", "小写", "全部", "本批", "批次", "grand"]
   private static let capitals: String = "零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正"
 
-  /// What it is the sum of, such as 甲县.
+  /// The subject of the sum, such as 甲县.
   let subject: String
   /// Whether it claims to add up all rows.
   let isTotal: Bool

@@ -62,7 +62,7 @@ struct TableSums {
     // A 合计 at the foot of each page is that page's.
     let totals = Dictionary(grouping: sums.filter { $0.label?.isTotal == true }, by: \.label?.word)
     let paged = totals.filter { $1.first?.mark.count != $1.last?.mark.count }.keys
-    // What follows the last total, such as 其中职工, divides it.
+    // Rows after the last total, such as 其中职工, divide it.
     let end = sums.firstIndex { $0.label?.isTotal == true && $0.mark.count == count } ?? sums.count
     var searches = 0
     for (place, sum) in sums.enumerated() {
@@ -88,7 +88,7 @@ struct TableSums {
     }
   }
 
-  /// What a row states: for each statement, one of the amounts is the sum of one of the columns.
+  /// The statements of a row: for each, one of the amounts is the sum of one of the columns.
   private func statements(of sum: Sum, _ checked: [Int]) -> [([Int], [DecimalNumber])] {
     let columns = roles.amounts.indices.filter {
       sum.label?.word == nil || checked.contains(roles.amounts[$0].column)
