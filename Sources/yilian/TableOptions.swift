@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Documents
 internal import Workflows
 
-/// What the user says of a table that leaves something open.
+/// The options for a table that leaves something open.
 struct TableOptions: ParsableArguments {
   @Option(help: "Which cells count where a sheet hides or strikes out some: visible or all.")
   var cells: String?

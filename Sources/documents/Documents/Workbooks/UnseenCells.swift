@@ -1,4 +1,4 @@
-/// What a sheet hides or strikes out. A filter may be a choice or a leftover, so the user decides.
+/// Hidden or struck-out cells. A filter may be a choice or a leftover, so the user decides.
 struct UnseenCells: Sendable {
   enum Mark: Sendable {
     case hidden, struck

@@ -13,7 +13,7 @@ final class WebTable: HTMLListener {
   private var builder: SheetBuilder
   /// The open elements, each with what it and those around it do to a text.
   private var open: [(name: String, mark: Mark?)] = []
-  /// What the page's style sheets do to a class, an id or an element: `.name`, `#name` or `name`.
+  /// The style sheets' effect on a class, an id or an element: `.name`, `#name` or `name`.
   private var rules: [String: Mark] = [:]
   private var styleSheet: [UInt8] = []
   private var hasCells: Bool = false
