@@ -4,16 +4,8 @@ internal import HTTPServer
 internal import Wording
 internal import Workflows
 
-// A table as its route would read it, and the user's answers to what it leaves open.
+// A table as its route would read it.
 extension Desk {
-  /// For each route that reads a table.
-  static let tableParameters: JSON = [
-    "cells": .choice(TableChoices.Cells.allCases.map(\.rawValue))
-      + ["description": "Which cells count where a sheet hides or strikes out some."],
-    "column": .string
-      + ["description": "Names columns by their headings or letters, as 金额=F;收款账号=卡号."],
-  ]
-
   static let previewRoute: Route = Route(
     method: "POST", path: "/v1/tables/{key}", name: "tablePreview",
     summary: "Shows a table as it would be read, and records nothing. The key is its kind: "
@@ -63,16 +55,5 @@ extension Desk {
     answer["fault"] = preview?.fault.map { Problem(fault: FileFault($0)).json }
     answer["reason"] = preview?.fault.map { .text("\(Words(finished: $0.description))") }
     return WebResponse(answer)
-  }
-}
-
-extension Call {
-  /// A parameter that lists texts, with `;` between them.
-  func parts(of name: String) -> [String] {
-    query[name]?.text?.split(separator: ";").map(String.init) ?? []
-  }
-
-  func tableChoices() throws(DocumentFault) -> TableChoices {
-    try TableChoices(cells: query["cells"]?.text, columns: parts(of: "column"))
   }
 }
