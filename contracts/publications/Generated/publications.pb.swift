@@ -642,7 +642,7 @@ public nonisolated struct PublicationSources: Sendable {
   public init() {}
 }
 
-/// What one row says of one property of a code.
+/// One row's value for one property of a code.
 public nonisolated struct PublicationSource: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for

@@ -13,7 +13,8 @@ extension Payment {
       if let place = others.firstIndex(of: ordered) { others[place] = name ?? "" }
       if result == ordered { code = .pending }
     }
-    let words = BankWords(cells, quoting: [name, ordered].compactMap(\.self))
+    let names = [name, ordered].compactMap(\.self)
+    let words = BankWords(cells, quoting: names)
     let written = code.map { result ?? $0.rawValue }
     let paid = words.success ?? (code == .paid ? written : nil)
     let failed = words.failure ?? (code == .refused || code == .returned ? written : nil)
@@ -23,19 +24,15 @@ extension Payment {
     reason = reason ?? words.failure ?? words.doubt
     // Zeros in a text may mean that the bank has taken the line; XML defines its codes.
     let isOnlyTaken = words.step != nil && words.success == nil && statusCode == nil
-    let aside = BankWords(others, quoting: [name, ordered].compactMap(\.self))
+    let aside = BankWords(others, quoting: names)
     let notPaid = [objection, words.trouble, isOnlyTaken ? words.step : nil, aside.failure]
     let isFailedByCode = code == .refused || code == .returned
     let against =
       paid != nil
-      ? notPaid + [
-        aside.trouble, aside.doubt, unclearSuccess(cells, [name, ordered].compactMap(\.self)),
-      ]
+      ? notPaid + [aside.trouble, aside.doubt, unclearSuccess(cells, names)]
       : [
         aside.success, aside.doubt, againstFailure,
-        failed.flatMap {
-          unclearFailure($0, cells, isFailedByCode, [name, ordered].compactMap(\.self))
-        },
+        failed.flatMap { unclearFailure($0, cells, isFailedByCode, names) },
       ]
     let hesitation = (paid ?? failed) == nil ? nil : against.compactMap(\.self).first
     let isUnsure = hesitation != nil
