@@ -67,7 +67,9 @@ class Story(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         driver = cls.enterClassContext(sync_playwright())
-        cls.browser = driver.chromium.launch(executable_path=shutil.which("chromium"))
+        # The whole browser draws its own toolbar for each page, which costs more than the page.
+        shell = shutil.which("chromium-headless-shell")
+        cls.browser = driver.chromium.launch(executable_path=shell)
 
     def clerk(self, member, language="en", width=WIDE, stays=True):
         """A clerk who `stays` moves the mouse, or a long wait for others would cover the screen."""
