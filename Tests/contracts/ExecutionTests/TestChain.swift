@@ -47,7 +47,7 @@ struct TestChain: Sendable {
     let suite = id.suite
     func constantKey(_ name: String, _ use: KeyUse = .signing) throws -> PrivateKey {
       let secret = suite.hash(.query, Array("\(name) \(use)".utf8)).bytes
-      return try suite.privateKey(SecretBytes(copying: secret), use: use)
+      return try id.constantKey(secret, use: use)
     }
     var keys: [String: PrivateKey] = [:]
     var wire = WireGenesis()

@@ -54,7 +54,7 @@ final class RelayChain {
     func key(_ index: UInt8, _ use: KeyUse = .signing) throws -> PrivateKey {
       var secret = [UInt8](repeating: index, count: 32)
       secret[0] = number
-      return try suite.privateKey(SecretBytes(copying: secret), use: use)
+      return try suiteID.constantKey(secret, use: use)
     }
     var wire = WireGenesis()
     wire.format = 1

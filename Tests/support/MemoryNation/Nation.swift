@@ -20,6 +20,9 @@ final class Nation {
   struct Restless: Error, CustomStringConvertible { let description: String }
 
   static let chainNames = ["hainan", "beijing", "finance", "national"]
+  private static let shipped = Result {
+    try ChainsManifest(file: Checkout.root.appending(path: "network/nation.json"))
+  }
 
   let time = SharedTime()
   let chains: [MemoryChain]
@@ -51,7 +54,7 @@ final class Nation {
     lifting: [Safeguard] = [], needsEnrolments: Bool = false,
     changing change: (inout ChainsManifest) throws -> Void = { _ in }
   ) async throws {
-    var manifest = try ChainsManifest(file: Checkout.root.appending(path: "network/nation.json"))
+    var manifest = try Self.shipped.get()
     try change(&manifest)
     random = SeededGenerator(seed: seed)
     let lifted = lifting + (needsEnrolments ? [] : [.enrolments])

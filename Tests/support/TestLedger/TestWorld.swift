@@ -25,8 +25,7 @@ package struct TestWorld: Sendable {
   ) throws {
     let suite = suiteID.suite
     func key(_ number: Int, _ use: KeyUse = .signing) throws -> PrivateKey {
-      try suite.privateKey(
-        SecretBytes(copying: [UInt8](repeating: UInt8(number), count: 32)), use: use)
+      try suiteID.constantKey([UInt8](repeating: UInt8(number), count: 32), use: use)
     }
     self.suite = suite
     validatorKeys = try (0..<Self.validatorsMax).map { try key(1 + $0) }

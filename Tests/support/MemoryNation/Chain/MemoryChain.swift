@@ -38,10 +38,10 @@ final class MemoryChain: Sendable {
     time: SharedTime? = nil
   ) throws {
     let suite = id.suite
-    func secret(_ use: String) -> SecretBytes {
-      SecretBytes(copying: suite.hash(.document, Array("\(name) \(use)".utf8)).bytes)
+    func secret(_ use: String) -> [UInt8] {
+      suite.hash(.document, Array("\(name) \(use)".utf8)).bytes
     }
-    let indexKey = secret("index")
+    let indexKey = SecretBytes(copying: secret("index"))
     var identities: [String: Identity] = [:]
     var sealingKeys: [String: PrivateKey] = [:]
     let world = try TestWorld(id, name: name) { genesis in
@@ -53,8 +53,8 @@ final class MemoryChain: Sendable {
       genesis.organisations = participants.organisations.map(\.wire)
       genesis.registers = participants.startingRegisters.map(\.wire)
       genesis.members = try participants.members.map { member in
-        let signing = try suite.privateKey(secret("\(member.id) signs"), use: .signing)
-        let sealing = try suite.privateKey(secret("\(member.id) seals"), use: .sealing)
+        let signing = try id.constantKey(secret("\(member.id) signs"))
+        let sealing = try id.constantKey(secret("\(member.id) seals"), use: .sealing)
         identities[member.id] = Identity(member: member.id, signing: signing, sealing: sealing)
         sealingKeys[member.id] = sealing
         var record = member.record(

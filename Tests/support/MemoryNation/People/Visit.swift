@@ -4,6 +4,7 @@ import Documents
 import Foundation
 import LedgerClient
 import LedgerModel
+import TestLedger
 import TestSupport
 import Wire
 
@@ -161,7 +162,7 @@ enum Provider {
   }
 
   private static func key() throws -> PrivateKey {
-    try SMSuite().privateKey(SecretBytes(copying: [UInt8](repeating: 77, count: 32)), use: .signing)
+    try SuiteID.sm.constantKey([UInt8](repeating: 77, count: 32))
   }
 }
 
