@@ -24,6 +24,7 @@ final class Judge {
     Map<String, Integer> limits;
     String[] about;
     boolean legacy;
+    boolean names;
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -47,7 +48,9 @@ final class Judge {
       return Map.of("proven", plain(about == null ? proven : proven.about(about[0], about[1])));
     } catch (NotProven error) {
       var words = Pattern.compile("_(.)").matcher(error.fault().name().toLowerCase(ROOT));
-      return Map.of("refused", words.replaceAll(word -> word.group(1).toUpperCase(ROOT)));
+      String fault = words.replaceAll(word -> word.group(1).toUpperCase(ROOT));
+      if (!question.names) return Map.of("refused", fault);
+      return Map.of("refused", fault, "chain", error.reason().replaceFirst(".* ", ""));
     }
   }
 

@@ -2,6 +2,7 @@
 
 import argparse
 import hashlib
+import itertools
 import json
 import random
 import subprocess
@@ -65,6 +66,18 @@ def client_cases(named):
             yield case | {"about": other, "verdict": {"refused": "otherAnswer"}}
 
 
+def other_chain_cases(named):
+    """Yields true proofs with the genesis file of another chain. The refusal names their own."""
+    for own, other in itertools.product(vectors.SUITES, repeat=2):
+        genesis = named[f"{other}/trail"]["genesis"] + (b" " if own == other else b"")
+        for name in "trail", "two-epochs-later":
+            case = named[f"{own}/{name}"]
+            chain = case["verdict"]["proven"]["header"]["chain_id"]
+            yield case | {
+                "name": f"{case['name']} at a chain of {other}", "genesis": genesis,
+                "names": True, "verdict": {"refused": "otherChain", "chain": chain}}
+
+
 def step_results(named):
     for suite, steps in json.loads((vectors.FOLDER / "steps.json").read_bytes()).items():
         for step in steps:
@@ -93,7 +106,7 @@ def check_vectors(yilian, cases):
         answers = zip(cases, pool.map(lambda case: oracle.judge(yilian, case), cases))
     yield report("yilian verify", [
         (case["name"], found, oracle.as_shown(case["verdict"])) for case, found in answers])
-    cases = cases + list(client_cases(named))
+    cases = cases + list(client_cases(named)) + list(other_chain_cases(named))
     for title, command in JUDGES.items():
         answers = zip(cases, ask(command, cases), strict=True)
         yield report(title, [(case["name"], found, case["verdict"]) for case, found in answers])

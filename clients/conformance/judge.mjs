@@ -14,13 +14,13 @@ function plain(thing) {
 }
 
 for await (const line of createInterface({ input: process.stdin })) {
-  const { genesis, bundle, limits, about, legacy } = JSON.parse(line);
+  const { genesis, bundle, limits, about, legacy, names } = JSON.parse(line);
   try {
     const verifier = await Verifier.trust(Buffer.from(genesis, 'base64'), suites, limits);
     const proven = await verifier.verify(Buffer.from(bundle, 'base64'), { legacy });
     console.log(JSON.stringify({ proven: plain(about ? proven.about(...about) : proven) }));
   } catch (error) {
     if (!(error instanceof NotProven)) throw error;
-    console.log(JSON.stringify({ refused: error.fault }));
+    console.log(JSON.stringify({ refused: error.fault, ...names && { chain: error.chain } }));
   }
 }

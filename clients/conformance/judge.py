@@ -32,4 +32,5 @@ for question in map(json.loads, sys.stdin):
         answer = proven.about(*question["about"]) if "about" in question else proven
         print(json.dumps({"proven": plain(answer)}))
     except yilian.NotProven as error:
-        print(json.dumps({"refused": error.fault.value}))
+        chain = {"chain": error.reason.split()[-1]} if question.get("names") else {}
+        print(json.dumps({"refused": error.fault.value} | chain))

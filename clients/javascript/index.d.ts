@@ -21,6 +21,8 @@ export class NotProven extends Error {
   constructor(fault: Fault, reason: string);
   readonly fault: Fault;
   readonly reason: string;
+  /** With `otherChain`: the chain id that the proof names, in hexadecimal. It is not verified. */
+  readonly chain?: string;
 }
 
 export type Fault =

@@ -7,7 +7,6 @@ import static yilian.Fault.NOT_LINKED;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 
 /** Proves headers by the epochs that the links of one bundle lead to (P1, P9, P10). */
@@ -35,9 +34,7 @@ final class Epochs {
   }
 
   Signed readSigned(Reader r) throws NotProven {
-    Header header = r.message(1, h -> Header.read(h, suite));
-    String reason = "a header is of chain " + HexFormat.of().formatHex(header.chainId());
-    Fault.OTHER_CHAIN.unless(Arrays.equals(header.chainId(), chainId), reason);
+    Header header = r.message(1, h -> Header.read(h, suite, chainId));
     return new Signed(header, r.optional(2, Certificate::read));
   }
 

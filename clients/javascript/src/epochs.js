@@ -83,10 +83,8 @@ export class Epochs {
   }
 
   async #header(encoded) {
-    const { id, suite, suiteNumber } = this.#chain;
-    const header = decode(encoded, (r) => readHeader(r, suiteNumber));
-    check(equal(header.chainId, id), 'otherChain', `a header is of chain ${hex(header.chainId)}`);
-    return { ...header, hash: await hash(suite, Domain.header, encoded) };
+    const header = decode(encoded, (r) => readHeader(r, this.#chain));
+    return { ...header, hash: await hash(this.#chain.suite, Domain.header, encoded) };
   }
 
   #epochOf(header) {

@@ -1,7 +1,7 @@
 // The messages of proof.proto and ledger.proto. Reading one checks its form only.
 
-import { utf8 } from './bytes.js';
-import { check } from './errors.js';
+import { equal, hex, utf8 } from './bytes.js';
+import { check, NotProven } from './errors.js';
 import { decode, sized } from './wire.js';
 
 export const VALIDATORS_MAX = 31;
@@ -26,9 +26,14 @@ export const readLink = (r) => ({
   validators: r.list(2, VALIDATORS_MAX).map((record) => decode(record, readValidator)),
 });
 
-export function readHeader(r, suiteNumber) {
+export function readHeader(r, { id, suiteNumber }) {
   check(r.uint32(1) === 1, 'malformed', "a header's format is not 1");
   const chainId = r.digest(2);
+  // Before the suite, as another chain may have another one.
+  if (!equal(chainId, id)) {
+    const chain = hex(chainId);
+    throw Object.assign(new NotProven('otherChain', `a header is of chain ${chain}`), { chain });
+  }
   check(r.uint32(3) === suiteNumber, 'malformed', 'a header is of another suite');
   return {
     chainId, epoch: r.uint64(4), height: r.uint64(5), view: r.uint64(6), parent: r.digest(7),

@@ -69,9 +69,7 @@ class Epochs:
 
     def read_header(self, r):
         """Reads a `ProvenHeader` of this chain: the header, and its certificate or `None`."""
-        header = r.message(1, lambda r: Header.read(r, self._suite))
-        is_ours = header.chain_id == self._chain_id
-        Fault.OTHER_CHAIN.unless(is_ours, f"a header is of chain {header.chain_id.hex()}")
+        header = r.message(1, lambda r: Header.read(r, self._suite, self._chain_id))
         return header, r.optional(2, Certificate.read)
 
     def follow(self, r):
