@@ -58,7 +58,7 @@ export interface Row {
 
 /** Hits of a search. There may be more unless `cursor` is `null`. */
 export interface Page { records: ProvenRecord[]; cursor: string | null }
-/** A step that was taken now or `already`, and the record's trail afterwards. */
+/** A step that was taken now or `already`, and the record, with its trail unless withheld. */
 export interface Step { receipt: Receipt; already: boolean; record: ProvenRecord }
 /** An opened file; `type` is the ending of its name. */
 export interface File { type: string; content: Uint8Array }

@@ -5,10 +5,17 @@ import { agrees, readValue } from './desk/description.js';
 import { Routes } from './desk/Generated/routes.js';
 import { hex } from './src/bytes.js';
 import { check, NotProven } from './src/errors.js';
+import { decode } from './src/wire.js';
 
 export { Refused, Unanswered };
 
 const DONE_ALREADY = ['invoice.already_posted', 'record.already_reader', 'record.duplicate'];
+// They write, but have no receipt of their own name by which `step` could prove it.
+const WORKFLOWS = [
+  'account/name', 'claim/correct', 'claim/grant', 'claim/make', 'claim/pass', 'claim/post',
+  'fund/answer', 'fund/forward', 'fund/orderFile', 'fund/pick', 'fund/table', 'publication/items',
+  'publication/publish', 'settlement/upload', 'statement/gap',
+];
 const AS_JSON = { 'Content-Type': 'application/json' };
 
 // Not asked of the desk: in another namespace it could prove any record absent.
@@ -53,11 +60,11 @@ export class Desk {
   }
 
   show(kind, key) {
-    return wellFormed(() => this.#read(kind, key, path(kind, key), 'value'));
+    return wellFormed(async () => (await this.#read(kind, key, [], ['value'])).record);
   }
 
   trail(kind, key) {
-    return wellFormed(() => this.#read(kind, key, path(kind, key, 'trail'), 'trail'));
+    return wellFormed(async () => (await this.#read(kind, key, ['trail'], ['trail'])).record);
   }
 
   search(kind, filters, cursor) {
@@ -83,18 +90,29 @@ export class Desk {
 
   step(kind, key, name, fields, idempotencyKey) {
     if (!idempotencyKey) throw new TypeError('a step needs an idempotency key');
+    if (WORKFLOWS.includes(`${kind}/${name}`)) {
+      throw new RangeError(`${kind}/${name} is a workflow, not a step: call it through 'routes'`);
+    }
     const body = JSON.stringify(fields);
     const headers = { ...AS_JSON, 'Idempotency-Key': idempotencyKey };
     return wellFormed(async () => {
       const answer = await this.#ask(path(kind, key, name), body, headers);
       // A repeated request gets the first proof, so this one may have any age.
-      const [{ receipt }] = (await this.#verifier.verify(unbase64(answer.proof))).facts;
-      expect(receipt, 'the proof has no receipt');
+      const { facts } = await this.#verifier.verify(unbase64(answer.proof));
+      // Over a channel, a packet takes an invoice's step: only the event has the step's name.
+      const isSent = kind === 'invoice' && fields.channel !== undefined;
+      const [contract, method] = isSent ? ['relay', 'send'] : [kind, name];
+      // Other calls may prepare the step in its transaction.
+      const receipt = facts.map((fact) => fact.receipt)
+        .find((one) => one?.contract === contract && one.method === method);
+      expect(receipt, 'the proof has no receipt of this step');
       const [id, already] = [hex(receipt.transactionId), !receipt.success];
       expect(id === answer.transaction, 'it is another receipt');
-      expect(receipt.contract === kind && receipt.method === name, 'it is another step');
       expect(!already || DONE_ALREADY.includes(receipt.refusal.code), 'the step was refused');
-      return { receipt, already, record: await this.#written(kind, key, already ? null : [id]) };
+      const fits = (event) => event.callIndex === receipt.callIndex
+        && (!isSent || sentType(event) === `${kind}.${name}`);
+      const record = await this.#written(kind, key, already ? null : [id], fits);
+      return { receipt, already, record };
     });
   }
 
@@ -106,31 +124,60 @@ export class Desk {
     });
   }
 
-  /** Receipts name no record: only its trail shows that one of these transactions wrote it. */
-  async #written(kind, key, ids) {
-    const record = await this.trail(kind, key).catch((error) => {
+  /** Receipts name no record: only an event shows that one of these transactions wrote it. */
+  async #written(kind, key, ids, fits = () => true) {
+    try {
+      const { record, fact, answer } = await this.#read(kind, key, ['trail'], ['trail', 'value']);
+      expect(record, `'${key}' is not on the ledger`);
+      if (!ids) return record;
+      const events = fact.events ?? await this.#logged(kind, fact, answer, ids);
+      const isThere = events.some((event) => ids.includes(hex(event.transactionId)) && fits(event));
+      expect(isThere, `the trail of '${key}' lacks the transaction`);
+      return record;
+    } catch (error) {
       // The caller would take it for a refusal of what has happened.
       expect(!(error instanceof Refused), `the trail is withheld: ${error.message}`);
       throw error;
-    });
-    expect(record, `'${key}' is not on the ledger`);
-    const isThere = !ids || record.events.some((event) => ids.includes(hex(event.transactionId)));
-    expect(isThere, `the trail of '${key}' lacks the transaction`);
-    return record;
+    }
   }
 
-  async #read(kind, key, route, wanted) {
-    const seen = this.#logSize;
+  /** Proves a value's events one by one, where the safeguard `listing` withholds its trail. */
+  async #logged(kind, value, trail, ids) {
+    const isNamed = (claim) => claim.kind === kind && claim.key === value.key;
+    const events = [];
+    for (const id of new Set(trail.events.map(({ transaction }) => transaction))) {
+      if (!ids.includes(id)) continue;
+      const route = path('transactions', id);
+      let answer = await this.#ask(route);
+      if (answer.more && !answer.events.some(isNamed)) {
+        answer = await this.#ask(route + split({ kind, record: value.key }).query);
+      }
+      for (const { proof } of answer.events.filter(isNamed)) {
+        const [{ event }] = (await this.#verifier.verify(unbase64(proof))).facts;
+        expect(event, 'the proof has no event');
+        const isOwn = event.namespace === value.namespace && event.key === value.key;
+        expect(isOwn, 'the event is of another record');
+        expect(event.sequence <= value.leaf.sequence, 'the value is older than its event');
+        events.push(event);
+      }
+    }
+    return events;
+  }
+
+  /** Returns the record or `null`, the fact that proves it, and the desk's answer. */
+  async #read(kind, key, below, wanted) {
+    const [seen, route] = [this.#logSize, path(kind, key, ...below)];
     const [answer, claimed] = await this.#ask(route).then((answer) => [answer, wanted], (error) => {
       if (error.code !== 'record.not_found') throw error;
-      return [error.answer, 'absence'];
+      return [error.answer, ['absence']];
     });
     const proof = unbase64(answer.proof);
     const proven = await this.#fresh(proof, seen);
     const fact = proven.about(namespace(kind), key);
-    expect(fact.kind === claimed, `the proof says something else of '${key}'`);
-    if (claimed === 'absence') return null;
-    return this.#decoded(kind, answer, { fact, header: proven.header, proof });
+    expect(claimed.includes(fact.kind), `the proof says something else of '${key}'`);
+    if (fact.kind === 'absence') return { record: null, fact, answer };
+    const record = await this.#decoded(kind, answer, { fact, header: proven.header, proof });
+    return { record, fact, answer };
   }
 
   /** `seen` is the log's size from before the request, as answers may overtake each other. */
@@ -175,6 +222,12 @@ function caller(root, bearer) {
       }
     },
   };
+}
+
+/** Returns the message type of the packet that an event sent (relay.M11), or `null`. */
+function sentType({ operation, details }) {
+  if (operation !== 'send') return null;
+  return decode(details, (r) => [r.text(1), r.uint64(2), r.text(3), r.bytes(4)])[2];
 }
 
 function wellFormed(work) {

@@ -1,5 +1,6 @@
 """The ways to a desk: the libraries in clients/, a generated client, and the commands of the guide."""
 import base64
+import functools
 import http.server
 import io
 import itertools
@@ -12,10 +13,12 @@ import subprocess
 import sys
 import tempfile
 import threading
+import time
 import unittest
 import zipfile
 
-from world import FIXTURES, PROGRAMS, ROOT, World, base_port, eventually
+from test_chains import CHANNEL, manifest
+from world import FIXTURES, PROGRAMS, ROOT, Desk, World, base_port, eventually, run
 
 DRIVERS = pathlib.Path(__file__).resolve().with_name("drivers")
 GENERATOR = ROOT / ".build/desk-venv/bin"
@@ -58,6 +61,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         body = self.rfile.read(int(self.headers["content-length"])) if self.command == "POST" else None
         headers = {name: value for name, value in self.headers.items() if name.lower() == "idempotency-key"}
+        self.server.last_path = self.path
         truth = finance.ask(self.path, body, **headers)
         status, answer = self.server.lies.pop(0) if self.server.lies else truth[:2]
         content = json.dumps(answer).encode()
@@ -184,6 +188,17 @@ class Library:
             self.deceive((200, {"records": [row], "receipts": [elsewhere]}))
             self.assertEqual(self.call("record", "invoice", "00", {}), "OTHER_ANSWER", outcome)
 
+    def test_a_workflow_is_not_begun_as_a_step(self):
+        self.deceive()
+        self.proxy.last_path = None
+        for path, operations in finance.done("/v1/openapi.json")["paths"].items():
+            names = re.fullmatch(r"/v1/(\w+)/{key}/(\w+)", path)
+            route = operations.get("post")
+            if names and route and not route["summary"].startswith("Calls `"):
+                if re.search('"(receipts|transaction)"', json.dumps(route["responses"]["200"])):
+                    self.assertEqual(self.call("step", names[1], "460000:1", names[2], {}, "1"), "MISUSED", path)
+        self.assertIsNone(self.proxy.last_path)
+
     def test_each_route_of_the_desk_has_a_method(self):
         paths = finance.done("/v1/openapi.json")["paths"].values()
         names = {operation["operationId"] for operations in paths for operation in operations.values()}
@@ -252,12 +267,179 @@ class JavaScript(Library, unittest.TestCase):
 
 class Java(Library, unittest.TestCase):
     @staticmethod
+    @functools.cache
     def command():
         classes, briefly = world.folder.with_name("classes"), "-XX:TieredStopAtLevel=1"
         path = f"{classes}:/usr/share/java/bcprov.jar:/usr/share/java/gson.jar"
         sources = ROOT.glob("clients/java/yilian/*.java")
         output("javac", f"-J{briefly}", "-cp", path, "-d", classes, *sources, DRIVERS / "Driver.java")
         return "java", briefly, "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-cp", path, "Driver"
+
+
+def clients(case, genesis):
+    """Yields a name and a way to call the client, for each language."""
+    for language in Python, JavaScript, Java:
+        client = language()
+        client.driver = case.enterContext(subprocess.Popen(
+            [*language.command(), genesis], stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"))
+        case.addCleanup(client.driver.kill)
+        yield language.__name__, client.call
+
+
+def started_proxy(case):
+    proxy = case.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", base_port()), Proxy))
+    threading.Thread(target=proxy.serve_forever, daemon=True).start()
+    case.addCleanup(proxy.shutdown)
+    return proxy
+
+
+class Listing(unittest.TestCase):
+    """People work with the clients where the desk withholds the proof of a trail that has an access."""
+
+    @classmethod
+    def setUpClass(cls):
+        participants = world.folder.with_name("listing.json")
+        fund = json.loads((ROOT / "genesis/fund.json").read_bytes())
+        participants.write_text(json.dumps(fund | {"safeguards": [*fund.get("safeguards", []), "listing"]}))
+        cls.world = World("--participants", participants, "--desks", "treasurer,insurance,review-1")
+        cls.addClassCleanup(cls.world.end)
+        cls.world.desk("treasurer").configure(lambda settings: settings["rules"].update(flows=[]))
+        cls.world.start()
+        cls.genesis = cls.world.folder / "genesis.json"
+        cls.handler = cls.person("insurance", "clerk,handler,opener")
+        cls.reviewer = cls.person("review-1", "clerk,handler,reviewer")
+        cls.treasurer = cls.person("treasurer", "clerk,treasurer")
+
+    @classmethod
+    def person(cls, member, roles):
+        desk = cls.world.desk(member)
+        password = run("yilian-desk", "operator", "add", f"{member}-person", "--home", desk.home, "--roles", roles)
+        login = {"operator": f"{member}-person", "password": password}
+        return Desk(desk.home, eventually(lambda: desk.ask("/v1/sessions", login).body.get("token")))
+
+    def claim(self, key):
+        """Returns the line that recorded the claim, and the desk's answer. The claim has an access."""
+        facts = {"business": "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310", "date": 20251009}
+        facts |= {"askedFen": 10000, "basis": f"filing/{key}"}
+        line = json.dumps({"name": key, "person": f"X{next(NUMBERS)}", "facts": facts, "content": {"a": 1}}).encode()
+        answer = self.handler.done("/v1/claim?name=claim.jsonl", line)
+        self.handler.done(f"/v1/claim/{key}/open", {"purpose": "核对"})
+        self.assertTrue(self.handler.done(f"/v1/claim/{key}/trail")["withheld"])
+        return line, answer
+
+    def step(self, call, desk, kind, key, name, fields=None):
+        call("connect", desk.url, desk.token, 300, None)
+        step = call("step", kind, key, name, fields or {}, f"{kind}-{key}-{name}")
+        self.assertIsInstance(step, dict, name)
+        self.assertEqual((step["receipt"]["method"], step["already"]), (name, False))
+        return step["record"]
+
+    def test_each_step_from_a_claim_to_its_order_is_reported_as_done(self):
+        proxy = started_proxy(self)
+        for language, call in clients(self, self.genesis):
+            with self.subTest(language):
+                key, payee = f"460000:{language}", {"holder": "A", "account": "9900000000000101"}
+                line, _ = self.claim(key)
+                record = self.step(call, self.handler, "claim", key, "accept")
+                self.assertEqual((record["value"]["status"], record["events"], record["complete"]), ("ACCEPTED", [], False))
+                [row] = call("record", "claim", line.hex(), {"name": "claim.jsonl"})
+                self.assertEqual((row["key"], row["outcome"]), (key, "known"))
+                self.assertEqual(call("trail", "claim", key), "OTHER_ANSWER")
+                self.world.yilian("claim", "assess", key, "--as", "insurance")
+                for desk in self.handler, self.reviewer:
+                    self.step(call, desk, "claim", key, "namePayee", payee)
+                for name in "confirmBasis", "review":
+                    self.step(call, self.reviewer, "claim", key, name)
+                self.world.yilian("claim", "approve", key, "--as", "review-2")
+                self.treasurer.done(f"/v1/fund/{key}/pick", {"bank": "bank", "account": "9900000000000009", "claims": [key]})
+                self.treasurer.ask(f"/v1/fund/{key}/accept", {})
+                self.step(call, self.reviewer, "fund", key, "review")
+                for name, member in ("recheck", "review-2"), ("approve", "review-3"):
+                    self.world.yilian("fund", name, key, "--as", member)
+                # A step need not be the first call of its transaction.
+                receipt = self.treasurer.done(f"/v1/fund/{key}/orderFile", {"account": "9900000000000009"})["receipts"][-1]
+                joint = self.treasurer.done(f"/v1/transactions/{receipt['transaction']}")
+                self.assertEqual([one["method"] for one in joint["receipts"]], ["order", "write"])
+                proxy.lies = [(200, receipt), (200, self.treasurer.done(f"/v1/fund/{key}/trail")), (200, joint)]
+                call("connect", f"http://127.0.0.1:{proxy.server_port}", "any", 300, self.treasurer.done("/v1/desk"))
+                self.assertEqual(call("step", "fund", key, "write", {}, key)["receipt"]["method"], "write")
+
+    def test_without_a_trail_only_the_proven_event_of_this_record_shows_a_write(self):
+        desk, key, other = self.handler, "460000:Own", "460000:Other"
+        _, recorded = self.claim(key)
+        self.claim(other)
+        before = desk.done(f"/v1/claim/{key}/trail")
+        own, foreign = (desk.done(f"/v1/claim/{one}/accept", {}) for one in (key, other))
+        trail = desk.done(f"/v1/claim/{key}/trail")
+        own_events, foreign_events, first_events = (
+            desk.done(f"/v1/transactions/{one['transaction']}") for one in (own, foreign, recorded["receipts"][0]))
+        told = trail | {"events": [event | {"transaction": foreign["transaction"]} for event in trail["events"]]}
+        renamed = foreign_events | {"events": [event | {"key": key} for event in foreign_events["events"]]}
+        forged = own_events | {"events": [
+            event | {"proof": base64.b64encode(base64.b64decode(event["proof"]).replace(b"accept", b"assess")).decode()}
+            for event in own_events["events"]]}
+        cut = {"events": [], "more": True}
+        proxy = started_proxy(self)
+        accept, record = ("step", "claim", key, "accept", {}, key), ("record", "claim", "00", {})
+        for language, call in clients(self, self.genesis):
+            for name, line, answers, fault in [
+                ("a step", accept, [own, trail, own_events], None),
+                ("an import", record, [recorded | {"receipts": recorded["receipts"][:1]}, trail, first_events], None),
+                ("a foreign receipt", accept, [foreign, told, renamed], "OTHER_ANSWER"),
+                ("a foreign receipt with our event", accept, [foreign, told, own_events], "OTHER_ANSWER"),
+                ("a foreign import", record, [recorded | {"receipts": [foreign]}, told, renamed], "OTHER_ANSWER"),
+                ("a forged event", accept, [own, trail, forged], "NOT_IN_LOG"),
+                ("no event", accept, [own, trail, cut, cut], "OTHER_ANSWER"),
+                ("an earlier value", accept, [own, before | {"events": trail["events"]}, own_events], "OTHER_ANSWER"),
+                ("a long transaction", accept, [own, trail, cut, own_events], None),
+            ]:
+                with self.subTest(f"{language}: {name}"):
+                    proxy.lies = [(200, answer) for answer in answers]
+                    call("connect", f"http://127.0.0.1:{proxy.server_port}", "any", 300, desk.done("/v1/desk"))
+                    result = call(*line)
+                    self.assertEqual((result if isinstance(result, str) else None, proxy.lies), (fault, []))
+            self.assertEqual(proxy.last_path, f"/v1/transactions/{own['transaction']}?kind=claim&record=460000%3AOwn")
+
+
+class Channel(unittest.TestCase):
+    def test_a_step_on_both_chains_is_proven_by_the_receipt_of_its_packet(self):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        net = folder / "net"
+        (folder / "chains.json").write_text(manifest())
+        run("yilian", "network", "create", "--manifest", folder / "chains.json", "--dir", net, "--base-port", base_port())
+        self.addCleanup(run, "yilian", "network", "stop", "--dir", net)
+        run("yilian", "network", "start", "--dir", net)
+        desk, home = Desk(net / "government/desk-archives"), ("--dir", net / "hainan", "--as", "insurance")
+        proxy = started_proxy(self)
+        lock = {"purpose": "理赔", "expiresMs": int(time.time() * 1000) + 600_000}
+        for language, call in clients(self, net / "government/genesis.json"):
+            with self.subTest(language):
+                key, file = new_invoice()
+                (folder / "invoice.xml").write_bytes(file)
+                run("yilian", "invoice", "import", folder / "invoice.xml", *home)
+                run("yilian", "invoice", "share", *key.split(":"), "--channel", CHANNEL, "--to", "archives", *home)
+                call("connect", desk.url, desk.token, 300, None)
+                for name, fields in [
+                    ("lock", lock), ("unlock", {}), ("post", {"amountFen": 100, "postingId": "G-1"}),
+                    ("unpost", {"postingId": "G-1"}),
+                ]:
+                    path, fields = f"/v1/invoice/{key}/{name}", fields | {"channel": CHANNEL}
+                    # A step waits until the one before it is settled here.
+                    eventually(lambda: desk.ask(path + "?rehearse=true", fields).status == 200)
+                    step = call("step", "invoice", key, name, fields, key + name)
+                    self.assertIsInstance(step, dict, name)
+                    self.assertEqual((step["receipt"]["method"], step["record"]["key"]), ("send", key))
+                # The receipt of the last packet shows no other step, and none on this chain alone.
+                trail = desk.done(f"/v1/invoice/{key}/trail")
+                sent = step["receipt"].get("transaction_id") or step["receipt"]["transactionId"]
+                receipt = desk.done(f"/v1/transactions/{sent}") | {"transaction": sent}
+                for name, given, fault in [
+                    ("unpost", fields, None), ("post", fields, "OTHER_ANSWER"), ("unpost", {}, "OTHER_ANSWER"),
+                ]:
+                    proxy.lies = [(200, receipt), (200, trail)]
+                    call("connect", f"http://127.0.0.1:{proxy.server_port}", "any", 300, desk.done("/v1/desk"))
+                    result = call("step", "invoice", key, name, given, key)
+                    self.assertEqual(result if isinstance(result, str) else None, fault, name)
 
 
 class Newcomer(unittest.TestCase):

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -41,11 +42,18 @@ public final class Desk {
   public record Row(
       String file, String outcome, List<String> notes, String key, ProvenRecord record) {}
 
-  /** A step that was taken now or already, and the record's trail afterwards. */
+  /** A step that was taken now or already, and the record, with its trail unless withheld. */
   public record Step(Receipt receipt, boolean already, ProvenRecord record) {}
 
   /** An opened file; its type is the ending of its name. */
   public record File(String type, byte[] content) {}
+
+  /** A record or null, the fact that proves it, and the desk's answer. */
+  private record Found(ProvenRecord record, Fact fact, JsonObject answer) {}
+
+  private interface Fit {
+    boolean test(Event event) throws NotProven;
+  }
 
   interface Work<T> {
     T run() throws NotProven, Refused, Unanswered;
@@ -53,6 +61,11 @@ public final class Desk {
 
   private static final Set<String> DONE_ALREADY =
       Set.of("invoice.already_posted", "record.already_reader", "record.duplicate");
+  /** They write, but have no receipt of their own name by which a step could be proven. */
+  private static final Set<String> WORKFLOWS = Set.of(
+      "account/name", "claim/correct", "claim/grant", "claim/make", "claim/pass", "claim/post",
+      "fund/answer", "fund/forward", "fund/orderFile", "fund/pick", "fund/table",
+      "publication/items", "publication/publish", "settlement/upload", "statement/gap");
 
   private final Connection connection;
   private final Verifier verifier;
@@ -99,13 +112,13 @@ public final class Desk {
   /** Returns the record, or null if it is proven to be absent. */
   public ProvenRecord show(String kind, String key) throws NotProven, Refused, Unanswered {
     var request = connection.request(Map.of(), kind, key);
-    return wellFormed(() -> read(kind, key, request, Fact.Value.class));
+    return wellFormed(() -> read(kind, key, request, Set.of(Fact.Value.class)).record);
   }
 
   /** Returns the record with its events, or null if it is proven to be absent. */
   public ProvenRecord trail(String kind, String key) throws NotProven, Refused, Unanswered {
     var request = connection.request(Map.of(), kind, key, "trail");
-    return wellFormed(() -> read(kind, key, request, Fact.Trail.class));
+    return wellFormed(() -> read(kind, key, request, Set.of(Fact.Trail.class)).record);
   }
 
   /** Returns a page of hits for filters such as "amountFen.min". The first cursor is null. */
@@ -141,21 +154,26 @@ public final class Desk {
   public Step step(
       String kind, String key, String name, Map<String, ?> fields, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
+    if (WORKFLOWS.contains(kind + "/" + name)) {
+      throw new IllegalArgumentException(
+          kind + "/" + name + " is a workflow, not a step: call it through routes()");
+    }
     var request = connection.post(fields, kind, key, name).header(Connection.ONCE, idempotencyKey);
     return wellFormed(() -> {
       JsonObject answer = connection.ask(request);
       // A repeated request gets the first proof, so this one may have any age.
-      Fact fact = verifier.verify(unbase64(text(answer, "proof"))).facts().get(0);
-      OTHER_ANSWER.unless(fact instanceof Fact.LoggedReceipt, "the proof has no receipt");
-      Receipt receipt = ((Fact.LoggedReceipt) fact).receipt();
+      List<Fact> facts = verifier.verify(unbase64(text(answer, "proof"))).facts();
+      // Over a channel, a packet takes an invoice's step: only the event has the step's name.
+      boolean isSent = kind.equals("invoice") && fields.get("channel") != null;
+      Receipt receipt = isSent ? receipt(facts, "relay", "send") : receipt(facts, kind, name);
       String id = HexFormat.of().formatHex(receipt.transactionId());
       boolean already = receipt.refusal() != null;
       OTHER_ANSWER.unless(id.equals(text(answer, "transaction")), "it is another receipt");
       OTHER_ANSWER.unless(
-          receipt.contract().equals(kind) && receipt.method().equals(name), "it is another step");
-      OTHER_ANSWER.unless(
           !already || DONE_ALREADY.contains(receipt.refusal().code()), "the step was refused");
-      return new Step(receipt, already, written(kind, key, already ? null : Set.of(id)));
+      Fit fits = event -> event.callIndex() == receipt.callIndex()
+          && (!isSent || (kind + "." + name).equals(sentType(event)));
+      return new Step(receipt, already, written(kind, key, already ? null : Set.of(id), fits));
     });
   }
 
@@ -177,27 +195,89 @@ public final class Desk {
     var notes = new ArrayList<String>();
     row.getAsJsonObject().getAsJsonArray("notes").forEach(note -> notes.add(note.getAsString()));
     if (outcome.equals("other")) return new Row(text(row, "file"), outcome, notes, null, null);
-    ProvenRecord record = written(kind, text(row, "key"), outcome.equals("recorded") ? ids : null);
+    Set<String> writers = outcome.equals("recorded") ? ids : null;
+    ProvenRecord record = written(kind, text(row, "key"), writers, event -> true);
     return new Row(text(row, "file"), outcome, notes, record.key, record);
   }
 
-  /** Receipts name no record: only its trail shows that one of these transactions wrote it. */
-  private ProvenRecord written(String kind, String key, Set<String> ids)
+  /** Other calls may prepare a step in its transaction. */
+  private static Receipt receipt(List<Fact> facts, String contract, String method)
+      throws NotProven {
+    for (Fact fact : facts) {
+      if (fact instanceof Fact.LoggedReceipt logged && logged.receipt().contract().equals(contract)
+          && logged.receipt().method().equals(method)) {
+        return logged.receipt();
+      }
+    }
+    throw new NotProven(OTHER_ANSWER, "the proof has no receipt of this step");
+  }
+
+  /** Returns the message type of the packet that an event sent (relay.M11), or null. */
+  private static String sentType(Event event) throws NotProven {
+    if (!event.operation().equals("send")) return null;
+    record Sent(String channel, long sequence, String type, byte[] body) {}
+    return Reader.decode(
+        event.details(), r -> new Sent(r.text(1), r.uint64(2), r.text(3), r.bytes(4))).type;
+  }
+
+  /** Receipts name no record: only an event shows that one of these transactions wrote it. */
+  private ProvenRecord written(String kind, String key, Set<String> ids, Fit fits)
       throws NotProven, Unanswered {
     try {
-      ProvenRecord record = trail(kind, key);
+      var request = connection.request(Map.of(), kind, key, "trail");
+      Found found = read(kind, key, request, Set.of(Fact.Trail.class, Fact.Value.class));
+      ProvenRecord record = found.record;
       OTHER_ANSWER.unless(record != null, "'" + key + "' is not on the ledger");
-      boolean isThere = ids == null || record.events.stream()
-          .anyMatch(event -> ids.contains(HexFormat.of().formatHex(event.transactionId())));
-      OTHER_ANSWER.unless(isThere, "the trail of '" + key + "' lacks the transaction");
-      return record;
+      if (ids == null) return record;
+      List<Event> events = found.fact instanceof Fact.Value value
+          ? logged(kind, value, found.answer, ids) : record.events;
+      for (Event event : events) {
+        String id = HexFormat.of().formatHex(event.transactionId());
+        if (ids.contains(id) && fits.test(event)) return record;
+      }
+      throw new NotProven(OTHER_ANSWER, "the trail of '" + key + "' lacks the transaction");
     } catch (Refused refusal) {
       // The caller would take it for a refusal of what has happened.
       throw new NotProven(OTHER_ANSWER, "the trail is withheld: " + refusal.getMessage());
     }
   }
 
-  private ProvenRecord read(String kind, String key, HttpRequest.Builder request, Class<?> wanted)
+  /** Proves a value's events one by one, where the safeguard "listing" withholds its trail. */
+  private List<Event> logged(String kind, Fact.Value value, JsonObject trail, Set<String> ids)
+      throws NotProven, Refused, Unanswered {
+    var transactions = new HashSet<String>();
+    trail.getAsJsonArray("events").forEach(event -> transactions.add(text(event, "transaction")));
+    transactions.retainAll(ids);
+    var events = new ArrayList<Event>();
+    for (String id : transactions) {
+      JsonObject answer = connection.ask(connection.request(Map.of(), "transactions", id));
+      if (answer.get("more").getAsBoolean() && named(answer, kind, value.key()).isEmpty()) {
+        var only = new TreeMap<>(Map.of("kind", kind, "record", value.key()));
+        answer = connection.ask(connection.request(only, "transactions", id));
+      }
+      for (JsonElement claim : named(answer, kind, value.key())) {
+        Fact fact = verifier.verify(unbase64(text(claim, "proof"))).facts().get(0);
+        OTHER_ANSWER.unless(fact instanceof Fact.LoggedEvent, "the proof has no event");
+        Event event = ((Fact.LoggedEvent) fact).event();
+        OTHER_ANSWER.unless(
+            event.namespace().equals(value.namespace()) && event.key().equals(value.key()),
+            "the event is of another record");
+        OTHER_ANSWER.unless(
+            Long.compareUnsigned(event.sequence(), value.leaf().sequence()) <= 0,
+            "the value is older than its event");
+        events.add(event);
+      }
+    }
+    return events;
+  }
+
+  private static List<JsonElement> named(JsonObject answer, String kind, String key) {
+    return answer.getAsJsonArray("events").asList().stream()
+        .filter(claim -> text(claim, "kind").equals(kind) && text(claim, "key").equals(key))
+        .toList();
+  }
+
+  private Found read(String kind, String key, HttpRequest.Builder request, Set<Class<?>> wanted)
       throws NotProven, Refused, Unanswered {
     long seen = logSize.get();
     JsonObject answer;
@@ -206,14 +286,15 @@ public final class Desk {
     } catch (Refused refusal) {
       if (!refusal.code.equals("record.not_found")) throw refusal;
       answer = refusal.answer;
-      wanted = Fact.Absence.class;
+      wanted = Set.of(Fact.Absence.class);
     }
     byte[] proof = unbase64(text(answer, "proof"));
     Proven proven = fresh(proof, seen);
     Fact fact = proven.about(namespace(kind), key);
-    OTHER_ANSWER.unless(wanted.isInstance(fact), "the proof says something else of '" + key + "'");
-    if (fact instanceof Fact.Absence) return null;
-    return compared(decoded(kind, fact, proven.header(), proof), answer);
+    OTHER_ANSWER.unless(
+        wanted.contains(fact.getClass()), "the proof says something else of '" + key + "'");
+    if (fact instanceof Fact.Absence) return new Found(null, fact, answer);
+    return new Found(compared(decoded(kind, fact, proven.header(), proof), answer), fact, answer);
   }
 
   /** Takes the log's size from before the request, as answers may overtake each other. */

@@ -12,14 +12,20 @@ from uuid import uuid4
 from .connection import Connection, Refused
 from .description import Description, agrees
 from .errors import Fault, NotProven
-from .facts import Absence, LoggedReceipt, Trail, Value
+from .facts import Absence, LoggedEvent, LoggedReceipt, Trail, Value
 from .Generated.routes import Routes
 from .messages import Event, Header, Receipt
 from .verifier import Verifier
+from .wire import decode
 
 # Not asked of the desk: in another namespace it could prove any record absent.
 NAMESPACES = {"publication": "public.publication"}
 DONE_ALREADY = {"invoice.already_posted", "record.already_reader", "record.duplicate"}
+# They write, but have no receipt of their own name by which `step` could prove it.
+WORKFLOWS = {
+    "account/name", "claim/correct", "claim/grant", "claim/make", "claim/pass", "claim/post",
+    "fund/answer", "fund/forward", "fund/orderFile", "fund/pick", "fund/table", "publication/items",
+    "publication/publish", "settlement/upload", "statement/gap"}
 expect = Fault.OTHER_ANSWER.unless
 
 
@@ -56,7 +62,7 @@ class Row:
 
 @dataclass(frozen=True)
 class Step:
-    """A step that was taken now or `already`, and the record's trail afterwards."""
+    """A step that was taken now or `already`, and the record, with its trail unless withheld."""
 
     receipt: Receipt
     already: bool
@@ -92,16 +98,16 @@ class Desk:
         headers |= {"Content-Type": "application/octet-stream", "Idempotency-Key": str(uuid4())}
         with _well_formed():
             answer = self._ask(_path(kind) + query, file, headers)
-            ids = {bytes.fromhex(receipt["transaction"]) for receipt in answer["receipts"]}
+            ids = {receipt["transaction"] for receipt in answer["receipts"]}
             return [self._row(kind, row, ids) for row in answer["records"]]
 
     def show(self, kind: str, key: str) -> Record | None:
         """Returns the record, or `None` if it is proven to be absent."""
-        return self._read(kind, key, _path(kind, key), Value)
+        return self._read(kind, key, _path(kind, key), Value)[0]
 
     def trail(self, kind: str, key: str) -> Record | None:
         """Returns the record with its events, or `None` if it is proven to be absent."""
-        return self._read(kind, key, _path(kind, key, "trail"), Trail)
+        return self._read(kind, key, _path(kind, key, "trail"), Trail)[0]
 
     def search(self, kind: str, filters: dict, cursor: str | None = None) -> Page:
         """Returns a page of hits for filters such as `{"amountFen.min": 100, "limit": 20}`."""
@@ -122,19 +128,31 @@ class Desk:
 
     def step(self, kind: str, key: str, name: str, fields: dict, idempotency_key: str) -> Step:
         """Takes a step once, however often it is called with this idempotency key in a week."""
+        if f"{kind}/{name}" in WORKFLOWS:
+            raise ValueError(f"{kind}/{name} is a workflow, not a step: call it through `routes`")
         path, body = _path(kind, key, name), json.dumps(fields).encode()
         headers = {"Content-Type": "application/json", "Idempotency-Key": idempotency_key}
         with _well_formed():
             answer = self._ask(path, body, headers)
             # A repeated request gets the first proof, so this one may have any age.
-            fact = self._verifier.verify(b64decode(answer["proof"])).facts[0]
-            expect(isinstance(fact, LoggedReceipt), "the proof has no receipt")
-            receipt, already = fact.receipt, fact.receipt.refusal is not None
+            facts = self._verifier.verify(b64decode(answer["proof"])).facts
+            # Over a channel, a packet takes an invoice's step: only the event has the step's name.
+            is_sent = kind == "invoice" and "channel" in fields
+            due = ("relay", "send") if is_sent else (kind, name)
+            # Other calls may prepare the step in its transaction.
+            receipts = [fact.receipt for fact in facts if isinstance(fact, LoggedReceipt)]
+            receipt = next((one for one in receipts if (one.contract, one.method) == due), None)
+            expect(receipt, "the proof has no receipt of this step")
+            already = receipt.refusal is not None
             expect(receipt.transaction_id.hex() == answer["transaction"], "it is another receipt")
-            expect((receipt.contract, receipt.method) == (kind, name), "it is another step")
             expect(not already or receipt.refusal.code in DONE_ALREADY, "the step was refused")
-            ids = None if already else {receipt.transaction_id}
-            return Step(receipt, already, self._written(kind, key, ids))
+
+            def fits(event):
+                is_own = event.call_index == receipt.call_index
+                return is_own and (not is_sent or _sent_type(event) == f"{kind}.{name}")
+
+            ids = None if already else {answer["transaction"]}
+            return Step(receipt, already, self._written(kind, key, ids, fits))
 
     def open(self, kind: str, key: str, fields: dict) -> list[File]:
         """Opens the sealed files for a `purpose`, maybe under an `authorisation`. Not proven."""
@@ -149,19 +167,46 @@ class Desk:
             record = self._written(kind, row["key"], ids if outcome == "recorded" else None)
         return Row(row["file"], outcome, row["notes"], record and record.key, record)
 
-    def _written(self, kind, key, ids):
-        """Receipts name no record: only its trail shows that one of these transactions wrote it."""
+    def _written(self, kind, key, ids, fits=lambda event: True):
+        """Receipts name no record: only an event shows that one of these transactions wrote it."""
         try:
-            record = self.trail(kind, key)
+            record, fact, answer = self._read(kind, key, _path(kind, key, "trail"), Trail | Value)
+            expect(record, f"'{key}' is not on the ledger")
+            if ids is None:
+                return record
+            events = record.events
+            if isinstance(fact, Value):
+                events = self._logged(kind, fact, answer, ids)
         except Refused as refusal:
             # The caller would take it for a refusal of what has happened.
             raise NotProven(Fault.OTHER_ANSWER, f"the trail is withheld: {refusal}") from refusal
-        expect(record, f"'{key}' is not on the ledger")
-        is_there = ids is None or any(event.transaction_id in ids for event in record.events)
+        is_there = any(event.transaction_id.hex() in ids and fits(event) for event in events)
         expect(is_there, f"the trail of '{key}' lacks the transaction")
         return record
 
+    def _logged(self, kind, value, trail, ids):
+        """Proves a value's events one by one, where the safeguard `listing` withholds its trail."""
+        def is_named(claim):
+            return (claim["kind"], claim["key"]) == (kind, value.key)
+
+        events = []
+        for transaction in ids & {event["transaction"] for event in trail["events"]}:
+            path = _path("transactions", transaction)
+            answer = self._ask(path)
+            if answer["more"] and not any(map(is_named, answer["events"])):
+                answer = self._ask(path + _parameters({"kind": kind, "record": value.key})[0])
+            for claim in filter(is_named, answer["events"]):
+                fact = self._verifier.verify(b64decode(claim["proof"])).facts[0]
+                expect(isinstance(fact, LoggedEvent), "the proof has no event")
+                event = fact.event
+                is_own = (event.namespace, event.key) == (value.namespace, value.key)
+                expect(is_own, "the event is of another record")
+                expect(event.sequence <= value.leaf.sequence, "the value is older than its event")
+                events.append(event)
+        return events
+
     def _read(self, kind, key, path, wanted):
+        """Returns the record or `None`, the fact that proves it, and the desk's answer."""
         seen = self._log_size
         with _well_formed():
             try:
@@ -175,8 +220,8 @@ class Desk:
             fact = proven.about(NAMESPACES.get(kind, kind), key)
             expect(isinstance(fact, wanted), f"the proof says something else of '{key}'")
             if wanted is Absence:
-                return None
-            return self._decoded(kind, answer, fact, proven.header, proof)
+                return None, fact, answer
+            return self._decoded(kind, answer, fact, proven.header, proof), fact, answer
 
     def _fresh(self, proof, seen):
         """`seen` is the log's size from before the request, as answers may overtake each other."""
@@ -234,6 +279,13 @@ def _well_formed():
         yield
     except (AttributeError, KeyError, RecursionError, TypeError, ValueError) as error:
         raise NotProven(Fault.MALFORMED, f"this is no answer of a desk: {error!r}") from error
+
+
+def _sent_type(event):
+    """Returns the message type of the packet that an event sent (relay.M11), or `None`."""
+    if event.operation != "send":
+        return None
+    return decode(event.details, lambda r: (r.text(1), r.integer(2), r.text(3), r.bytes(4)))[2]
 
 
 def _path(*parts):

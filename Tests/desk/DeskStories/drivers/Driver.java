@@ -63,6 +63,8 @@ final class Driver {
       return error.status + " " + error.code + " " + error.field;
     } catch (Unanswered error) {
       return "UNANSWERED";
+    } catch (IllegalArgumentException error) {
+      return "MISUSED";
     }
   }
 

@@ -27,6 +27,7 @@ function named(error) {
   if (error instanceof NotProven) return error.fault.replace(/[A-Z]/g, '_$&').toUpperCase();
   if (error instanceof Refused) return `${error.status} ${error.code} ${error.field}`;
   if (error instanceof Unanswered) return 'UNANSWERED';
+  if (error instanceof RangeError) return 'MISUSED';
   throw error;
 }
 

@@ -30,4 +30,6 @@ for line in sys.stdin:
         result = f"{error.status} {error.code} {error.field}"
     except Unanswered:
         result = "UNANSWERED"
+    except ValueError:
+        result = "MISUSED"
     print(json.dumps(result, default=lambda x: x.hex() if type(x) is bytes else vars(x)), flush=True)
