@@ -11,43 +11,49 @@ internal import Workflows
 ///
 /// A class, or each command would get its own code to copy these. Only the parser sets them.
 final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
-  @Option(help: "The network's folder, as 'yilian network create' created it.")
+  @Option(help: "The network's folder. (default: YILIAN_DIR; else see 'yilian help connecting')")
   var dir: String?
 
   @Option(
     name: .customLong("node"),
-    help: """
-      Address of a node, e.g. http://127.0.0.1:7100 (with --genesis). Repeat it for others, which \
-      are asked when one cannot answer.
-      """)
+    help: .connecting(
+      help: """
+        Address of a node, e.g. http://127.0.0.1:7100 (with --genesis). Repeat it for others, which \
+        are asked when one cannot answer.
+        """))
   var nodes: [String] = []
 
-  @Option(help: "The chain's genesis document (with --node).")
+  @Option(help: .connecting(help: "The chain's genesis document (with --node)."))
   var genesis: String?
 
-  @Option(help: "PEM file of the authorities that sign the nodes' certificates (with --node).")
+  @Option(
+    help: .connecting(
+      help: "PEM file of the authorities that sign the nodes' certificates (with --node)."))
   var caFile: String?
 
-  @Option(help: "Key file of the acting member (with --node).")
+  @Option(help: .connecting(help: "Key file of the acting member (with --node)."))
   var key: String?
 
-  @Option(help: "A former key file of the member; it opens content sealed to it.")
+  @Option(
+    help: .connecting(help: "A former key file of the member; it opens content sealed to it."))
   var formerKey: [String] = []
 
-  @Option(help: "File with the passphrase of the key files.")
+  @Option(help: .connecting(help: "File with the passphrase of the key files."))
   var passphraseFile: String?
 
   @Option(
-    help: """
-      Maximum age of an answer, in seconds since its newest block. \
-      (default: \(Freshness.usualSeconds))
-      """)
+    help: .connecting(
+      help: """
+        Maximum age of an answer, in seconds since its newest block. \
+        (default: \(Freshness.usualSeconds))
+        """))
   var maxAge: UInt64?
 
   @Option(name: .customLong("as"), help: "The acting member (with --dir).")
   var member: String?
 
   func validate() throws {
+    if nodes.isEmpty { dir = dir ?? FolderOption.usual }
     guard (dir == nil) != nodes.isEmpty else {
       throw ValidationError("Name the chain: either --dir DIR, or --node URL --genesis FILE.")
     }
@@ -254,4 +260,11 @@ func withLedger(
     throw Failure(error)
   }
   await ledger.connection.close()
+}
+
+extension ArgumentHelp {
+  /// Only `yilian help connecting` shows it.
+  fileprivate static func connecting(help: String) -> ArgumentHelp {
+    ArgumentHelp(help, visibility: .hidden)
+  }
 }

@@ -37,6 +37,7 @@ enum Terminal {
 
   /// One line on standard error.
   static func error(_ line: Words) {
+    if let held, held.hasErrors { return held.lines.withLock { $0.append("\(line)".plain) } }
     try? FileHandle.standardError.write(contentsOf: Data(("\(line)".plain + "\n").utf8))
   }
 
@@ -53,9 +54,9 @@ enum Terminal {
     try? FileHandle.standardError.write(contentsOf: Data("\r\u{1B}[K\("\(text)".plain)".utf8))
   }
 
-  /// Shows the standard output of some work only if the work fails.
+  /// Shows the output of some work, with its notes, only if the work fails.
   static func quietly(_ work: () async throws -> Void) async throws {
-    let output = HeldOutput()
+    let output = HeldOutput(hasErrors: true)
     do {
       try await $held.withValue(output, operation: work)
     } catch {
@@ -66,7 +67,7 @@ enum Terminal {
 
   /// Writes the lines that some work prints in one piece.
   static func together(_ work: () -> Void) {
-    let output = HeldOutput()
+    let output = HeldOutput(hasErrors: false)
     $held.withValue(output, operation: work)
     let lines = output.lines.withLock { $0 }
     if !lines.isEmpty { write(lines.joined(separator: "\n")) }
@@ -74,6 +75,10 @@ enum Terminal {
 
   private final class HeldOutput: Sendable {
     let lines: Mutex<[String]> = Mutex([])
+    /// Whether it holds standard error too.
+    let hasErrors: Bool
+
+    init(hasErrors: Bool) { self.hasErrors = hasErrors }
   }
 
   @TaskLocal private static var held: HeldOutput?

@@ -32,6 +32,7 @@ struct VerifyCommand: ParsableCommand {
     var state: ProvenState
     var height: UInt64
     var headerHash: String
+    var money: [MoneySummary]
     var facts: [Words]
     var trails: [TrailView]
   }
@@ -59,6 +60,10 @@ struct VerifyCommand: ParsableCommand {
       } catch ProofFault.otherChain(_, let id) where id == document.predecessor?.chainID.hex {
         throw Failure.refused(
           "NOT PROVEN: it is of this chain's predecessor: give genesis-\(id.prefix(8)).json")
+      } catch ProofFault.otherChain(_, let id) {
+        throw Failure.refused(
+          "NOT PROVEN: it is of chain \(id), and \(genesis) of another: to check it, give that "
+            + "chain's genesis file")
       } catch {
         throw Failure.refused("NOT PROVEN: \(error)")
       }
@@ -76,15 +81,38 @@ struct VerifyCommand: ParsableCommand {
     let result = Result(
       proven: true, chain: genesis.chainID.hex, epoch: verified.header.epoch,
       state: ProvenState(verified.header), height: verified.header.executed.height,
-      headerHash: verified.header.hash.hex, facts: verified.facts.map(Self.sentence),
+      headerHash: verified.header.hash.hex, money: money(in: verified, genesis),
+      facts: verified.facts.map(Self.sentence),
       trails: trails)
     if json { return try Terminal.json(result) }
+    for money in result.money {
+      Terminal.print("\(money.record.quoted) as of \(result.state.time), in yuan")
+      Terminal.print(table: money.figures.map { ["  \($0.label)", "\($0.yuan)"] })
+      for line in money.lines { Terminal.print("  \(line)") }
+    }
     for trail in trails { trail.show() }
     for fact in result.facts { Terminal.print("PROVEN", fact) }
     Terminal.print(
       "header",
       "height \(verified.header.height) of epoch \(result.epoch), \(result.state.time)")
     Terminal.print("chain", "\(genesis.name), \(result.chain)")
+  }
+
+  /// The values of a legacy chain have another schema.
+  private func money(in verified: VerifiedBundle, _ genesis: Genesis) -> [MoneySummary] {
+    guard !verified.isLegacy else { return [] }
+    let names = Dictionary(genesis.organisations.map { ($0.id, $0.name) }) { first, _ in first }
+    return verified.facts.compactMap { fact in
+      let value: ProvenValue? =
+        switch fact {
+        case .value(let value): value
+        case .trail(let trail): trail.current
+        default: nil
+        }
+      return value.flatMap {
+        MoneySummary($0, atMs: verified.header.timeMs, organisations: names, time: isoTime)
+      }
+    }
   }
 
   /// Names are quoted: absence can be proven of any, also of one that reads like another proof.

@@ -18,19 +18,7 @@ struct Yilian: AsyncParsableCommand {
       YILIAN_LANG or the system's locale does.
       """,
     version: ProgramVersion.text,
-    subcommands: [
-      NetworkCommand.self, FoundCommand.self, InvoiceCommand.self,
-      SettlementCommand.self, AccountCommand.self,
-      ArchiveCommand.self, AuthorisationCommand.self, PublicationCommand.self, ReadCommand.self,
-      ApplicationCommand.self,
-      ClaimCommand.self, FundCommand.self, PaymentCommand.self, BudgetCommand.self,
-      MonthCommand.self, StatementCommand.self,
-      ContractCommand.self, GovernanceCommand.self, KeeperCommand.self,
-      TransactionCommand.self, KeyCommand.self, NodeCommand.self, ChainCommand.self,
-      ChannelCommand.self, PacketCommand.self, IdentityCommand.self, RouterCommand.self,
-      RegisterCommand.self, AuditCommand.self, ComplianceCommand.self, VerifyCommand.self,
-      BenchCommand.self,
-    ])
+    subcommands: CommandGroups.all.flatMap(\.commands) + [ConnectingTopic.self])
 
   static func main() async {
     let (arguments, language) = commandLine()
@@ -38,11 +26,18 @@ struct Yilian: AsyncParsableCommand {
   }
 
   private static func run(_ arguments: [String]) async {
+    let path = CommandPath(arguments)
+    if let slip = path.slip {
+      Terminal.error(usage: "\(slip)", of: arguments)
+      Foundation.exit(2)
+    }
     do {
-      try await runTraced(try parseAsRoot(arguments))
+      try await runTraced(try parseAsRoot(path.arguments))
     } catch {
       switch exitCode(for: error) {
-      case .success: Terminal.printLines(of: text(for: error))
+      case .success:
+        let isHelp = fullMessage(for: error).hasPrefix("OVERVIEW: ")
+        Terminal.printLines(of: isHelp ? path.help(around: text(for: error)) : text(for: error))
       case .validationFailure:
         Terminal.error(usage: text(for: error), of: arguments)
         Foundation.exit(2)

@@ -106,7 +106,10 @@ def check_vectors(yilian, cases):
         answers = zip(cases, pool.map(lambda case: oracle.judge(yilian, case), cases))
     yield report("yilian verify", [
         (case["name"], found, oracle.as_shown(case["verdict"])) for case, found in answers])
-    cases = cases + list(client_cases(named)) + list(other_chain_cases(named))
+    foreign = list(other_chain_cases(named))
+    yield report("yilian verify, other chains", [
+        (case["name"], oracle.judge(yilian, case), {"refused": "otherChain"}) for case in foreign])
+    cases = cases + list(client_cases(named)) + foreign
     for title, command in JUDGES.items():
         answers = zip(cases, ask(command, cases), strict=True)
         yield report(title, [(case["name"], found, case["verdict"]) for case, found in answers])

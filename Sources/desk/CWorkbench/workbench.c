@@ -24,6 +24,9 @@ static const unsigned char file_static_Checker_legacy_js[] = {
 static const unsigned char file_static_Checker_main_js[] = {
 #embed "files/Checker/main.js"
 };
+static const unsigned char file_static_Checker_money_js[] = {
+#embed "files/Checker/money.js"
+};
 static const unsigned char file_static_Checker_page_html[] = {
 #embed "files/Checker/page.html"
 };
@@ -75,6 +78,9 @@ static const unsigned char file_static_Domains_qr_js[] = {
 static const unsigned char file_static_Domains_settlement_js[] = {
 #embed "files/Domains/settlement.js"
 };
+static const unsigned char file_static_Domains_shares_js[] = {
+#embed "files/Domains/shares.js"
+};
 static const unsigned char file_static_Money_batch_js[] = {
 #embed "files/Money/batch.js"
 };
@@ -93,6 +99,12 @@ static const unsigned char file_static_Money_counter_js[] = {
 static const unsigned char file_static_Money_debts_js[] = {
 #embed "files/Money/debts.js"
 };
+static const unsigned char file_static_Money_entries_js[] = {
+#embed "files/Money/entries.js"
+};
+static const unsigned char file_static_Money_grant_js[] = {
+#embed "files/Money/grant.js"
+};
 static const unsigned char file_static_Money_month_js[] = {
 #embed "files/Money/month.js"
 };
@@ -104,6 +116,9 @@ static const unsigned char file_static_Money_payable_js[] = {
 };
 static const unsigned char file_static_Money_payee_js[] = {
 #embed "files/Money/payee.js"
+};
+static const unsigned char file_static_Money_profiles_js[] = {
+#embed "files/Money/profiles.js"
 };
 static const unsigned char file_static_Money_refusals_js[] = {
 #embed "files/Money/refusals.js"
@@ -194,6 +209,9 @@ static const unsigned char file_static_Pages_todo_js[] = {
 };
 static const unsigned char file_static_Pages_transaction_js[] = {
 #embed "files/Pages/transaction.js"
+};
+static const unsigned char file_static_Pages_trial_js[] = {
+#embed "files/Pages/trial.js"
 };
 static const unsigned char file_static_Pages_votes_js[] = {
 #embed "files/Pages/votes.js"
@@ -378,6 +396,7 @@ static const struct {
     {"/static/Checker/dropped.js", file_static_Checker_dropped_js, sizeof file_static_Checker_dropped_js},
     {"/static/Checker/legacy.js", file_static_Checker_legacy_js, sizeof file_static_Checker_legacy_js},
     {"/static/Checker/main.js", file_static_Checker_main_js, sizeof file_static_Checker_main_js},
+    {"/static/Checker/money.js", file_static_Checker_money_js, sizeof file_static_Checker_money_js},
     {"/static/Checker/page.html", file_static_Checker_page_html, sizeof file_static_Checker_page_html},
     {"/static/Checker/panel.js", file_static_Checker_panel_js, sizeof file_static_Checker_panel_js},
     {"/static/Checker/report.js", file_static_Checker_report_js, sizeof file_static_Checker_report_js},
@@ -395,16 +414,20 @@ static const struct {
     {"/static/Domains/publication.js", file_static_Domains_publication_js, sizeof file_static_Domains_publication_js},
     {"/static/Domains/qr.js", file_static_Domains_qr_js, sizeof file_static_Domains_qr_js},
     {"/static/Domains/settlement.js", file_static_Domains_settlement_js, sizeof file_static_Domains_settlement_js},
+    {"/static/Domains/shares.js", file_static_Domains_shares_js, sizeof file_static_Domains_shares_js},
     {"/static/Money/batch.js", file_static_Money_batch_js, sizeof file_static_Money_batch_js},
     {"/static/Money/calculation.js", file_static_Money_calculation_js, sizeof file_static_Money_calculation_js},
     {"/static/Money/claim.js", file_static_Money_claim_js, sizeof file_static_Money_claim_js},
     {"/static/Money/corrections.js", file_static_Money_corrections_js, sizeof file_static_Money_corrections_js},
     {"/static/Money/counter.js", file_static_Money_counter_js, sizeof file_static_Money_counter_js},
     {"/static/Money/debts.js", file_static_Money_debts_js, sizeof file_static_Money_debts_js},
+    {"/static/Money/entries.js", file_static_Money_entries_js, sizeof file_static_Money_entries_js},
+    {"/static/Money/grant.js", file_static_Money_grant_js, sizeof file_static_Money_grant_js},
     {"/static/Money/month.js", file_static_Money_month_js, sizeof file_static_Money_month_js},
     {"/static/Money/papers.js", file_static_Money_papers_js, sizeof file_static_Money_papers_js},
     {"/static/Money/payable.js", file_static_Money_payable_js, sizeof file_static_Money_payable_js},
     {"/static/Money/payee.js", file_static_Money_payee_js, sizeof file_static_Money_payee_js},
+    {"/static/Money/profiles.js", file_static_Money_profiles_js, sizeof file_static_Money_profiles_js},
     {"/static/Money/refusals.js", file_static_Money_refusals_js, sizeof file_static_Money_refusals_js},
     {"/static/Money/stages.js", file_static_Money_stages_js, sizeof file_static_Money_stages_js},
     {"/static/Money/visits.js", file_static_Money_visits_js, sizeof file_static_Money_visits_js},
@@ -435,6 +458,7 @@ static const struct {
     {"/static/Pages/tables.js", file_static_Pages_tables_js, sizeof file_static_Pages_tables_js},
     {"/static/Pages/todo.js", file_static_Pages_todo_js, sizeof file_static_Pages_todo_js},
     {"/static/Pages/transaction.js", file_static_Pages_transaction_js, sizeof file_static_Pages_transaction_js},
+    {"/static/Pages/trial.js", file_static_Pages_trial_js, sizeof file_static_Pages_trial_js},
     {"/static/Pages/votes.js", file_static_Pages_votes_js, sizeof file_static_Pages_votes_js},
     {"/static/Pages/zip.js", file_static_Pages_zip_js, sizeof file_static_Pages_zip_js},
     {"/static/Patient/api.js", file_static_Patient_api_js, sizeof file_static_Patient_api_js},

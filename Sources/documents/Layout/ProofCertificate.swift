@@ -20,6 +20,9 @@ package struct ProofCertificate: Sendable {
     }
   }
 
+  /// The amounts with which the first page begins, and sentences about them.
+  package typealias Money = (figures: [(label: String, yuan: String)], lines: [String])
+
   /// An event of the trail, in words.
   package typealias Event = (timeMs: UInt64, operation: String, actor: String, height: UInt64)
 
@@ -29,6 +32,7 @@ package struct ProofCertificate: Sendable {
   private static let zoneMs: Int64 = 8 * 3_600_000
 
   private let record: (kind: String, key: String)
+  private let money: Money
   private let facts: Worksheet
   private let trail: (events: [Event], isComplete: Bool)
   private let block: Block
@@ -40,11 +44,11 @@ package struct ProofCertificate: Sendable {
   ///   - trail: The events in the proof, the oldest first; none if it has only the value.
   ///   - code: The text of the QR code.
   package init(
-    of record: (kind: String, key: String), facts: Worksheet,
+    of record: (kind: String, key: String), money: Money, facts: Worksheet,
     trail: (events: [Event], isComplete: Bool), in block: Block, issuer: String, code: String
   ) {
     (self.record, self.facts, self.trail) = (record, facts, trail)
-    (self.block, self.issuer, self.code) = (block, issuer, code)
+    (self.block, self.issuer, self.code, self.money) = (block, issuer, code, money)
   }
 
   /// The pages in PDF. It blocks its thread.
@@ -74,13 +78,15 @@ package struct ProofCertificate: Sendable {
         "height": "\(event.height)",
       ])
     }
+    let figures = money.figures.map { Outline(texts: ["name": $0.label, "value": $0.yuan]) }
     return Outline(texts: [
+      "money": money.lines.isEmpty ? nil : money.lines.joined(separator: "\n"),
       "kind": record.kind, "key": record.key, "code": code, "issuer": issuer, "trail": trailWords,
       "time": Self.beijingTime(block.timeMs), "height": "\(block.height)", "digest": block.digest,
       "chain": block.chain.name, "chainID": block.chain.id, "votes": "\(block.signed.votes)",
       "validators": "\(block.signed.validators)", "blindings": comparesOriginals ? "yes" : nil,
       "shortened": events.count < trail.events.count ? "\(events.count)" : nil,
-    ]).with("facts", .list(stated)).with("events", .list(events))
+    ]).with("facts", .list(stated)).with("events", .list(events)).with("figures", .list(figures))
   }
 
   private var trailWords: String {
@@ -97,7 +103,8 @@ package struct ProofCertificate: Sendable {
     }
   }
 
-  private static func beijingTime(_ ms: UInt64) -> String {
+  /// A time as the pages have it.
+  package static func beijingTime(_ ms: UInt64) -> String {
     minute(min(Int64(clamping: ms), .max - zoneMs) + zoneMs)
   }
 
@@ -114,15 +121,13 @@ package struct ProofCertificate: Sendable {
         {"text": "记录：{kind} {key}\n出具单位：{issuer}\n截至 {time}（北京时间），账本中有此记录。\n\#
     {validators} 家验证方中 {votes} 家签名。{trail}。", "width": 4, "size": 4},
         {"text": "{code}", "qr": 30, "align": "right"}]},
+      {"title": "金额（元）", "each": "figures", "across": 2, "frame": "grid", "cells": [
+        {"text": "{name}", "width": 5, "size": 4, "colour": "1F4470"},
+        {"text": "{value}", "width": 4, "size": 5.5, "align": "right"}]},
+      {"when": "money", "cells": [{"text": "{money}", "size": 4}]},
       {"title": "登记内容", "each": "facts", "across": 2, "frame": "grid", "cells": [
         {"text": "{name}", "width": 4, "size": 3, "colour": "1F4470"},
         {"text": "{value}", "width": 5}]},
-      {"title": "轨迹", "each": "events", "frame": "grid", "cells": [
-        {"head": "时间", "text": "{time}", "width": 4},
-        {"head": "事件", "text": "{operation}", "width": 5},
-        {"head": "办理单位", "text": "{actor}", "width": 6},
-        {"head": "区块", "text": "{height}", "width": 2, "align": "right"}]},
-      {"when": "shortened", "cells": [{"text": "只印出最近 {shortened} 条。"}]},
       {"title": "账本", "frame": "box", "cells": [
         {"text": "链的名称\n链的指纹\n区块\n区块摘要"},
         {"text": "{chain}\n{chainID}\n{height}\n{digest}", "width": 7}]},
@@ -130,6 +135,12 @@ package struct ProofCertificate: Sendable {
     请把显示的链指纹与公布的指纹比对。\n二维码只指明记录和区块，装不下证明；只有纸件时，请向出具单位索取 PDF 文件。"}]},
       {"when": "blindings", "cells": [{"text": "本件可比对原件：再把原件拖入核验页即可。"}]},
       {"title": "证明的范围", "cells": [
-        {"text": "不证明登记的事属实，不证明之后没有变化，也不证明经办的是哪一个人（链只证明单位和岗位）。"}]}]}
+        {"text": "不证明登记的事属实，不证明之后没有变化，也不证明经办的是哪一个人（链只证明单位和岗位）。"}]},
+      {"title": "附录：轨迹", "each": "events", "frame": "grid", "cells": [
+        {"head": "时间", "text": "{time}", "width": 4},
+        {"head": "事件", "text": "{operation}", "width": 5},
+        {"head": "办理单位", "text": "{actor}", "width": 6},
+        {"head": "区块", "text": "{height}", "width": 2, "align": "right"}]},
+      {"when": "shortened", "cells": [{"text": "只印出最近 {shortened} 条。"}]}]}
     """#
 }

@@ -84,7 +84,7 @@ public struct LightVerifier: Sendable {
     do {
       proven = try ProvenHeader(wire, suite: suite)
     } catch {
-      throw .malformed(error)
+      throw epochs.otherChain(in: wire) ?? .malformed(error)
     }
     let header = proven.header
     guard header.chainID == epochs.chainID else {

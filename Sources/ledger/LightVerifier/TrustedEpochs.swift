@@ -43,7 +43,7 @@ public struct TrustedEpochs: Sendable {
     do {
       link = try EpochLink(wire, suite: suite)
     } catch {
-      throw .malformed(error)
+      throw otherChain(in: wire.last) ?? .malformed(error)
     }
     let header = link.last.header
     guard header.chainID == chainID else {
@@ -74,6 +74,14 @@ public struct TrustedEpochs: Sendable {
     epochs.append(next)
     lastHeaders.append(header.hash)
     return epoch.number
+  }
+
+  /// A header that this chain's suite cannot read may be a true one of another chain.
+  func otherChain(in wire: WireProvenHeader) -> ProofFault? {
+    let header = SuiteID.allCases.lazy
+      .compactMap { try? BlockHeader(decoding: wire.header.octets, suite: $0.suite) }.first
+    guard let header, header.chainID != chainID else { return nil }
+    return .otherChain(expected: chainID.hex, found: header.chainID.hex)
   }
 
   /// The epoch of a header, which must be in its bounds.

@@ -100,14 +100,16 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
       throw .malformed(
         path: file.path, reason: "name a port from 1 to 65535, and at least one node")
     }
-    let isLocal = ["127.0.0.1", "::1", "localhost"].contains(host)
-    guard (tlsCertificate == nil) == (tlsKey == nil), isLocal || tlsKey != nil else {
+    guard (tlsCertificate == nil) == (tlsKey == nil), isOnLoopback || tlsKey != nil else {
       throw .malformed(
         path: file.path,
         reason: "name both tlsCertificate and tlsKey: only on loopback a desk answers without HTTPS"
       )
     }
   }
+
+  /// Whether only its own machine can reach it.
+  package var isOnLoopback: Bool { ["127.0.0.1", "::1", "localhost"].contains(host) }
 
   /// Where a browser on the desk's own machine reaches it.
   public var url: String {

@@ -120,8 +120,9 @@ extension NetworkCommand {
         starts the routers. Completed steps are skipped.
         """)
 
-    @Option(help: "The network's folder.")
-    var dir: String
+    @OptionGroup var folder: FolderOption
+
+    private var dir: String { folder.dir }
 
     func run() async throws {
       do {
@@ -143,8 +144,9 @@ extension NetworkCommand {
   struct Stop: AsyncParsableCommand {
     static let configuration = CommandConfiguration(abstract: "Stops the nodes, and the routers.")
 
-    @Option(help: "The network's folder.")
-    var dir: String
+    @OptionGroup var folder: FolderOption
+
+    private var dir: String { folder.dir }
 
     func run() async throws {
       do {

@@ -26,7 +26,8 @@ extension NetworkCommand {
 
     @Flag(help: .json) var json = false
 
-    func validate() throws {
+    mutating func validate() throws {
+      if nodes.isEmpty { dir = dir ?? FolderOption.usual }
       guard (dir == nil) != nodes.isEmpty else {
         throw ValidationError("Name the nodes: either --dir DIR, or --node URL.")
       }

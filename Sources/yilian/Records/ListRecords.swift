@@ -5,6 +5,7 @@ internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
+internal import SwiftProtobuf
 internal import Wording
 internal import Workflows
 
@@ -41,8 +42,11 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
   var insurance: String?
   @Option(help: "The first day, yyyymmdd.")
   var from: UInt32?
-  @Option(help: "The last day, yyyymmdd. (default: the first)")
+  @Option(
+    name: [.customLong("until"), .long], help: "The last day, yyyymmdd. (default: the first)")
   var to: UInt32?
+  @Option(help: "Show only the records in this status; the sums stay those of all.")
+  var status: String?
   @Flag(help: .json) var json = false
 
   /// Help shows only the parties that this kind has lists of.
@@ -69,6 +73,12 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
     for day in [from, to].compactMap(\.self) where CalendarDate(number: day) == nil {
       throw ValidationError("\(day) is not a date: write it as yyyymmdd.")
     }
+    let known =
+      Kind.contract.assets.first?.value.map { Schema.fields(of: $0.protoMessageName) }?
+      .first { $0.name == "status" }?.parts.map { $0.name.lowercased() } ?? []
+    if let status, !known.contains(status.lowercased()) {
+      throw ValidationError("--status is '\(status)': use \(known.joined(separator: ", ")).")
+    }
     let period = partyLists?.period ?? .year
     let missing = [
       "--insurance": partyLists?.isByInsurance == true && insurance == nil,
@@ -92,7 +102,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
     if totals.fen.isEmpty { totals.fen = sums.map { _ in 0 } }
     let records = listed.records.compactMap { value in
       BuiltinContracts.record(value.value, in: Kind.name).map { (value.asset.key, $0) }
-    }
+    }.filter { status == nil || Schema.name(ofStatus: $1.statusName) == status?.uppercased() }
     if json {
       let view = try ListView(records, totals, sums, at: header)
       return try Terminal.json(view)

@@ -50,7 +50,8 @@ struct RecordName<Kind: RecordDomain>: ParsableArguments {
 
   var asset: AssetID { Kind.asset(record) }
 
-  func validate() throws {
+  mutating func validate() throws {
+    record.trimPrefix("\(Kind.asset("").namespace)/")
     guard record.contains(":") || Kind.isNamedByTag else {
       throw ValidationError("'\(record)' lacks its region code: write PLACE:NUMBER.")
     }

@@ -180,3 +180,7 @@ struct AttributeRecord<Kind: RecordDomain>: AsyncParsableCommand {
     }
   }
 }
+
+extension StepRecord: StepCommand {
+  static var stepNames: [String] { Kind.steps.map(\.name) }
+}

@@ -14,7 +14,8 @@ internal import Workflows
 
 /// How much of a trail is shown, and where its proof goes.
 struct TrailOptions: ParsableArguments {
-  @Option(help: "Show at most this many of the newest events.")
+  @Option(
+    name: [.customLong("limit"), .long], help: "Show at most this many of the newest events.")
   var most: Int?
 
   @Option(help: "Write the self-contained proof here; check it with 'yilian verify'.")

@@ -38,7 +38,8 @@ extension RouterCommand {
 
     @Flag(help: .json) var json = false
 
-    func validate() throws {
+    mutating func validate() throws {
+      if home == nil { dir = dir ?? FolderOption.usual }
       guard (dir == nil) != (home == nil) else {
         throw ValidationError("Name the routers: either --dir DIR or --home HOME.")
       }

@@ -39,6 +39,8 @@ extension SampleMonth {
 extension SampleMonth.Visit {
   private var code: String { "460601\(date.year % 100)" }
 
+  /// The invoice's name on the ledger.
+  var key: String { "\(code):\(number)" }
   private var settlementID: String { "4600\(number)" }
 
   /// The e-invoice in the national form.
@@ -101,14 +103,14 @@ extension SampleMonth.Visit {
   /// The patient's application, with the code of the stand-in's SMS.
   var application: String? {
     guard course == .claimed else { return nil }
-    let account = "99000\(patient.phone)"
+    let account = patient.account
     let challenge = StandInSMS.challenge(
       patient.identityNumber, patient.phone,
       showing: ShownPayee(name: patient.name, account: account))
     return """
       {"number": "YD-\(number)", "region": "\(patient.region)", "insurance": "\(patient.insurance)",
        "applicant": {"name": "\(patient.name)", "identityNumber": "\(patient.identityNumber)"},
-       "invoices": ["\(code):\(number)"],
+       "invoices": ["\(key)"],
        "payee": {"name": "\(patient.name)", "account": "\(account)"},
        "verify": {"means": "sms", "phone": "\(patient.phone)", "code": "\(StandInSMS.code)",
         "challenge": "\(challenge)"}}

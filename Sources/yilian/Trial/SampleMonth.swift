@@ -15,6 +15,8 @@ struct SampleMonth {
     /// The region code of the insurance, and its kind.
     let region: String
     let insurance: String
+
+    var account: String { "99000\(phone)" }
   }
 
   struct Charge {
@@ -113,12 +115,29 @@ struct SampleMonth {
     }
   }
 
-  /// The patients who apply for reimbursement in a province, each once.
-  func applicants(in province: String) -> [Patient] {
+  /// The patients who apply for reimbursement, each once.
+  var applicants: [Patient] {
     var seen: Set<String> = []
-    return visits.filter { $0.course == .claimed }.map(\.patient).filter {
-      $0.region.prefix(2) == province.prefix(2) && seen.insert($0.phone).inserted
+    return visits.filter { $0.course == .claimed }.map(\.patient)
+      .filter { seen.insert($0.phone).inserted }
+  }
+
+  /// The visit whose invoice nobody has claimed: the tour begins with it.
+  var tourVisit: Visit { furtherVisit(0, ofBeijing: false) }
+
+  /// A visit beside those of the month, of a patient who has no other.
+  func furtherVisit(_ index: Int, ofBeijing: Bool) -> Visit {
+    let lines = (0..<3).map { step in
+      (
+        Self.charges[(8 + step * (index % 3 + 1)) % Self.charges.count],
+        Int64(1 + (index + step) % 3)
+      )
     }
+    return Visit(
+      number: "\(UInt64(firstDay.number / 100) * 10_000 + 9_000 + UInt64(index))",
+      date: CalendarDate(daysSince1970: firstDay.daysSince1970 + 2 * index),
+      hospital: Self.hospitals[index % Self.hospitals.count],
+      patient: Self.patient(102 + 6 * index + (ofBeijing ? 0 : 1)), lines: lines, course: .claimed)
   }
 
   /// Each sixth is insured in Beijing. The county code 99 is given to nobody.

@@ -14,11 +14,11 @@ struct TrialCommand: AsyncParsableCommand {
     discussion: """
       Creates the network unless the folder has one, and starts it. Then it writes last month's \
       invented invoices, settlements and applications to DIR/sample, and hands them in as \
-      hospitals and patients would. The flows do the rest. Running it again records nothing twice.
+      hospitals and patients would. The flows do the rest. Some further claims are reviewed and \
+      paid, so that every queue has work. Running it again records nothing twice.
       """)
 
-  @Option(help: "The network's folder.")
-  var dir: String
+  @OptionGroup var folder: FolderOption
 
   @Option(help: "A manifest with the chains and members of network/nation.json.")
   var manifest: String = "network/nation.json"
@@ -32,6 +32,8 @@ struct TrialCommand: AsyncParsableCommand {
   @Flag(help: "Turns on all safeguards, on every new chain.")
   var allSafeguards: Bool = false
 
+  var dir: String { folder.dir }
+
   func validate() throws {
     guard (25...5_000).contains(visits) else {
       throw ValidationError("--visits is \(visits): use 25 to 5000.")
@@ -39,28 +41,35 @@ struct TrialCommand: AsyncParsableCommand {
   }
 
   func run() async throws {
-    if !ChainsFolder(dir).isPresent {
+    let isNew = !ChainsFolder(dir).isPresent
+    if isNew {
       let installed = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
         .deletingLastPathComponent().appending(path: "../share/yilian/\(manifest)").path
       guard let manifest = [manifest, installed].first(where: FileManager.default.fileExists) else {
         throw ValidationError(
           "There is no \(manifest): run this in the source folder, or give --manifest.")
       }
-      Terminal.print("creating the chains and linking them")
+      Terminal.progress("creating the chains and linking them")
       let create = allSafeguards ? "network create --all-safeguards" : "network create"
       try await Terminal.quietly {
         try await perform(create, "--manifest", manifest, "--base-port", "\(basePort)")
       }
     }
     try await Terminal.quietly { try await perform("network start") }
-    for desk in try ChainsNetwork(ifIn: dir)?.desks() ?? [] { try desk.printAddress() }
     let month = SampleMonth(before: today(), visits: visits)
     let sample = URL(filePath: dir).appending(path: "sample/\(month.firstDay.number / 100)")
+    Terminal.progress("handing in last month's invoices, settlements and applications")
     try await Terminal.quietly { try await load(month, through: sample) }
-    let claimed = month.visits.count { $0.course == .claimed }
-    Terminal.print(
-      "handed in \(visits) invoices, \(visits - claimed) settlements and \(claimed) applications")
-    Terminal.print("the month's files are in \(sample.path)")
+    Terminal.progress("reviewing and paying some claims")
+    let bureau = TrialBureau(of: month, in: dir)
+    var summary: Words?
+    do { summary = try await bureau.prepare() } catch  where !isNew {
+      // Its users may have changed the chains so that the further claims cannot go on.
+      Terminal.error("warning: no further claims are paid: \(Failure(error).reason)")
+    }
+    Terminal.progress("")
+    Terminal.print(summary ?? "Ready, with invented data.")
+    try bureau.printWaysIn()
   }
 
   /// Writes the month's files to a folder, and hands them in.
@@ -80,6 +89,15 @@ struct TrialCommand: AsyncParsableCommand {
       guard let application = visit.application else { continue }
       applications.append(try file("applications/\(visit.number).json", application))
     }
+    let further = SampleClaims.cases(of: month).map(\.visit)
+    for visit in further + [month.tourVisit] {
+      _ = try file("further/invoices/\(visit.number).xml", visit.invoice)
+    }
+    let furtherApplications = try SampleClaims.cases(of: month).filter(\.isOfBeijing).map(\.visit)
+      .map {
+        try file("further/applications/\($0.number).json", $0.application ?? "")
+      }
+    let patients = month.applicants + (further + [month.tourVisit]).map(\.patient)
     for (chain, region) in [("hainan", "460000"), ("beijing", "110000")] {
       let (codes, terms) = ("\(region):ML", "\(region):DY")
       let publish = "publication publish --from 20250101"
@@ -88,11 +106,16 @@ struct TrialCommand: AsyncParsableCommand {
       try await perform("\(publish) --sort policy --title 门诊待遇", terms, on: chain)
       let hasTables = try await rulesVersion(of: chain) > 2
       try await perform("publication items", terms, hasTables ? policy : benefits, on: chain)
-      try await enrol(month.applicants(in: region), on: chain, byStaff: hasTables)
+      try await withThrowingDiscardingTaskGroup { tasks in
+        for patient in patients where patient.region.prefix(2) == region.prefix(2) {
+          tasks.addTask { try await enrol(patient, on: chain, byStaff: hasTables) }
+        }
+      }
     }
-    try await perform("invoice import", sample.path + "/invoices", on: "finance")
+    try await perform(
+      "invoice import", sample.path + "/further/invoices", sample.path + "/invoices", on: "finance")
     try await perform("settlement import", sample.path + "/settlements", on: "hainan")
-    for application in applications {
+    for application in furtherApplications + applications {
       try await perform("application send", application, on: "national")
     }
   }
@@ -106,24 +129,19 @@ struct TrialCommand: AsyncParsableCommand {
     return version
   }
 
-  /// A registrar proposes each enrolment, and a reviewer confirms it.
-  private func enrol(_ patients: [SampleMonth.Patient], on chain: String, byStaff: Bool)
-    async throws
-  {
+  /// A registrar proposes the enrolment, and a reviewer confirms it.
+  private func enrol(_ patient: SampleMonth.Patient, on chain: String, byStaff: Bool) async throws {
     let (first, second) = byStaff ? ("--operator staff:H1", "--operator staff:R1") : ("", "")
-    for patient in patients {
-      let (owner, entry) = ("--person \(patient.identityNumber)", "enrolment CB-\(patient.phone)")
-      let region = "\(owner) --place \(patient.region)"
-      do {
-        try await perform("account open \(region) --insurance \(patient.insurance)", on: chain)
-        try await perform(
-          "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101 \(first)",
-          on: chain)
-        try await perform("account confirm \(entry) \(owner) --as review-1 \(second)", on: chain)
-      } catch let failure as Failure where "\(failure)".contains("record.conflict") {
-        // An earlier run has made the account.
-        continue
-      }
+    let (owner, entry) = ("--person \(patient.identityNumber)", "enrolment CB-\(patient.phone)")
+    let region = "\(owner) --place \(patient.region)"
+    do {
+      try await perform("account open \(region) --insurance \(patient.insurance)", on: chain)
+      try await perform(
+        "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101 \(first)",
+        on: chain)
+      try await perform("account confirm \(entry) \(owner) --as review-1 \(second)", on: chain)
+    } catch let failure as Failure where "\(failure)".contains("record.conflict") {
+      // An earlier run has made the account.
     }
   }
 

@@ -177,9 +177,20 @@ import Testing
     let unstated = try await objection { try await pass(Self.relative, nation) }
     #expect(unstated.hasPrefix("claim.no_relation"))
     if !isStated {
-      // A table of payees states no relation, and none is added afterwards.
-      try await nation["hainan"]["review-1"]
-        .namePayees([entry(Self.relative, Self.atCounter)], .of("review-1"))
+      // Neither a table nor the command confirms it without a relation.
+      let (second, typed) = (nation["hainan"]["review-1"], try entry(Self.relative, Self.atCounter))
+      try await second.namePayees([typed], .of("review-1"))
+      let plain = try await objection {
+        _ = try await second.namePayee(typed, .of("review-1"), replaces: false)
+      }
+      let payee = try nation.claim(Self.atCounter, on: "hainan")
+      #expect(plain.hasPrefix("claim.no_relation") && payee.payee.confirmedBy.isEmpty)
+      // A client of the reviewer's own does, and none is added afterwards.
+      try await second.submit(
+        ClaimMethods.namePayee {
+          Decision.of("review-1").fill(&$0, Self.atCounter, payee.head)
+          $0.commitment = payee.payee.commitment
+        })
       let late = try await objection { try await pass(Self.relative, as: .guardian, nation) }
       #expect(late.hasPrefix("claim.no_relation"))
     }

@@ -9,13 +9,14 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
+import command_line
 import examples
 import references
 
 ROOT = Path(__file__).resolve().parents[3]
-# Pages with a nation alternate with light ones. DeskStories runs the commands of desk.md.
+# Pages with a nation alternate with light ones. DeskStories runs the commands of desk.md, and
+# Workbench/first_day.py those of the README.
 PAGES = [
-    "README.md",
     "docs/guides/systems.md",
     "docs/guides/money.md",
     "docs/guides/cross-chain.md",
@@ -56,6 +57,7 @@ def main(folder, *pages):
         for page in pages or PAGES
     }
     if not pages:
+        checks["the command line can be learnt"] = partial(command_line.faults, programs)
         checks["every link and named page exists"] = partial(references.broken, ROOT)
         checks["docs/README.md links every page"] = partial(references.unlisted, ROOT)
     with ThreadPoolExecutor(PAGES_AT_ONCE) as pool:

@@ -147,7 +147,9 @@ class Clients(Installed):
 class Debian(Installed):
     def test_the_demo_ends_with_a_running_workbench(self):
         self.addCleanup(run, "yilian", "network", "stop", "--dir", self.folder / "yilian-demo")
-        said = run("yilian-demo", "--workbench", cwd=self.folder)
+        said = run("yilian-demo", "--workbench", "--verbose", cwd=self.folder)
+        for words in ("for this visit", "stopped: invoice", "reimbursed since", "proved: 44"):
+            self.assertIn(words, said)
         self.assertIn("proved: a month of invoices", said)
         with build_opener(ProxyHandler({})).open(said.split()[-1], timeout=60) as page:
             self.assertIn(b"<html", page.read())

@@ -113,7 +113,7 @@ def with_programs(programs, packages):
         Stage("packaging", package, {"background": 1}),
         suite("flows", "flows", takes=NATION),
         *(released(f"released-{part}", part, takes=NATION) for part in RELEASED_NATIONS),
-        suite("bureau", "workbench", "--pattern", "bureau_day.py", takes=NATION),
+        suite("bureau", "workbench", "--pattern", "*_day.py", takes=NATION),
         # The only test with the machine's network: pip fetches the Python client's dependencies.
         Stage("packages", ["scripts/test-packages", packages], NATION, after="packaging"),
         # It takes all slots, so that no later stage runs beside a nation.

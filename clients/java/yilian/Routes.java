@@ -855,6 +855,15 @@ public final class Routes {
   }
 
   /**
+   * GET /v1/bankProfiles. The formats of bank files with their elements, and each bank's stored
+   * profile.
+   */
+  public JsonObject bankProfiles()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "bankProfiles", "", null, Map.of(), null);
+  }
+
+  /**
    * GET /v1/blocks/{key}. The header of a height, and its first events of records. Each is
    * proven.
    */
@@ -1353,8 +1362,8 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
-   * assesses it.
+   * POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
+   * returned one. Then enters its payee, accepts and assesses it.
    */
   public JsonObject claimMake(String key, Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
@@ -1362,8 +1371,8 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
-   * assesses it.
+   * POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
+   * returned one. Then enters its payee, accepts and assesses it.
    */
   public JsonObject claimMake(String key, Map<String, ?> fields, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
@@ -1431,6 +1440,15 @@ public final class Routes {
   public JsonObject claimPass(String key, Map<String, ?> fields, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "claim/{key}/pass", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
+   * POST /v1/claim/{key}/payer. Opens a person's invoices for a new claim, and gives their name
+   * and insurance.
+   */
+  public JsonObject claimPayer(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "claim/{key}/payer", key, fields, Map.of(), null);
   }
 
   /**
@@ -4173,6 +4191,15 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/bankProfiles/{key}. Stores the profile of a bank's organisation. Without `profile`
+   * it removes that.
+   */
+  public JsonObject storeBankProfile(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "bankProfiles/{key}", key, fields, Map.of(), null);
+  }
+
+  /**
    * POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy or paper.
    */
@@ -4204,7 +4231,16 @@ public final class Routes {
    */
   public JsonObject transaction(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "transactions/{key}", key, null, Map.of(), null);
+    return transaction(key, Map.of());
+  }
+
+  /**
+   * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
+   * records, proven.
+   */
+  public JsonObject transaction(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "transactions/{key}", key, null, parameters, null);
   }
 
   /**

@@ -515,11 +515,15 @@ extension ClaimPayeeDetails: WireMessage {
     if let value = reader.string(1) { self.name = value }
     if let value = reader.string(2) { self.account = value }
     if let value = reader.data(3) { self.blinding = value }
+    if let value = reader.string(4) { self.bank = value }
+    if let value = reader.string(5) { self.city = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.name)
     writer.string(2, self.account)
     writer.data(3, self.blinding)
+    writer.string(4, self.bank)
+    writer.string(5, self.city)
   }
 }

@@ -1320,6 +1320,12 @@ public nonisolated struct ClaimPayeeDetails: Sendable {
   /// of the commitment
   public var blinding: Data = Data()
 
+  /// 开户行: outside the commitment; the batch's reviewers see it
+  public var bank: String = String()
+
+  /// 开户地
+  public var city: String = String()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -3068,7 +3074,7 @@ nonisolated extension ClaimPayeeState.Status: SwiftProtobuf._ProtoNameProviding 
 
 nonisolated extension ClaimPayeeDetails: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".PayeeDetails"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0\u{1}blinding\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0\u{1}blinding\0\u{1}bank\0\u{1}city\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3079,6 +3085,8 @@ nonisolated extension ClaimPayeeDetails: SwiftProtobuf.Message, SwiftProtobuf._M
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.account) }()
       case 3: try { try decoder.decodeSingularBytesField(value: &self.blinding) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.bank) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.city) }()
       default: break
       }
     }
@@ -3094,6 +3102,12 @@ nonisolated extension ClaimPayeeDetails: SwiftProtobuf.Message, SwiftProtobuf._M
     if !self.blinding.isEmpty {
       try visitor.visitSingularBytesField(value: self.blinding, fieldNumber: 3)
     }
+    if !self.bank.isEmpty {
+      try visitor.visitSingularStringField(value: self.bank, fieldNumber: 4)
+    }
+    if !self.city.isEmpty {
+      try visitor.visitSingularStringField(value: self.city, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3101,6 +3115,8 @@ nonisolated extension ClaimPayeeDetails: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.name != rhs.name {return false}
     if lhs.account != rhs.account {return false}
     if lhs.blinding != rhs.blinding {return false}
+    if lhs.bank != rhs.bank {return false}
+    if lhs.city != rhs.city {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

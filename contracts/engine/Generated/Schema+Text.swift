@@ -501,6 +501,8 @@ extension Schema {
       1 name string 收款人
       2 account string 收款账号
       3 blinding bytes of the commitment
+      4 bank string 开户行: outside the commitment; the batch's reviewers see it
+      5 city string 开户地
     message yilian.funds.v1.Facts
       1 insurance string 险种, national code
       2 business yilian.claims.v1.Facts.Business 业务类别

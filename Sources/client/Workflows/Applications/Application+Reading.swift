@@ -31,12 +31,14 @@ extension Application {
     insurance = try fields.text("insurance")
     invoices = try fields.texts("invoices")
     settlements = try fields["settlements"] == nil ? [] : fields.texts("settlements")
-    let holder = try Fields(fields["payee"], at: "payee", known: ["name", "account"])
+    let holder = try Fields(
+      fields["payee"], at: "payee", known: ["name", "account", "bank", "city"])
     payee = Payee(name: try holder.text("name"), account: try holder.text("account"))
     check = try fields["check"].map(Self.check(from:))
+    if holder["bank"] != nil { payee.bank = try holder.text("bank") }
+    if holder["city"] != nil { payee.city = try holder.text("city") }
     try summary.checkForm()
-    guard (try? PayeeEntry(claim: "000000:0", name: payee.name, account: payee.account)) != nil
-    else {
+    guard (try? payee.entry(for: "000000:0")) != nil else {
       throw .malformed(
         "payee", "",
         remedy: "give the holder's name as the bank has it, and an account of 10 to 32 digits")

@@ -15,6 +15,13 @@ package struct Application: Encodable, Sendable {
   struct Payee: Encodable, Sendable {
     let name: String
     let account: String
+    /// The bank and its city, which no check covers.
+    var bank: String?
+    var city: String?
+
+    func entry(for claim: String) throws -> PayeeEntry {
+      try PayeeEntry(claim: claim, name: name, account: account, bank: bank, city: city)
+    }
   }
 
   /// The sending organisation's own number.
@@ -25,8 +32,8 @@ package struct Application: Encodable, Sendable {
   /// The kind of insurance (险种).
   let insurance: String
   package let invoices: [String]
-  let settlements: [String]
-  let payee: Payee
+  var settlements: [String]
+  var payee: Payee
   package var check: ApplicationCheck?
 
   /// The digest to which the provider's check is bound.

@@ -73,7 +73,7 @@ package struct ApplicationIntake: Sendable {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     guard claim.awaitsIntake else { return }
     assessing.decide(by: person, basedOn: claim.head.version, own: own)
-    try await session.submit(assessing.prepare(in: session).plan)
+    try await session.submit(assessing.withFallbacks { try await $0.prepare(in: session).plan })
   }
 
   /// A claim, and the digest of the application from which it was made.
@@ -156,8 +156,8 @@ package struct ApplicationIntake: Sendable {
   {
     let decision = Decision(by: person)
     if !claim.hasPayee {
-      let payee = application.payee
-      let entry = try PayeeEntry(claim: name, name: payee.name, account: payee.account)
+      var entry = try application.payee.entry(for: name)
+      entry.relation = stated.relation
       try await session.submit(session.namePayee(entry, decision, replaces: false).plan)
     }
     let papers = [Claims.asset(name)] + claim.facts.invoices.map(InvoiceRelease.asset)
@@ -177,11 +177,19 @@ package struct ApplicationIntake: Sendable {
     assessing.costs = .catalogues(
       choice.catalogues, codes: choice.codes(of: invoices.map(\.facts.institution)))
     assessing.policies = stated.policy.map { [$0] } ?? choice.policies(for: facts.insurance)
-    guard !assessing.policies.isEmpty else {
-      let cause =
-        choice.catalogues.isEmpty ? ApplicationCause.noCatalogue : ApplicationCause.noPolicy
-      throw LedgerClientFault(
-        cause, choice.catalogues.isEmpty ? "catalogue" : "policy", facts.insurance)
+    let lacksCatalogue = choice.catalogues.isEmpty && stated.deductions == nil
+    assessing.withoutPolicy =
+      lacksCatalogue
+      ? LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", facts.insurance)
+      : LedgerClientFault(ApplicationCause.noPolicy, "policy", facts.insurance)
+    if let parts = stated.deductions {
+      assessing.costs = parts
+      let eligibleFen = assessing.typedParts(of: facts.totalFen).eligibleFen
+      guard eligibleFen >= 0 else {
+        throw LedgerClientFault.foreseen(
+          "claim.sums_differ", "uncoveredFen",
+          "\(facts.totalFen - eligibleFen), the total is \(facts.totalFen)")
+      }
     }
     (assessing.parser, assessing.use) = (release.parser, use)
     (assessing.choosingFor, assessing.namesPolicy) = (region, stated.policy != nil)
@@ -196,6 +204,10 @@ package struct StatedFacts: Sendable {
   package var grade: String = ""
   /// One of several policies that fit equally, as PLACE:NUMBER/CODE.
   package var policy: String?
+  /// Typed figures in the place of the catalogues.
+  package var deductions: AssessClaim.Costs?
+  /// The holder's relation to the patient. The second person checks it.
+  package var relation: PayeeRelation?
 
   package init() {}
 }
@@ -207,6 +219,21 @@ extension AssessClaim {
   ) {
     typedFen = own?.fen
     decision = Decision(reason: own?.reason, by: person, basedOn: version)
+  }
+
+  /// Does some work with the assessment. A typed amount goes on without the policies or the
+  /// catalogues that stop its calculation.
+  func withFallbacks<Value>(_ work: (AssessClaim) async throws -> Value) async throws -> Value {
+    var (noPolicies, noCatalogues) = (self, self)
+    noPolicies.policies = []
+    if case .catalogues = costs { noCatalogues.costs = .whole }
+    var neither = noCatalogues
+    neither.policies = []
+    guard typedFen != nil else { return try await work(self) }
+    for attempt in [self, noPolicies, noCatalogues] {
+      do { return try await work(attempt) } catch  where error.stopsCalculation { continue }
+    }
+    return try await work(neither)
   }
 }
 

@@ -27,13 +27,19 @@ package struct Counter: Sendable {
     package var calculation: AssessedClaim?
     /// The reason why there is no calculation.
     package var obstacle: LedgerClientFault?
+    /// Only of a claim that can be corrected.
+    package var applicant: (name: String, identityNumber: String, region: String)?
+    /// The holder's relation to the patient, as it was stated last.
+    package var relation: PayeeRelation?
+    /// `nil` if the invoices cannot be opened.
+    var work: AssessClaim?
   }
 
   /// An amount in the place of the calculated one needs a reason.
   package typealias Grant = (fen: Int64, reason: String?)
 
-  private let intake: ApplicationIntake
-  private let name: String
+  let intake: ApplicationIntake
+  let name: String
 
   package init(
     _ intake: ApplicationIntake, claim name: String, by person: String,
@@ -45,8 +51,8 @@ package struct Counter: Sendable {
     self.name = name
   }
 
-  private var session: Session { intake.session }
-  private var ledger: RemoteLedger { intake.ledger }
+  var session: Session { intake.session }
+  var ledger: RemoteLedger { intake.ledger }
 
   /// Has the provider check an applicant, which lets other chains release the invoices.
   package func check(_ order: ApplicationOrder, at provider: IdentityProvider) async throws
@@ -60,9 +66,31 @@ package struct Counter: Sendable {
     return application.check
   }
 
+  /// The name and the insurance on those of the invoices that are here, and are this person's.
+  package func payer(of names: [String], identityNumber: String) async throws -> (
+    name: String?, insurance: String?
+  ) {
+    let indexes = try await ledger.blindIndexes(for: session.identity)
+    let own = try await session.visible(names.map(InvoiceRelease.asset)).values.filter {
+      $0.subjects?.names(identityNumber, under: indexes) == true
+        && Records.head(of: $0.value)?.contents(readableBy: session.identity.member).isEmpty
+          == false
+    }.map(\.asset)
+    guard let first = own.first else { return (nil, nil) }
+    let (file, visit) = try await session.visit(
+      first, under: open(own), readBy: intake.release.parser)
+    let isWhole = file.payer.type == .person && !file.payer.name.contains(where: \.isMask)
+    return (isWhole ? file.payer.name : nil, visit.insurance)
+  }
+
   /// Fetches the invoices and vouchers that the chain lacks, and calculates without a claim.
   /// - Throws: `application.waiting` while another chain has not answered.
   package func calculate(_ application: Application) async throws -> Papers {
+    try await calculate(application, keeping: nil)
+  }
+
+  /// - Parameter earlier: The facts of the claim that is corrected.
+  func calculate(_ application: Application, keeping earlier: ClaimFacts?) async throws -> Papers {
     let summary = application.summary
     if summary.check != nil {
       try await ledger.verifyCheck(of: summary, sentAtMs: session.clock.nowMs())
@@ -75,15 +103,21 @@ package struct Counter: Sendable {
       if let other = try await session.claims(naming: key).first(where: { $0 != name }) {
         throw LedgerClientFault.foreseen("claim.in_claim", key, other)
       }
-      guard invoice.postableFen > 0 else {
+      guard invoice.postableFen + invoice.postedFen(for: name) > 0 else {
         throw LedgerClientFault.foreseen("invoice.posted_in_full", key, "0")
       }
     }
     var facts = try await RecordWait.refusing { try await intake.facts(of: invoices, summary) }
-    facts.business = .scattered
-    facts.date = session.today.number
+    facts.business = earlier?.business ?? .scattered
+    facts.date = earlier?.date ?? session.today.number
+    if let earlier {
+      (facts.agency, facts.application) = (earlier.agency, earlier.application)
+      (facts.basis, facts.corrects, facts.period) = (
+        earlier.basis, earlier.corrects, earlier.period
+      )
+    }
     let use = try await open(invoices.map(\.asset))
-    return try await papers(facts, in: summary.region, under: use).papers
+    return try await papers(facts, in: summary.region, under: use)
   }
 
   /// Makes the claim, enters its payee, accepts and assesses it.
@@ -92,8 +126,11 @@ package struct Counter: Sendable {
     var (state, digest) = try await intake.claim(name)
     let isResumed = state != nil
     if !isResumed {
+      guard intake.stated.relation != .proxy || application.isPayeeConfirmed else {
+        throw Self.noProxy
+      }
       let papers = try await calculate(application)
-      _ = try papers.own(grant)
+      _ = try await own(grant, by: papers)
       try await intake.submit(application, application.jsonWithoutPayee(), as: name, papers.facts)
       (state, digest) = try await intake.claim(name)
     }
@@ -107,7 +144,7 @@ package struct Counter: Sendable {
       guard ![.refused, .withdrawn].contains(state.status) else {
         throw LedgerClientFault.foreseen("record.wrong_status", "status", state.statusName)
       }
-      if !state.facts.hasAssessment { _ = try await inspect(state).papers.own(grant) }
+      if !state.facts.hasAssessment { _ = try await own(grant, by: inspect(state)) }
     }
     let own = grant.reason.map { (fen: grant.fen, reason: $0) }
     try await intake.finish(state, named: name, application, own: own)
@@ -115,15 +152,15 @@ package struct Counter: Sendable {
 
   /// Opens the papers of the recorded claim, and calculates it again.
   package func inspect() async throws -> Papers {
-    try await inspect(ledger.existing(ClaimState.self, Claims.asset(name))).papers
+    try await inspect(ledger.existing(ClaimState.self, Claims.asset(name)))
   }
 
   /// Accepts the recorded claim if that is due, and assesses it by catalogue and policy.
   package func assess(granting grant: Grant, basedOn version: UInt32?) async throws {
     var claim = try await current(version)
-    let (papers, work) = try await inspect(claim)
-    let own = try papers.own(grant)
-    guard var work else { return }
+    let papers = try await inspect(claim)
+    let own = try await own(grant, by: papers)
+    guard var work = papers.work else { return }
     let assets = [Claims.asset(name)] + claim.facts.invoices.map(InvoiceRelease.asset)
     try await ledger.letReviewersRead(assets, by: session.identity)
     if claim.status == .submitted {
@@ -132,7 +169,7 @@ package struct Counter: Sendable {
       claim = try await current(nil)
     }
     work.decide(by: intake.person, basedOn: claim.head.version, own: own)
-    try await session.submit(work.prepare(in: session).plan)
+    try await session.submit(work.withFallbacks { try await $0.prepare(in: session).plan })
   }
 
   /// Confirms the payee that the reviewer read in the papers, and takes the first review.
@@ -146,11 +183,10 @@ package struct Counter: Sendable {
     if let payee {
       let decision = Decision(by: intake.person, basedOn: claim.head.version)
       // It refuses another payee than the claim's, also if that is confirmed already.
-      let plan = try await session.namePayee(payee, decision, replaces: false).plan
-      if claim.payee.confirmedBy.isEmpty {
-        try await checkHolder(payee, of: claim)
-        try await session.submit(plan)
-      }
+      let plan = try await session.namePayee(
+        payee, decision, replaces: false, parser: intake.release.parser
+      ).plan
+      if claim.payee.confirmedBy.isEmpty { try await session.submit(plan) }
       claim = try await current(nil)
     }
     _ = try await session.check(claim, named: name, before: "review", by: intake.person)
@@ -158,15 +194,38 @@ package struct Counter: Sendable {
     try await session.submit(session.step("review", with: Claims.asset(name), claim.head, decision))
   }
 
-  /// Refuses now a holder for whom the batch's review would miss a relation.
-  private func checkHolder(_ payee: PayeeEntry, of claim: ClaimState) async throws {
-    guard payee.relation == nil, !claim.facts.invoices.isEmpty,
-      try await ledger.value(of: Claims.asset(name)).fact?.subjects?.namesOnlyPatient == true,
-      try await !inspect(claim).papers.payers.allSatisfy({ $0.isSameName(as: payee.name) })
-    else { return }
-    throw Objection(
-      "claim.no_relation: the holder is not the payer on the invoices of \(name): state the "
-        + "relation, or return the claim")
+  static var noProxy: LedgerClientFault {
+    .refused(
+      code: "claim.no_proxy", field: "relation", value: PayeeRelation.proxy.rawValue,
+      remedy: "the patient must name a proxy's account with a code by SMS, for these very invoices")
+  }
+
+  /// The handler's own amount; `nil` for the calculated one.
+  /// - Throws: If another amount than the calculated one has no reason, or is too high.
+  func own(_ grant: Grant, by papers: Papers) async throws -> (fen: Int64, reason: String)? {
+    var assessment = papers.calculation?.assessment
+    let tooHigh = LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(grant.fen)")
+    if assessment == nil, var work = papers.work, let reason = grant.reason {
+      guard 0...max(0, papers.facts.askedFen) ~= grant.fen else { throw tooHigh }
+      work.decide(by: intake.person, basedOn: 0, own: (grant.fen, reason))
+      assessment = try await work.withFallbacks {
+        try await $0.calculate(papers.facts, in: session).assessment
+      }
+    }
+    guard let assessment else {
+      throw papers.obstacle ?? LedgerClientFault(ApplicationCause.malformed, "invoices", "0")
+    }
+    guard let reason = grant.reason else {
+      guard grant.fen == assessment.grantedFen else {
+        throw LedgerClientFault(
+          ApplicationCause.otherAmount, "grantedFen", "\(assessment.grantedFen)")
+      }
+      return nil
+    }
+    guard 0...max(0, min(assessment.eligibleFen, papers.facts.askedFen)) ~= grant.fen else {
+      throw tooHigh
+    }
+    return (grant.fen, reason)
   }
 
   private func current(_ version: UInt32?) async throws -> ClaimState {
@@ -177,7 +236,7 @@ package struct Counter: Sendable {
     return claim
   }
 
-  private func inspect(_ claim: ClaimState) async throws -> (papers: Papers, work: AssessClaim?) {
+  private func inspect(_ claim: ClaimState) async throws -> Papers {
     let own = Claims.asset(name)
     let invoices = try await ledger.invoices(of: claim)
     func isReadable(_ head: RecordHead) -> Bool {
@@ -185,34 +244,40 @@ package struct Counter: Sendable {
     }
     let readable = (isReadable(claim.head) ? [own] : [])
     let files = invoices.allSatisfy { isReadable($0.head) } ? invoices.map(\.asset) : []
-    var result: (papers: Papers, work: AssessClaim?) = (Papers(facts: claim.facts), nil)
+    var papers = Papers(facts: claim.facts)
     if files.isEmpty {
-      result.papers.obstacle = .foreseen("record.not_reader", "member", session.identity.member)
+      papers.obstacle = .foreseen("record.not_reader", "member", session.identity.member)
     }
-    guard !(readable + files).isEmpty else { return result }
+    guard !(readable + files).isEmpty else { return papers }
     let use = try await open(readable + files, sealed: claim.head.contents)
     let content = readable.isEmpty ? [] : try await session.content(of: own, under: use)
-    if !files.isEmpty {
-      let region = Application.region(in: content) ?? String(name.prefix(6))
-      result = try await papers(claim.facts, in: region, under: use)
+    let region = Application.region(in: content) ?? String(name.prefix(6))
+    if !files.isEmpty { papers = try await self.papers(claim.facts, in: region, under: use) }
+    if claim.hasPayee { papers.relation = try await ledger.lastRelation(ofPayeeOf: name) }
+    let applicant = Application.applicant(in: content)
+    if claim.status == .submitted, let name = applicant?.name ?? papers.payers.first,
+      let number = applicant?.identityNumber ?? papers.payerNumbers.first ?? nil
+    {
+      papers.applicant = (name, number, region)
     }
     guard let application = try await session.arrivedApplication(in: content, of: name),
-      application.isOfPayers(result.papers.payerNumbers)
-    else {
-      return result
-    }
+      application.isOfPayers(papers.payerNumbers)
+    else { return papers }
     let payee = application.payee
     // After a correction, the papers have another account than the one that is paid.
-    let entry = try PayeeEntry(claim: name, name: payee.name, account: payee.account)
-    if (try? await session.namePayee(entry, Decision(), replaces: false)) != nil {
-      result.papers.payee = (payee.name, payee.account)
-      result.papers.isWithoutPatient = !application.isPayeeConfirmed
+    let indexes = try await ledger.blindIndexes(for: session.identity)
+    let entry = try payee.entry(for: name)
+    if !claim.hasPayee
+      || claim.details(name, entry.name, entry.account, indexes, ledger.suite) != nil
+    {
+      papers.payee = (payee.name, payee.account)
+      papers.isWithoutPatient = !application.isPayeeConfirmed
     }
-    return result
+    return papers
   }
 
   private func papers(_ facts: ClaimFacts, in region: String, under use: AssetID) async throws
-    -> (papers: Papers, work: AssessClaim?)
+    -> Papers
   {
     var papers = Papers(facts: facts)
     for asset in facts.invoices.map(InvoiceRelease.asset) {
@@ -229,15 +294,15 @@ package struct Counter: Sendable {
       {
         work.repeatStatements(of: value.calculation)
       }
+      papers.work = work
       papers.calculation = try await work.calculate(facts, in: session)
-      return (papers, work)
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
       papers.obstacle = fault
-      return (papers, nil)
     }
+    return papers
   }
 
-  private func open(_ records: [AssetID], sealed: [RecordContent] = []) async throws -> AssetID {
+  func open(_ records: [AssetID], sealed: [RecordContent] = []) async throws -> AssetID {
     try await session.open(papers: records, of: name, sealed: sealed, by: intake.person ?? "")
   }
 }
@@ -253,71 +318,5 @@ extension AssessClaim {
     let chosen = calculation.policies.map(\.name).filter(policies.contains)
     let depths = Set(chosen.map(\.regionDepth))
     policies.removeAll { depths.contains($0.regionDepth) && !chosen.contains($0) }
-  }
-}
-
-extension Counter.Papers {
-  /// The handler's own amount; `nil` for the calculated one.
-  /// - Throws: If there is no calculation, or another amount has no reason.
-  fileprivate func own(_ grant: Counter.Grant) throws -> (fen: Int64, reason: String)? {
-    guard let assessment = calculation?.assessment else {
-      throw obstacle ?? LedgerClientFault(ApplicationCause.malformed, "invoices", "0")
-    }
-    guard let reason = grant.reason else {
-      guard grant.fen == assessment.grantedFen else {
-        throw LedgerClientFault(
-          ApplicationCause.otherAmount, "grantedFen", "\(assessment.grantedFen)")
-      }
-      return nil
-    }
-    guard 0...max(0, min(assessment.eligibleFen, facts.askedFen)) ~= grant.fen else {
-      throw LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(grant.fen)")
-    }
-    return (grant.fen, reason)
-  }
-}
-
-extension Session {
-  /// One person's looks at one claim on one day are one reading.
-  /// - Parameter sealed: The claim's contents. A reading does not cover those of a later update.
-  func open(papers records: [AssetID], of claim: String, sealed: [RecordContent], by person: String)
-    async throws -> AssetID
-  {
-    // The blinding is secret, so no stranger can use the name up beforehand.
-    let secret = try await ledger.blindIndex(for: identity).payeeBlinding(ofClaim: claim).hex
-    let lines =
-      [identity.member, person, secret, "\(today.number)"] + sealed.map(\.attachment.octets.hex)
-    let use = Digest(ofLines: lines + records.map { "\($0)" }).hex.prefix(32)
-    return try await ledger.open(
-      records, because: AuthorisationReason("报销审核 \(claim)", by: person), named: String(use),
-      by: identity)
-  }
-
-  fileprivate func visit(_ asset: AssetID, under use: AssetID, readBy parser: InvoiceParser)
-    async throws -> (Invoice, InvoiceVisit)
-  {
-    let files = try await ledger.invoiceFiles(
-      of: asset, under: use, by: identity, timeMs: clock.nowMs())
-    return try await onThread {
-      Result { (try files.invoice(readBy: parser), InvoiceVisit(of: files.original)) }
-    }.get()
-  }
-
-  /// The claims of this chain that name an invoice and have not ended, by its person's lists.
-  package func claims(naming invoice: String) async throws -> [String] {
-    guard let value = try await ledger.value(of: InvoiceRelease.asset(invoice)).fact else {
-      return []
-    }
-    let tags = (value.subjects?.subjects ?? []).compactMap { Digest($0.tag.octets) }
-    let last = today.number / 10_000
-    let first = min(
-      last, max(last - 29, try ledger.invoiceState(value.value).facts.issueDate / 10_000))
-    let listed = try await ledger.records(of: [Claims.name], in: first...last, concerning: tags)
-    return listed.filter { value in
-      guard let claim = BuiltinContracts.record(value.value, in: Claims.name) as? ClaimState
-      else { return false }
-      return claim.facts.invoices.contains(invoice)
-        && ![.refused, .withdrawn, .annulled, .recovered].contains(claim.status)
-    }.map(\.asset.key)
   }
 }

@@ -34,10 +34,17 @@ extension Application {
   }
 
   /// The region of the insurance in a claim's content, with or without a payee.
-  static func region(in content: [UInt8]) -> String? {
-    // Any payee of the right form serves.
-    Application(content, paying: "holder", String(repeating: "0", count: 16))?.region
+  static func region(in content: [UInt8]) -> String? { withAnyPayee(content)?.region }
+
+  /// The applicant in such a content.
+  static func applicant(in content: [UInt8]) -> Applicant? { withAnyPayee(content)?.applicant }
+
+  private static func withAnyPayee(_ content: [UInt8]) -> Application? {
+    Application(content, paying: anyPayee.name, anyPayee.account)
   }
+
+  /// A payee of the right form, for work that needs none.
+  package static let anyPayee: (name: String, account: String) = ("holder", "0000000000000000")
 
   fileprivate init?(_ content: [UInt8], paying name: String, _ account: String) {
     var fields = Self.fields(in: content)

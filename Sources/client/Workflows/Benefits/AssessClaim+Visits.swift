@@ -23,6 +23,7 @@ extension AssessClaim {
 
   func calculateVisits(_ facts: ClaimFacts, in session: Session) async throws -> AssessedClaim {
     guard typedFen != nil || !policies.isEmpty else {
+      if let withoutPolicy { throw withoutPolicy }
       throw Objection.usage("give the granted amount with --policy or --granted")
     }
     var setting = try await setting(of: facts, in: session)

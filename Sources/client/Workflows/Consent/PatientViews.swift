@@ -65,7 +65,7 @@ package struct PatientClaim: Encodable, Sendable {
 
 /// The names of organisations, by their ids and by those of their members.
 package struct OrganisationNames: Sendable {
-  fileprivate var byID: [String: String] = [:]
+  package fileprivate(set) var byID: [String: String] = [:]
   fileprivate var byMember: [String: String] = [:]
 
   package subscript(id: String) -> String { byID[id] ?? id }

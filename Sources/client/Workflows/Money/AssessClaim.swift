@@ -79,6 +79,8 @@ package struct AssessClaim: Sendable {
   var use: AssetID?
   /// The calculation that is repeated; it changes nothing on the ledger.
   var stored: ClaimCalculation?
+  /// The refusal if there is neither a policy nor a typed amount.
+  var withoutPolicy: LedgerClientFault?
   /// Whether invoices are opened.
   var opens: Bool = true
 

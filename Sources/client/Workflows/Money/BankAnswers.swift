@@ -47,6 +47,14 @@ extension Session {
     try await record(results, of: answer, in: batch)
   }
 
+  /// Reports each waiting payment of a batch as paid, as the bank of a trial does.
+  package func reportAllPaid(batch name: String) async throws {
+    for (value, payment) in try await WholeBatch(name, on: ledger).payments
+    where payment.status == .waiting {
+      try await report(.one((value.asset.key, .paid, "", "")), to: name, needsNumber: true)
+    }
+  }
+
   /// The results that `report` would record from a file. Nothing changes but the reading log.
   package func results(
     in file: [UInt8], for batch: String, needsNumber: Bool, choices: TableChoices = TableChoices()

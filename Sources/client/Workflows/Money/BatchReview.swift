@@ -260,7 +260,7 @@ extension RecordSubjects {
 
 extension FileContent {
   /// The patient whom an invoice or a settlement names.
-  fileprivate var personName: String? {
+  var personName: String? {
     switch self {
     case .invoice(let invoice): invoice.payer.type == .person ? invoice.payer.name : nil
     case .settlement(let settlement): settlement.person.name
@@ -272,7 +272,7 @@ extension FileContent {
 }
 
 extension Character {
-  fileprivate var isMask: Bool { "*＊".contains(self) }
+  var isMask: Bool { "*＊".contains(self) }
 }
 
 extension String {

@@ -77,6 +77,12 @@ extension Session {
     if known == nil { try PayeeTable(content).checkNames() }
     if let profile = terms.profile {
       let payees = try PayeeTable(content).payees.filter { $0.amount > .zero }
+      let lacking = payees.filter { $0.bank == nil }.compactMap(\.claims.first)
+      guard lacking.isEmpty || !file.isEmpty else {
+        throw LedgerClientFault.refused(
+          code: "payment.no_bank", field: "banks", value: lacking.joined(separator: " "),
+          remedy: "the bank profile needs each payee's bank: give it for the named claims")
+      }
       _ = try BankOrder(batch: name, date: today, payees: payees)
         .file(profile.format, from: payer ?? "", profile: profile)
     }
@@ -123,6 +129,15 @@ extension Session {
   /// Takes payments out of a batch that is not ordered (抽单止付).
   package func stop(_ payments: [String], of batch: String, _ decision: Decision) async throws {
     try await take(payments.map { $0.inPlace(of: batch) }, from: batch, FundMethods.stop, decision)
+  }
+
+  /// The same in one call. A payment's name may lack the batch's region code.
+  package func stopping(_ payments: [String], of batch: String, _ decision: Decision) -> Plan {
+    FundMethods.stop {
+      decision.explain(&$0)
+      $0.record = batch
+      $0.payments = payments.map { $0.inPlace(of: batch) }
+    }
   }
 
   /// Ends a batch before its order with `return` or `revoke`, and frees its claims. Repeating it

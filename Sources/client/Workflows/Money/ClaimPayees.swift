@@ -17,19 +17,25 @@ package struct PayeeEntry: Sendable {
   package let claim: String
   let name: String
   let account: String
-  /// Counts only in a confirmation.
+  /// The payee's bank and its city, which an order with a bank profile needs.
+  package let bank: String?
+  package let city: String?
+  /// The first entry only records it: the relation of the confirmation counts.
   package var relation: PayeeRelation?
   fileprivate var isFromTable: Bool = false
 
   /// - Throws: If no bank's file can hold the name or the account.
-  package init(claim: String, name: String, account: String) throws {
-    self.init(claim, try PayeeTable.holder(name, account, ofClaim: claim))
+  package init(
+    claim: String, name: String, account: String, bank: String? = nil, city: String? = nil
+  ) throws {
+    self.init(claim, try PayeeTable.holder(name, account, bank: bank, city: city, ofClaim: claim))
   }
 
   private init(_ claim: String, _ payee: Payee) {
     self.claim = claim
     name = payee.name
     account = payee.account
+    (bank, city) = (payee.bank, payee.city)
   }
 
   /// The entries of a table with the columns claims, name and account.
@@ -79,8 +85,14 @@ extension Session {
     for entries in entries.chunks(of: Self.payeesAtOnce) {
       let claims = try await ledger.messages(
         ClaimState.self, of: entries.map { Claims.asset($0.claim) })
-      let planned = try await Array(zip(entries, claims)).mapOnAllCores { entry, claim in
+      var planned = try await Array(zip(entries, claims)).mapOnAllCores { entry, claim in
         try clerk.plan(entry, claim ?? ClaimState())
+      }
+      for (place, claim) in claims.enumerated() {
+        guard let claim, case .confirmed = planned[place].outcome,
+          let reason = try await missingRelation(of: entries[place], claim, by: decision.person)
+        else { continue }
+        planned[place] = (nil, .refused(reason))
       }
       let plans = planned.compactMap(\.plan)
       var receipts =
@@ -97,9 +109,10 @@ extension Session {
   }
 
   /// The same for one claim, for a caller who submits or rehearses the plan.
-  package func namePayee(_ entry: PayeeEntry, _ decision: Decision, replaces: Bool) async throws
-    -> (plan: Plan, isConfirmed: Bool)
-  {
+  package func namePayee(
+    _ entry: PayeeEntry, _ decision: Decision, replaces: Bool,
+    parser: InvoiceParser = InvoiceParser()
+  ) async throws -> (plan: Plan, isConfirmed: Bool) {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(entry.claim))
     let clerk = try await PayeeClerk(self, decision, replaces: replaces)
     switch try clerk.plan(entry, claim) {
@@ -110,6 +123,9 @@ extension Session {
         throw Objection(
           "claim.no_relation: the payee of \(entry.claim) was confirmed without this relation: "
             + "use 'claim annulReview', and make the claim again")
+      }
+      if let reason = try await missingRelation(of: entry, claim, by: decision.person, parser) {
+        throw Objection(reason)
       }
       if entry.relation == .proxy { try await checkProxy(entry, by: decision.person) }
       return (plan, true)
@@ -166,6 +182,9 @@ extension Session {
       if payee.account.isEmpty, let first = own.compactMap(\.self).first {
         payee.name = first.name
         payee.account = first.account
+        if payee.bank == nil, !first.bank.isEmpty {
+          (payee.bank, payee.city) = (first.bank, first.city.isEmpty ? nil : first.city)
+        }
       }
       guard !payee.account.isEmpty else {
         throw Objection(
@@ -217,11 +236,11 @@ private struct PayeeClerk: Sendable {
   {
     var call = ClaimNamePayee()
     decision.fill(&call, entry.claim, claim.head)
+    if let relation = entry.relation {
+      call.reason = relation.statement + (call.reason.isEmpty ? "" : " " + call.reason)
+    }
     if claim.details(entry.claim, entry.name, entry.account, indexes, ledger.suite) != nil {
       call.commitment = claim.payee.commitment
-      if let relation = entry.relation {
-        call.reason = relation.statement + (call.reason.isEmpty ? "" : " " + call.reason)
-      }
       let isAlone = claim.payee.confirmedBy.isEmpty && claim.payee.enteredBy == member.id
       if needsTyping, entry.isFromTable, !isAlone, claim.payee.confirmedBy.isEmpty,
         claim.facts.institution.isEmpty
@@ -236,8 +255,9 @@ private struct PayeeClerk: Sendable {
     guard !claim.hasPayee || replaces, let index = indexes.first else {
       return (nil, .refused(Self.differs(entry, claim)))
     }
-    let details = ClaimPayeeDetails(
+    var details = ClaimPayeeDetails(
       entry.name, entry.account, blinding: index.payeeBlinding(ofClaim: entry.claim))
+    (details.bank, details.city) = (entry.bank ?? "", entry.city ?? "")
     let suite = ledger.suite
     let sealed = try SealedContent(
       sealing: details.encoded, schema: ClaimContract.payeeSchema,

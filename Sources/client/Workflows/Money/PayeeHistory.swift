@@ -1,9 +1,11 @@
 internal import BuiltinContracts
+internal import Clocks
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import Wire
+internal import Wording
 
 /// The right by which somebody else than the patient holds the account (代领). The second person
 /// states it, and the reason of the confirmation keeps it.
@@ -20,6 +22,49 @@ package enum PayeeRelation: String, CaseIterable, Sendable {
 extension Session {
   /// The newest approved months of an institution, among which its last paid one is looked for.
   private static let monthsBack: Int = 4
+
+  /// The refusal of a confirmation after which a batch's review would miss a relation. Only a
+  /// reviewer is sure to open the same papers as that review.
+  func missingRelation(
+    of entry: PayeeEntry, _ claim: ClaimState, by person: String?,
+    _ parser: InvoiceParser = InvoiceParser()
+  ) async throws -> Words? {
+    let asset = Claims.asset(entry.claim)
+    guard entry.relation == nil, claim.payee.confirmedBy.isEmpty, claim.facts.institution.isEmpty,
+      !claim.facts.records.isEmpty, try await member().roles.contains(AccountContract.reviewer),
+      try await ledger.value(of: asset).fact?.subjects?.namesOnlyPatient == true
+    else { return nil }
+    let readable = try await visible([asset] + claim.facts.records).values.filter {
+      Records.head(of: $0.value)?.contents(readableBy: identity.member).isEmpty == false
+    }.map(\.asset)
+    guard readable.contains(where: { $0 != asset }) else { return nil }
+    for records in readable.chunks(of: AuthorisationContract.Limit.records) {
+      let use = try await open(
+        papers: records, of: entry.claim, sealed: claim.head.contents, by: person ?? identity.member
+      )
+      for record in records where record != asset {
+        guard let name = try await patientName(in: record, under: use, parser),
+          !name.isSameName(as: entry.name)
+        else { continue }
+        return "claim.no_relation: the holder is not the payer on the invoices of \(entry.claim): "
+          + "state the relation, or return the claim"
+      }
+    }
+    return nil
+  }
+
+  private func patientName(in record: AssetID, under use: AssetID, _ parser: InvoiceParser)
+    async throws -> String?
+  {
+    guard record.namespace == InvoiceContract.name else {
+      let file = try await content(of: record, under: use)
+      return (try? FileReader().read(ByteSource(file)))?.content.personName
+    }
+    let files = try await ledger.invoiceFiles(
+      of: record, under: use, by: identity, timeMs: clock.nowMs())
+    let payer = await onThread { try? files.invoice(readBy: parser).payer }
+    return payer?.type == .person ? payer?.name : nil
+  }
 
   /// The institutions' claims that have another payee than their last paid month. A member without
   /// the index key finds none, and older rules keep no list of months.
@@ -90,9 +135,13 @@ extension RemoteLedger {
 
   /// The relation that the second person stated for a claim's present payee.
   func relation(ofPayee claim: ClaimState, named name: String) async throws -> PayeeRelation? {
-    guard !claim.payee.confirmedBy.isEmpty, let confirmation = try await payeeSteps(of: name).last
-    else { return nil }
-    return PayeeRelation.allCases.first { confirmation.reason.hasPrefix($0.statement) }
+    claim.payee.confirmedBy.isEmpty ? nil : try await lastRelation(ofPayeeOf: name)
+  }
+
+  /// The relation in the newest entry or confirmation of a claim's payee.
+  func lastRelation(ofPayeeOf name: String) async throws -> PayeeRelation? {
+    let reason = try await payeeSteps(of: name).last?.reason ?? ""
+    return PayeeRelation.allCases.first { reason.hasPrefix($0.statement) }
   }
 
   /// The entries and confirmations of a claim's payees, the oldest first.

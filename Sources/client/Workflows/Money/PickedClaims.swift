@@ -17,6 +17,8 @@ package struct BatchTerms: Sendable {
   let profile: BankProfile?
   /// The treasurer, at the member.
   let person: String
+  /// The banks of picked claims' payees, by claim. They replace those that the claims name.
+  package var payeeBanks: [String: (bank: String, city: String?)] = [:]
 
   package init(
     bank: String, date: UInt32? = nil, summary: String = "", payer: String? = nil,
@@ -63,7 +65,8 @@ extension Session {
       // Without the region code, so that it fits into the reference that banks repeat.
       return (own.withoutRegion, group, Fen(rawValue: fen), replaces)
     }
-    try await generate(batch: name, of: PayeeTable(paying: rows), file: [], terms, standing)
+    let table = try PayeeTable(paying: rows, banks: terms.payeeBanks)
+    try await generate(batch: name, of: table, file: [], terms, standing)
   }
 
   /// The claims of each payment. A month's claims share one if one of them takes money back, so

@@ -58,6 +58,15 @@ export const isTypable = ({ type, repeated }) => type !== 'bytes' && !(repeated 
 export const textControl = (name, title, value, attributes) =>
   control({ name, title, type: 'string', required: true, attributes }, value);
 
+/** Marks the input that a refusal names, such as `facts.amount_fen`, and no other. */
+export function markField(within, field = '') {
+  const name = field.split('.').pop().replace(/_(.)/g, (_, letter) => letter.toUpperCase());
+  for (const input of within.querySelectorAll('input, select')) {
+    if (input.name && input.name === name) input.setAttribute('aria-invalid', 'true');
+    else input.removeAttribute('aria-invalid');
+  }
+}
+
 /** `send(values, say)` may `say` how far it is. A refusal takes the focus; the entries stay. */
 export function form(controls, action, send) {
   const outcome = h('div.outcome', { 'aria-live': 'polite' });
@@ -67,10 +76,12 @@ export function form(controls, action, send) {
     element.classList.add('sending');
     const name = element.closest('dialog')?.getAttribute('aria-label');
     fill(outcome);
+    markField(element);
     try {
       await send(valuesOf(controls), (...content) => fill(outcome, content));
     } catch (error) {
       fill(outcome, failure(error));
+      markField(element, error.field);
       // Who closed the form and went on must still learn of the refusal.
       if (!element.isConnected) dialog(name ?? action, outcome);
       outcome.firstChild.focus();

@@ -8,6 +8,7 @@ import { find, findFile } from './Pages/find.js';
 import { readHealth } from './Pages/health.js';
 import { passwordDialog } from './Pages/staff.js';
 import { readTasks } from './Pages/todo.js';
+import { drawTour } from './Pages/trial.js';
 import { attempt, button, chooseFiles, icon, link, note } from './parts.js';
 import { isListed, postChoice } from './posts.js';
 import { redraw } from './router.js';
@@ -119,6 +120,7 @@ export function drawFrame() {
       link('/', icon('todo'), t('待办', 'To do')), link('/find', icon('find'), t('查询', 'Find')),
       button([icon('scan'), t('扫码', 'Scan')], photograph),
       h('button', { id: 'more', onclick }, icon('more'), t('更多', 'More'))));
+  drawTour();
   markPlace();
   drawPulse();
   countTasks();

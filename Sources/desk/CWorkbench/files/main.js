@@ -21,6 +21,7 @@ import { rulesPage } from './Pages/rules.js';
 import { staffPage } from './Pages/staff.js';
 import { todoPage } from './Pages/todo.js';
 import { transactionPage } from './Pages/transaction.js';
+import { trialPage } from './Pages/trial.js';
 import { votesPage } from './Pages/votes.js';
 import { failure } from './parts.js';
 import { trust } from './Proofs/ledger.js';
@@ -39,7 +40,7 @@ async function enter() {
     .set('packets', packetsPage).set('network', healthPage).set('help', helpPage)
     .set('rules', rulesPage).set('todo', jobPage).set('readings', readingsPage)
     .set('reports', reportsPage).set('imports', importsPage).set('block', blockPage)
-    .set('transaction', transactionPage).set('staff', staffPage);
+    .set('transaction', transactionPage).set('staff', staffPage).set('trial', trialPage);
   const place = ({ name }) => [...Object.keys(domains), name].indexOf(name);
   for (const kind of desk.kinds.sort((a, b) => place(a) - place(b))) {
     Object.assign(kind, { recordPage, listPage }, domains[kind.name]);

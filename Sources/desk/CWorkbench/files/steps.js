@@ -43,6 +43,8 @@ export async function sendOnce(record, step, body, say) {
           'Confirm it again later, unchanged. That is safe: it cannot be done twice.'));
     }
     unanswered.delete(intent);
+    // The page of a new record has nothing but what was typed.
+    if (record.isNew) throw error;
     return refused(error);
   });
   unanswered.delete(intent);
@@ -77,6 +79,7 @@ const addedField = (name) => ({
   channel: { title: t('同时在此通道的对方链办理', 'Also on the other chain of this channel') },
   holder: { title: t('收款人', 'Account holder'), required: true },
   account: { title: t('收款账号', 'Account'), required: true },
+  bank: { title: t('开户行', "Payee's bank") }, city: { title: t('开户地', "That bank's city") },
   replace: { title: t('替换已录入的收款账户', 'Replace the payee that was entered'), type: 'bool' },
   despiteSuspensions: { title: t('待遇暂停仍然下达', 'Order despite suspensions'), type: 'bool' },
   file: { type: 'bytes' },

@@ -9,6 +9,7 @@ internal import LightVerifier
 internal import NetworkLayout
 internal import Projection
 internal import Wire
+internal import Wording
 internal import Workflows
 
 // A record's certificate (存证证明). Its proof is the one that the trail's route gives the operator.
@@ -54,7 +55,7 @@ extension Desk {
     let bundle = withholds ? answer.bundle.withoutTrails : answer.bundle
     let bytes = proof(bundle, for: call).text.flatMap { Data(base64Encoded: $0) } ?? Data()
     let events = withholds ? [] : trail.events
-    let units = try await unitNames()
+    let (units, organisations) = (try await unitNames(), try await session.organisationNames().byID)
     let form = try ExportForm(query: ["format": "xlsx", "lang": "zh", "amounts": "yuan"])
     // A person's tag is never printed.
     let key = call.key.prefixMatch(of: #/[0-9a-f]{64}/#) == nil ? call.key : ""
@@ -64,7 +65,16 @@ extension Desk {
       "YILIAN-PROOF-1", String(chain.prefix(16)), "\(header.height)", header.hash.hex,
       kind.assets.namespace, key,
     ]
-    let row = try await blocking { kind.row(trail.current).inWords(units: units) }
+    let row = try await blocking {
+      kind.row(trail.current).forCertificate.inWords(units: units, organisations: organisations)
+    }
+    let money = Language.$current.withValue(.chinese) { () -> ProofCertificate.Money in
+      let summary = MoneySummary(
+        trail.current, atMs: header.timeMs, organisations: organisations,
+        time: ProofCertificate.beijingTime)
+      let figures = (summary?.figures ?? []).map { ("\($0.label)", $0.yuan) }
+      return (figures, (summary?.lines ?? []).map { "\($0)".plain })
+    }
     let facts = kind.worksheet(of: [row], in: form)
     let block = block(header, of: bundle)
     let issuer = units[identity.member] ?? identity.member
@@ -75,7 +85,7 @@ extension Desk {
           return (event.timeMs, operation, units[event.actor] ?? event.actor, event.height)
         }
         return try ProofCertificate(
-          of: (Glossary.chinese(kind.name), key), facts: facts,
+          of: (Glossary.chinese(kind.name), key), money: money, facts: facts,
           trail: (worded, events.first?.sequence == 0), in: block, issuer: issuer,
           code: code.joined(separator: ",")
         ).pdf(proof: Array(bytes), blindings: blindings)
@@ -113,8 +123,11 @@ extension Desk {
 
 extension Projection.Row {
   /// An outsider knows neither the ids of members nor the codes of insurances.
-  fileprivate func inWords(units: [String: String]) -> Self {
+  fileprivate func inWords(units: [String: String], organisations: [String: String]) -> Self {
     var values = values
+    for name in ["agency", "bank", "grantee", "custodian", "registrar", "recipient"] {
+      if case .text(let id) = values[name] { values[name] = .text(organisations[id] ?? id) }
+    }
     if case .text(let id) = values["owner"] { values["owner"] = .text(units[id] ?? id) }
     if case .text(let code) = values["insurance"] {
       values["insurance"] = .text(Glossary.chinese(code))

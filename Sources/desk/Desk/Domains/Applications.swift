@@ -30,7 +30,7 @@ extension Desk {
   static let applicationFields: JSON = [
     "applicant": .shape(["name": .string, "identityNumber": .string]), "region": .string,
     "insurance": .string, "invoices": .array(.string), "settlements": .array(.string),
-    "payee": .shape(["name": .string, "account": .string]),
+    "payee": .shape(["name": .string, "account": .string, "bank": .string, "city": .string]),
     "check": .shape(["outcome": .shape([:]), "salt": .string]), "verify": .shape(evidence),
   ]
   private static let evidence: JSON = [

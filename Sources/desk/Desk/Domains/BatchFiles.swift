@@ -16,7 +16,12 @@ extension Desk {
     Route(
       method: "POST", path: "/v1/fund/{key}/pick", name: "fundPick",
       summary: "Makes a batch of approved claims: one payment for each, to its payee.",
-      roles: [[FundContract.treasurer]], body: .fields(batchTerms + ["claims": .array(.string)]),
+      roles: [[FundContract.treasurer]],
+      body: .fields(
+        batchTerms + [
+          "claims": .array(.string),
+          "banks": .array(.shape(["claim": .string, "bank": .string, "city": .string])),
+        ]),
       answer: .shape(batchFields), once: .answer
     ) { try await $0.pickClaims($1) },
     Route(
@@ -95,8 +100,9 @@ extension Desk {
     }
     let claims = items.compactMap(\.text)
     for claim in claims { try Problem.check(name: claim, of: "claims") }
-    let terms = try call.batchTerms(in: call.fields)
-    let answer = try await changeBatch(call) {
+    var terms = try await batchTerms(call, in: call.fields)
+    terms.payeeBanks = try call.payeeBanks(among: claims)
+    let answer = try await changeBatch(call) { [terms] in
       try await $0.generate(batch: call.key, paying: claims, terms)
     }
     return WebResponse(answer)
@@ -105,7 +111,7 @@ extension Desk {
   private func importPayees(_ call: Call) async throws -> WebResponse {
     var given = call.query
     given["date"] = try call.number("date").map { .number($0) }
-    let terms = try call.batchTerms(in: given)
+    let terms = try await batchTerms(call, in: given)
     let answer = try await changeBatch(call) {
       try await $0.generate(batch: call.key, from: call.body, terms, choices: call.tableChoices())
     }
@@ -114,13 +120,17 @@ extension Desk {
 
   private func writeOrder(_ call: Call) async throws -> WebResponse {
     let payer = try Call.payingAccount(call.fields["account"] ?? "")
-    let profile = try call.fields["profile"].map { try BankProfile($0.encoded) }
+    let given = try call.fields["profile"].map { try BankProfile($0.encoded) }
+    let batch = try await ledger.existing(FundState.self, Funds.asset(call.key))
+    var profile: BankProfile? =
+      if let given { given } else { try await storedProfile(ofBank: batch.facts.bank) }
     let named = call.fields["format"] ?? .text("\(profile?.format ?? .text)")
     guard let format = BankOrder.Format.allCases.first(where: { "\($0)" == named.text }) else {
       throw Problem.invalid("format", named, oneOf: BankOrder.Format.allCases.map { "\($0)" })
     }
+    if given == nil, profile?.format != format { profile = nil }
     var file: [UInt8]?
-    var answer = try await changeBatch(call) { session in
+    var answer = try await changeBatch(call) { [profile] session in
       try await session.order(
         batch: call.key, as: format, profile: profile, from: payer, over: nil, call.decision(),
         checksPayees: call.fields["despiteSuspensions"] != true
@@ -171,15 +181,34 @@ extension Desk {
   }
 }
 
-extension Call {
+extension Desk {
   /// - Parameter given: The body's fields, or the query's parameters.
-  fileprivate func batchTerms(in given: JSON) throws -> BatchTerms {
+  fileprivate func batchTerms(_ call: Call, in given: JSON) async throws -> BatchTerms {
     let facts = try FundFacts(
       serializedBytes: given.only(FundFacts.self).encoded(as: FundFacts.protoMessageName))
     try Problem.check(name: facts.bank, of: "bank")
     return BatchTerms(
       bank: facts.bank, date: given["date"].map { _ in facts.date }, summary: facts.summary,
-      payer: try given["account"].map(Self.payingAccount), person: user.person)
+      payer: try given["account"].map(Call.payingAccount),
+      profile: try await storedProfile(ofBank: facts.bank), person: call.user.person)
+  }
+}
+
+extension Call {
+  fileprivate func payeeBanks(among claims: [String]) throws -> [String: (
+    bank: String, city: String?
+  )] {
+    guard case .list(let items) = fields["banks"] ?? [] else {
+      throw Problem.invalid("banks", "", remedy: "give a list of objects with claim, bank and city")
+    }
+    var banks: [String: (bank: String, city: String?)] = [:]
+    for item in items {
+      guard let claim = try item.word("claim"), claims.contains(claim),
+        let bank = try item.word("bank")
+      else { throw Problem.invalid("banks", item, remedy: "name a picked claim, and its bank") }
+      banks[claim.inPlace(of: key)] = (bank, try item.word("city"))
+    }
+    return banks
   }
 
   fileprivate static func payingAccount(_ value: JSON) throws -> String {

@@ -21,6 +21,11 @@ extension Step {
         return try await desk.session(for: call).order(
           batch: asset.key, call.decision(), overrides: call.fields["despiteSuspensions"] == true)
       }
+    case "stop":
+      step.workflow = { desk, call, asset in
+        try desk.session(for: call).stopping(
+          call.fields.words("payments"), of: asset.key, call.decision())
+      }
     case "setTerms": step.fields.removeAll { $0.name == "bank" }
     case "receive":
       step.fields = [("file", .file), ("reason", .string)]
@@ -45,10 +50,12 @@ extension Step {
     step.fields.removeAll { !["version", "reason"].contains($0.name) }
     step.fields += [
       ("holder", .string), ("account", .string), ("replace", .boolean), ("relation", Call.relation),
+      ("bank", .string), ("city", .string),
     ]
     step.workflow = { desk, call, _ in
       try await desk.session(for: call).namePayee(
-        call.payee(), call.decision(), replaces: call.fields["replace"] == true
+        call.payee(), call.decision(), replaces: call.fields["replace"] == true,
+        parser: desk.invoices
       ).plan
     }
     return step

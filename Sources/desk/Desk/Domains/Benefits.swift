@@ -68,7 +68,7 @@ extension Desk {
     Route(
       method: "POST", path: "/v1/papers", name: "papersEnter",
       summary: "Enters the paper invoices of a table. A second handler's equal entry records them.",
-      roles: [[AccountContract.handler]] + .only(.keeper),
+      roles: [[AccountContract.handler], ["keeper", "opener"]],
       parameters: tableParameters, body: .fields(["table": .file, "scan": .file]),
       answer: .shape([
         "invoices": .array(

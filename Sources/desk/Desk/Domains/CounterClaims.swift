@@ -13,16 +13,24 @@ internal import Workflows
 extension Desk {
   static let counterRoutes: [Route] = [
     Route(
+      method: "POST", path: "/v1/claim/{key}/payer", name: "claimPayer",
+      summary: "Opens a person's invoices for a new claim, and gives their name and insurance.",
+      roles: handlers, body: .fields(["identityNumber": .string, "invoices": .array(.string)]),
+      answer: .shape(["name": .string, "insurance": .string])
+    ) { try await $0.proposePayer($1) },
+    Route(
       method: "POST", path: "/v1/claim/{key}/calculate", name: "claimCalculate",
       summary:
         "Fetches and opens an applicant's invoices, and calculates a claim without making it.",
-      roles: handlers, body: .fields(applicationFields + statedFields),
+      roles: handlers, body: .fields(applicationFields + statedFields + ["version": .whole]),
       answer: .shape(papersFields + ["check": .shape([:])]), bodyBytes: evidenceBytes
     ) { try await $0.calculateClaim($1) },
     Route(
       method: "POST", path: "/v1/claim/{key}/make", name: "claimMake",
-      summary: "Makes the calculated claim, enters its payee, accepts and assesses it.",
-      roles: handlers, body: .fields(applicationFields + grantFields), answer: changeFields,
+      summary:
+        "Makes the calculated claim, or with `version` corrects a returned one. Then enters its "
+        + "payee, accepts and assesses it.",
+      roles: handlers, body: .fields(makeFields), answer: changeFields,
       once: .answer
     ) { try await $0.makeClaim($1) },
     Route(
@@ -95,7 +103,12 @@ extension Desk {
   /// The invoices of the claims that are being made right now, at any post of this desk.
   private static let atCounter: Mutex<Set<String>> = Mutex([])
   private static let handlers: [[String]] = [["handler"]] + .only(.opener)
-  private static let statedFields: JSON = ["care": .string, "grade": .string, "policy": .string]
+  private static let statedFields: JSON = [
+    "care": .string, "grade": .string, "policy": .string, "overLimitFen": .whole,
+    "classBFen": .whole, "uncoveredFen": .whole,
+  ]
+  private static let makeFields: JSON =
+    applicationFields + grantFields + ["relation": Call.relation, "version": .whole]
   private static let grantFields: JSON = statedFields + ["grantedFen": .whole, "reason": .string]
   private static let changeFields: JSON = .shape(["receipts": .array(.shape(receiptFields))])
   private static let papersFields: JSON = [
@@ -110,6 +123,8 @@ extension Desk {
           "eligibleYuan": .string,
         ])), "visits": visitsField, "notes": .array(.problem),
     ]), "problem": .problem, "withoutPatient": .boolean, "insurance": .string,
+    "applicant": .shape(["name": .string, "identityNumber": .string]), "region": .string,
+    "relation": Call.relation,
   ]
 
   private func counter(_ call: Call, on ledger: RemoteLedger) throws -> Counter {
@@ -122,9 +137,24 @@ extension Desk {
     (stated.grade, stated.policy) = try (
       call.fields.word("grade") ?? "", call.fields.word("policy")
     )
+    (stated.deductions, stated.relation) = try (call.deductions(), call.statedRelation())
     return Counter(
       flows.intake(at: position, in: session), claim: call.key, by: call.user.person,
       stating: stated)
+  }
+
+  private func proposePayer(_ call: Call) async throws -> WebResponse {
+    let invoices = try call.fields.words("invoices")
+    guard invoices.count <= ClaimContract.Limit.records,
+      invoices.allSatisfy({ AssetID(named: "\(InvoiceContract.name)/\($0)") != nil })
+    else { throw Problem.invalid("invoices", "", remedy: "name 1 to 32 invoices") }
+    let (name, insurance) = try await readers.use(by: call.user) {
+      try await counter(call, on: session(for: call).ledger)
+        .payer(of: invoices, identityNumber: call.text("identityNumber"))
+    }
+    var answer: JSON = [:]
+    (answer["name"], answer["insurance"]) = (name.map(JSON.text), insurance.map(JSON.text))
+    return WebResponse(answer)
   }
 
   private func calculateClaim(_ call: Call) async throws -> WebResponse {
@@ -137,7 +167,8 @@ extension Desk {
     var answer: JSON
     do {
       answer = try await readers.use(by: call.user) {
-        try await counter.calculate(application).json
+        try await call.version() == nil
+          ? counter.calculate(application).json : counter.calculate(correction: application).json
       }
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
       // Refusals of a double claim have the invoice as their field. All of it was asked for.
@@ -150,8 +181,7 @@ extension Desk {
   }
 
   private func makeClaim(_ call: Call) async throws -> WebResponse {
-    try call.fields.allow(
-      (Self.applicationFields + Self.grantFields).fields.keys.filter { $0 != "verify" }.sorted())
+    try call.fields.allow(Self.makeFields.fields.keys.filter { $0 != "verify" }.sorted())
     let application = try await Self.asRequest { try call.order().application }
     // The second of two handlers with the same invoice comes again, and then finds the claim.
     try Self.atCounter.withLock { taken in
@@ -159,7 +189,14 @@ extension Desk {
       taken.formUnion(application.invoices)
     }
     defer { Self.atCounter.withLock { $0.subtract(application.invoices) } }
-    return try await changeClaim(call) { try await $0.submit(application, granting: call.grant()) }
+    return try await changeClaim(call) { counter in
+      guard let version = try call.version() else {
+        return try await counter.submit(application, granting: call.grant())
+      }
+      try await counter.correct(
+        by: application, keepsPayee: call.fields["payee"] == nil, granting: call.grant(),
+        basedOn: version)
+    }
   }
 
   private func changeClaim(_ call: Call, _ work: (Counter) async throws -> Void) async throws
@@ -172,53 +209,19 @@ extension Desk {
   }
 }
 
-extension Call {
-  static let relation: JSON = .choice(PayeeRelation.allCases.map(\.rawValue))
-
-  /// The payee that the operator typed for the claim in the path.
-  func payee() throws -> PayeeEntry {
-    var entry = try PayeeEntry(claim: key, name: text("holder"), account: text("account"))
-    guard let given = fields["relation"] else { return entry }
-    entry.relation = given.text.flatMap(PayeeRelation.init)
-    guard entry.relation != nil else {
-      throw Problem.invalid("relation", given, oneOf: PayeeRelation.allCases.map(\.rawValue))
-    }
-    return entry
-  }
-
-  /// The claim's number is the application's.
-  fileprivate func order() throws -> ApplicationOrder {
-    var json = JSON.object(fields.fields.filter { Desk.applicationFields[$0.key] != nil })
-    json["number"] = .text(String(key.drop { $0 != ":" }.dropFirst()))
-    return try ApplicationOrder(json: json.encoded)
-  }
-
-  fileprivate func grant() throws -> Counter.Grant {
-    guard let fen = try fields.wholeNumber("grantedFen") else {
-      throw Problem.invalid("grantedFen", "", remedy: "give a whole number")
-    }
-    let reason = try fields.word("reason")
-    // The contract would refuse it only at the last step, when the claim is there.
-    if let reason,
-      reason.utf8.count > Records.Limit.reasonBytes || reason.allSatisfy(\.isWhitespace)
-        || reason.unicodeScalars.contains(where: { $0.properties.generalCategory == .control })
-    {
-      throw Problem.invalid("reason", "", remedy: "give the reason in one short line")
-    }
-    return (fen, reason)
-  }
-
-  fileprivate func version() throws -> UInt32? {
-    try fields["version"].map { _ in try read(RecordStep.self).version }
-  }
-}
-
 extension Counter.Papers {
   fileprivate var json: JSON {
     var json: JSON = ["payers": .texts(payers)]
     json["payee"] = payee.map { ["name": .text($0.name), "account": .text($0.account)] }
     if isWithoutPatient { json["withoutPatient"] = true }
     json["insurance"] = insurance.map { .text($0) }
+    json["relation"] = relation.map { .text($0.rawValue) }
+    if let applicant {
+      json["applicant"] = [
+        "name": .text(applicant.name), "identityNumber": .text(applicant.identityNumber),
+      ]
+      json["region"] = .text(applicant.region)
+    }
     json["problem"] = obstacle.map { Problem(fault: $0).json }
     json["calculation"] = calculation.map { result in
       let parts = result.assessment

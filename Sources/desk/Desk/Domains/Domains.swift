@@ -66,7 +66,13 @@ extension Desk {
   static let domainRoutes =
     identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute, debtsRoute, previewRoute]
     + monthRoutes
-    + applicationRoutes + benefitRoutes
+    + applicationRoutes + benefitRoutes + bankProfileRoutes
+
+  /// The values that forms offer, by the name of their field.
+  static let choices: JSON = [
+    "relation": .texts(PayeeRelation.allCases.map(\.rawValue)),
+    "care": .texts(RecordCare.stated.map(\.label)),
+  ]
 
   /// Texts for examples, by the name of a field that means different things in the stories.
   static let examples: JSON = [

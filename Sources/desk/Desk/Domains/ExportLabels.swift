@@ -1,6 +1,8 @@
 internal import BuiltinContracts
 internal import LedgerModel
 internal import LightVerifier
+internal import Projection
+internal import Workflows
 
 // The Chinese of exports where the schemas' comments give none, or only a part.
 extension Kind {
@@ -52,9 +54,17 @@ extension ProvenValue {
   fileprivate var invoiceAmounts: (posted: Int64, remaining: Int64)? {
     guard let invoice = BuiltinContracts.record(value, in: InvoiceContract.name) as? InvoiceState
     else { return nil }
-    let (posted, use) = (max(invoice.postedFen, invoice.use.postedFen), invoice.use)
-    let hasEnded =
-      invoice.status != .recorded || invoice.link.ended || use.annulled || !use.redNumber.isEmpty
-    return (posted, hasEnded ? 0 : max(0, invoice.facts.amountFen - invoice.fundFen - posted))
+    return (invoice.reimbursedFen, invoice.openFen)
+  }
+}
+
+extension Projection.Row {
+  /// Without the assessment of a claim that was not approved, which would read as a payment.
+  var forCertificate: Self {
+    guard table == ClaimContract.name, case .text(let status) = values["status"],
+      ["REFUSED", "WITHDRAWN", "ANNULLED"].contains(status)
+    else { return self }
+    let kept = values.filter { $0.key != "assessmentGrantedFen" }
+    return .init(table: table, key: key, position: position, values: kept)
   }
 }

@@ -61,6 +61,16 @@ extension Desk {
     case ("POST", "/v1/sessions"): return try await logIn(request)
     case ("GET", "/v1/openapi.json"): return OpenAPI.response
     case ("GET", "/healthz"): return WebResponse(["member": .text(identity.member)])
+    case (_, "/trial"), (_, "/trial/"):
+      guard try await tour(for: request) != nil, let page = Workbench.file(at: "/") else {
+        throw unknown
+      }
+      return page
+    case (_, let path) where path.hasPrefix("/v1/trial"):
+      guard let tour = try await tour(for: request),
+        let answer = try await answer(request, on: tour)
+      else { throw unknown }
+      return answer
     case (let method, let path) where ["GET", "HEAD"].contains(method) && !path.hasPrefix("/v1/"):
       if let file = try await checkerFile(at: path) { return file }
       guard let file = Workbench.file(at: path) else { throw unknown }

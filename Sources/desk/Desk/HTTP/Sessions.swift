@@ -1,5 +1,6 @@
 internal import HTTPServer
 internal import NetworkLayout
+internal import Workflows
 
 /// Who is let in, and how often. Times are milliseconds of a clock that is never set back.
 struct Sessions {
@@ -16,6 +17,8 @@ struct Sessions {
     let digest: String
     let beganMs: UInt64
     var usedMs: UInt64
+    /// Whether the tour of a trial began it, without the person's password.
+    var isLent: Bool = false
   }
 
   /// By the digests of their secrets.
@@ -37,6 +40,23 @@ struct Sessions {
     // A stranger behind the same proxy must lock nobody out, and 96 drawn bits are not guessed.
     guard let user = users[DeskOperator.digest(of: password)], user.name == name, !user.isProgram
     else { throw .notLoggedIn }
+    try begin(for: user, token: token, atMs: now)
+  }
+
+  /// The same without the person's password, for the tour of a trial.
+  mutating func lend(_ name: String, token: String, atMs now: UInt64) throws(Problem) {
+    guard let user = users.values.first(where: { $0.name == name && !$0.isProgram }) else {
+      throw .invalid("person", .text(name), remedy: "the tour needs this login: add it again")
+    }
+    try begin(for: user, token: token, atMs: now)
+    sessions[DeskOperator.digest(of: token)]?.isLent = true
+  }
+
+  func isLent(_ token: String) -> Bool { sessions[DeskOperator.digest(of: token)]?.isLent == true }
+
+  private mutating func begin(for user: DeskOperator, token: String, atMs now: UInt64)
+    throws(Problem)
+  {
     try count(user, atMs: now)
     let own = sessions.filter { $0.value.digest == user.digest }
     if own.count >= Self.sessionsMax,

@@ -37,6 +37,7 @@ extension Desk {
   private static let transactionRoute = Route(
     method: "GET", path: "/v1/transactions/{key}", name: "transaction",
     summary: "The first receipts of a transaction, and its first events of records, proven.",
+    parameters: ["kind": .string, "record": .string],
     answer: .shape(
       eventFields + [
         "height": .whole, "calls": .whole, "proof": .file,
@@ -81,8 +82,11 @@ extension Desk {
       guard case .done(let events) = receipt.outcome else { return sum }
       return sum + UInt64(events)
     }
-    var answer = try await events(from: end - min(end, count), for: call) {
-      $0.transactionID == id ? .within : .after
+    let (kind, record) = (call.query["kind"]?.text, call.query["record"]?.text)
+    var answer = try await events(from: end - min(end, count), for: call) { event in
+      guard event.transactionID == id else { return .after }
+      let isOfKind = kind == nil || Kind.of(event.asset)?.name == kind
+      return isOfKind && record ?? event.asset.key == event.asset.key ? .within : .before
     }
     let shown = zip(found.receipts, found.bundle.items).filter { shows($0.0, to: call.user) }
       .prefix(Self.shownMax)

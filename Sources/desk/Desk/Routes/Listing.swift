@@ -33,7 +33,7 @@ extension Desk {
 }
 
 extension DeskOperator {
-  /// A receipt names no record, so client libraries prove each write by the record's whole trail.
+  /// A receipt names no record, so released client libraries prove a write by the whole trail.
   var provesWritesByTrails: Bool {
     let passive: [String] = [Role.reader, .opener, .manager].map(\.rawValue)
     return isProgram && !roles.allSatisfy(passive.contains)

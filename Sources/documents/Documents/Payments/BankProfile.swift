@@ -83,6 +83,13 @@ package struct BankProfile: Hashable, Sendable {
 }
 
 extension BankOrder.Format {
+  /// The elements of a stored profile. Each order has its own time.
+  package var profileElements: [(name: String, isNeeded: Bool, choices: [String])] {
+    let needed = ProfileElement.needed(by: self).compactMap(\.first)
+    return ProfileElement.all(of: self).filter { $0.name != "SignTime" }
+      .map { ($0.name, needed.contains($0.name), $0.choices) }
+  }
+
   /// The elements that the bank asks for, and that an order has only with a profile.
   package var lackingWithoutProfile: [String] {
     let fixed = ProfileElement.needed(by: self).map { $0.joined(separator: "/") }

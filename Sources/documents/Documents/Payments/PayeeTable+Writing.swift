@@ -30,15 +30,16 @@ extension PayeeTable {
   }
 
   /// A name and an account that somebody typed, read as a table's cells are.
-  package static func holder(_ name: String, _ account: String, ofClaim claim: String)
-    throws(DocumentFault) -> Payee
-  {
+  package static func holder(
+    _ name: String, _ account: String, bank: String?, city: String?, ofClaim claim: String
+  ) throws(DocumentFault) -> Payee {
     guard BankOrder.account(account) != nil else {
       throw .malformedCode(
         place: "account", value: account, allowed: "an account of 10 to 32 digits")
     }
-    let row = [claim, name, account].map(quoted).joined(separator: ",")
-    let table = try PayeeTable(Array("\u{feff}claims,name,account\r\n\(row)".utf8), for: .holders)
+    let row = [claim, name, account, bank ?? "", city ?? ""].map(quoted).joined(separator: ",")
+    let table = try PayeeTable(
+      Array("\u{feff}claims,name,account,bank,city\r\n\(row)".utf8), for: .holders)
     try table.checkNames()
     return table.payees[0]
   }

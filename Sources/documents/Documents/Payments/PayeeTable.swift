@@ -104,16 +104,19 @@ public struct PayeeTable: Sendable {
   }
 
   /// A draft without names and accounts.
+  /// - Parameter banks: The payees' banks, by the first claim of a row.
   package init(
-    paying rows: [(payment: String, claims: [String], amount: Fen, replaces: String?)]
+    paying rows: [(payment: String, claims: [String], amount: Fen, replaces: String?)],
+    banks: [String: (bank: String, city: String?)] = [:]
   ) throws(DocumentFault) {
     use = .draft
     isWorkbook = false
     var lines: [String: Int] = [:]
     for (row, line) in zip(rows, 1...) {
+      let known = row.claims.first.flatMap { banks[$0] }
       let payee = Payee(
         payment: row.payment, claims: row.claims, name: "", account: "", amount: row.amount,
-        replaces: row.replaces)
+        replaces: row.replaces, bank: known?.bank, city: known?.city)
       try add(payee, line: line, &lines)
     }
   }

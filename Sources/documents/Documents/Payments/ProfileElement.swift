@@ -51,6 +51,9 @@ struct ProfileElement: Sendable {
     }
   }
 
+  /// Empty if its value is typed.
+  var choices: [String] { if case .oneOf(let values) = form { values } else { [] } }
+
   func check(_ value: String) throws(DocumentFault) {
     let isCode = value.utf8.allSatisfy { $0.isDigit || 0x41...0x5A ~= $0 }
     let allowed: String?

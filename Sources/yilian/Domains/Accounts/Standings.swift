@@ -38,7 +38,7 @@ struct SetStanding: AsyncParsableCommand {
   var place: String
   @Option(help: "The first day, yyyymmdd.")
   var from: UInt32
-  @Option(help: "The last day, yyyymmdd. (default: no end)")
+  @Option(name: [.customLong("until"), .long], help: "The last day, yyyymmdd. (default: no end)")
   var to: UInt32 = 0
   @Option(help: "The entry's scope: an insurance, a right, a list; a filing's region code of care.")
   var scope = ""

@@ -14,7 +14,9 @@ struct ScopeOptions: ParsableArguments {
   var record: [String] = []
   @Option(help: "The first day of the records, yyyymmdd.")
   var from: UInt32
-  @Option(help: "The last day of the records, yyyymmdd. (default: no end)")
+  @Option(
+    name: [.customLong("until"), .long],
+    help: "The last day of the records, yyyymmdd. (default: no end)")
   var to: UInt32 = 0
   @Option(help: "The purpose of the access (用途).")
   var purpose: String

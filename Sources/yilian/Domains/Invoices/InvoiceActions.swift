@@ -129,10 +129,11 @@ struct ExchangePaper: AsyncParsableCommand {
 
 struct AuthoriseInvoice: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "authorise", abstract: "Lets another member read the sealed content.")
+    commandName: "authorise", abstract: "Lets another member read the sealed content.",
+    aliases: ["add-reader"])
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The member who may read.")
+  @Option(name: [.customLong("reader"), .long], help: "The member who may read.")
   var grantee: String
   @OptionGroup var crossing: CrossingOptions
   @OptionGroup var options: CallOptions
@@ -150,10 +151,11 @@ struct AuthoriseInvoice: AsyncParsableCommand {
 
 struct RevokeInvoice: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "revoke", abstract: "Revokes a member's right to read the sealed content.")
+    commandName: "revoke", abstract: "Revokes a member's right to read the sealed content.",
+    aliases: ["remove-reader"])
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
-  @Option(help: "The member who may no longer read.")
+  @Option(name: [.customLong("reader"), .long], help: "The member who may no longer read.")
   var grantee: String
   @OptionGroup var crossing: CrossingOptions
   @OptionGroup var options: CallOptions

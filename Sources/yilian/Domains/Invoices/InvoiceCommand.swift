@@ -20,13 +20,26 @@ struct InvoiceCommand: ParsableCommand {
     ])
 }
 
-/// The two arguments that name an invoice.
+/// The arguments that name an invoice: CODE NUMBER, or CODE:NUMBER as pages and proofs print it.
 struct InvoiceName: ParsableArguments {
-  @Argument(help: "The invoice's code (票据代码).")
+  @Argument(help: "The invoice's code (票据代码), or CODE:NUMBER.")
   var code: String
 
   @Argument(help: "The invoice's number (票据号码).")
-  var number: String
+  var number: String = ""
+
+  mutating func validate() throws {
+    guard number.isEmpty else { return }
+    guard let parts = Self.parts(of: code) else {
+      throw ValidationError("'\(code)' lacks the invoice's number: write CODE:NUMBER.")
+    }
+    (code, number) = parts
+  }
+
+  static func parts(of key: String) -> InvoiceNumber? {
+    let parts = key.trimmingPrefix("\(InvoiceContract.name)/").split(separator: ":")
+    return parts.count == 2 ? (String(parts[0]), String(parts[1])) : nil
+  }
 
   var text: String { "\(code) \(number)" }
   var value: InvoiceNumber { (code, number) }

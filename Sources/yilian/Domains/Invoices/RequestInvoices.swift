@@ -16,7 +16,7 @@ struct RequestInvoices: AsyncParsableCommand {
 
   @Option(help: "Position in the other chain's log to start from; 0 is the first.")
   var from: UInt64?
-  @Option(help: "Maximum number of invoices, 1 to 10000.")
+  @Option(name: [.customLong("limit"), .long], help: "Maximum number of invoices, 1 to 10000.")
   var most: UInt32 = 1_000
   @Option(
     help: "Number of the request; the highest one counts. (default: the time in milliseconds)")

@@ -15,7 +15,7 @@ struct ShareInvoices: SessionCommand {
       reports to a chain that has the invoices whether they were posted, locked or reversed here. \
       --again sends a new copy: to the owner there, whose file it replaces, or to one more member, \
       who can then read it as well.
-      """)
+      """, aliases: ["forward"])
 
   @Argument(help: "The invoice's code (票据代码) and number (票据号码).")
   var invoice: [String] = []
@@ -30,7 +30,10 @@ struct ShareInvoices: SessionCommand {
   @OptionGroup var connection: ConnectionOptions
   @Flag(help: .json) var json = false
 
-  func validate() throws {
+  mutating func validate() throws {
+    if invoice.count == 1, let (code, number) = InvoiceName.parts(of: invoice[0]) {
+      invoice = [code, number]
+    }
     guard (from == nil) == (invoice.count == 2), invoice.isEmpty || invoice.count == 2 else {
       throw ValidationError("Give either CODE NUMBER of an invoice, or --from POSITION for all.")
     }

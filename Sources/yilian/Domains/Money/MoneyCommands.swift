@@ -62,11 +62,12 @@ struct Yuan: ExpressibleByArgument {
   }
 }
 
-/// A month on the command line, as yyyymm.
+/// A month on the command line, as yyyymm or yyyy-mm.
 struct Month: ExpressibleByArgument {
   let first: CalendarDate
 
   init?(argument: String) {
+    let argument = argument.replacing(/^(\d{4})-/) { $0.1 }
     guard argument.utf8.count == 6,
       let first = UInt32(argument + "01").flatMap(CalendarDate.init(number:))
     else { return nil }

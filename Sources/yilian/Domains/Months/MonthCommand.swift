@@ -151,3 +151,7 @@ struct PayWholeMonth: AsyncParsableCommand {
     try await month.run(as: Funds.recorder) { try await $0.pay(batch: batch.record, terms) }
   }
 }
+
+extension DecideWholeMonth: StepCommand {
+  static var stepNames: [String] { WholeMonth.Step.allCases.map(\.rawValue) }
+}

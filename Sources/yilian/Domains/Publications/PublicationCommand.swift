@@ -37,7 +37,7 @@ struct Publish: AsyncParsableCommand {
   var document = ""
   @Option(help: "The first day on which it holds, yyyymmdd.")
   var from: UInt32
-  @Option(help: "The last day, yyyymmdd. (default: no end)")
+  @Option(name: [.customLong("until"), .long], help: "The last day, yyyymmdd. (default: no end)")
   var to: UInt32 = 0
   @Option(help: "The document itself; everybody can read it.")
   var file: [String] = []

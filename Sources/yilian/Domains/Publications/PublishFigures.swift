@@ -80,7 +80,7 @@ struct PublishShares: RecordCommand {
   var title: String
   @Option(help: "The first day on which it holds, yyyymmdd.")
   var from: UInt32
-  @Option(help: "The last day, yyyymmdd. (default: no end)")
+  @Option(name: [.customLong("until"), .long], help: "The last day, yyyymmdd. (default: no end)")
   var to: UInt32 = 0
   @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions

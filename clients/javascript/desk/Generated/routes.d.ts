@@ -274,6 +274,11 @@ export class Routes {
    */
   authorisationTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AuthorisationsState; 'withheld'?: boolean }>;
   /**
+   * GET /v1/bankProfiles. The formats of bank files with their elements, and each bank's stored
+   * profile.
+   */
+  bankProfiles(): Promise<{ 'formats'?: Array<{ 'elements'?: Array<Record<string, any>>; 'name'?: string }>; 'profiles'?: Record<string, any> }>;
+  /**
    * GET /v1/blocks/{key}. The header of a height, and its first events of records. Each is
    * proven.
    */
@@ -367,7 +372,7 @@ export class Routes {
    * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
    * claim without making it.
    */
-  claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'grade'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'policy'?: string; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }; 'check'?: Record<string, any>; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'withoutPatient'?: boolean }>;
+  claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'grade'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'region'?: string; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number }): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }; 'check'?: Record<string, any>; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'withoutPatient'?: boolean }>;
   /**
    * GET /v1/claim/{key}/calculation. Each step of a calculated claim, by today's ledger. Opens
    * nothing.
@@ -420,7 +425,7 @@ export class Routes {
    * POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
    * and policy.
    */
-  claimGrant(key: string, fields: { 'care'?: string; 'grade'?: string; 'grantedFen'?: number; 'policy'?: string; 'reason'?: string; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimGrant(key: string, fields: { 'care'?: string; 'classBFen'?: number; 'grade'?: string; 'grantedFen'?: number; 'overLimitFen'?: number; 'policy'?: string; 'reason'?: string; 'uncoveredFen'?: number; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -441,15 +446,15 @@ export class Routes {
    */
   claimListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
   /**
-   * POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
-   * assesses it.
+   * POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
+   * returned one. Then enters its payee, accepts and assesses it.
    */
-  claimMake(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'payee'?: { 'account'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimMake(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
    * receipt.
    */
-  claimNamePayee(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'replace'?: boolean; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimNamePayee(key: string, fields: { 'account'?: string; 'bank'?: string; 'city'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'replace'?: boolean; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
@@ -459,12 +464,17 @@ export class Routes {
    * POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
    * today's calculation.
    */
-  claimPapers(key: string, fields: { 'care'?: string; 'grade'?: string; 'policy'?: string }): Promise<{ 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'withoutPatient'?: boolean }>;
+  claimPapers(key: string, fields: { 'care'?: string; 'classBFen'?: number; 'grade'?: string; 'overLimitFen'?: number; 'policy'?: string; 'uncoveredFen'?: number }): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'withoutPatient'?: boolean }>;
   /**
    * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
    * reviews the claim.
    */
   claimPass(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  /**
+   * POST /v1/claim/{key}/payer. Opens a person's invoices for a new claim, and gives their name
+   * and insurance.
+   */
+  claimPayer(key: string, fields: { 'identityNumber'?: string; 'invoices'?: Array<string> }): Promise<{ 'insurance'?: string; 'name'?: string }>;
   /**
    * POST /v1/claim/{key}/post. Posts a decided claim and completes its approval, as the flow
    * `postings` does.
@@ -538,7 +548,7 @@ export class Routes {
   /**
    * GET /v1/desk. The member, the operator, the rules, and the declarations of all kinds.
    */
-  describe(): Promise<{ 'allPosts'?: Array<string>; 'chain'?: string; 'genesis'?: string; 'hasProvider'?: boolean; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'memberRoles'?: Record<string, any>; 'members'?: Record<string, any>; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'people'?: Record<string, any>; 'person'?: string; 'posts'?: Array<string>; 'region'?: string; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'rulesVersion'?: number; 'schemas'?: Record<string, any>; 'titles'?: Record<string, any>; 'votes'?: boolean }>;
+  describe(): Promise<{ 'allPosts'?: Array<string>; 'chain'?: string; 'choices'?: Record<string, any>; 'genesis'?: string; 'hasProvider'?: boolean; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'memberRoles'?: Record<string, any>; 'members'?: Record<string, any>; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'people'?: Record<string, any>; 'person'?: string; 'posts'?: Array<string>; 'region'?: string; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'rulesVersion'?: number; 'schemas'?: Record<string, any>; 'titles'?: Record<string, any>; 'votes'?: boolean }>;
   /**
    * POST /v1/staff/{key}/dismiss. Ends a person's login and sessions. The name stays for the
    * trails.
@@ -650,7 +660,7 @@ export class Routes {
    * POST /v1/fund/{key}/pick. Makes a batch of approved claims: one payment for each, to its
    * payee.
    */
-  fundPick(key: string, fields: { 'account'?: string; 'bank'?: string; 'claims'?: Array<string>; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  fundPick(key: string, fields: { 'account'?: string; 'bank'?: string; 'banks'?: Array<{ 'bank'?: string; 'city'?: string; 'claim'?: string }>; 'claims'?: Array<string>; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
   /**
    * POST /v1/fund/{key}/readAnswer. Compares the bank's file with the order, and counts its new
    * results. Records none.
@@ -1113,7 +1123,7 @@ export class Routes {
    * POST /v1/applications. Sends an application for reimbursement to its province. Sending it
    * again is harmless.
    */
-  sendApplication(fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'number'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'already'?: boolean; 'cause'?: { 'code'?: string; 'remedy'?: string }; 'claim'?: string; 'grantedFen'?: number; 'number'?: string; 'packet'?: string; 'status'?: string }>;
+  sendApplication(fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'number'?: string; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'already'?: boolean; 'cause'?: { 'code'?: string; 'remedy'?: string }; 'claim'?: string; 'grantedFen'?: number; 'number'?: string; 'packet'?: string; 'status'?: string }>;
   /**
    * POST /v1/identity/codes. Has the provider send a code to a person's phone, for a check by
    * SMS.
@@ -1356,6 +1366,11 @@ export class Routes {
    */
   statementWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
+   * POST /v1/bankProfiles/{key}. Stores the profile of a bank's organisation. Without `profile`
+   * it removes that.
+   */
+  storeBankProfile(key: string, fields: { 'profile'?: Record<string, any> }): Promise<{ 'formats'?: Array<{ 'elements'?: Array<Record<string, any>>; 'name'?: string }>; 'profiles'?: Record<string, any> }>;
+  /**
    * POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy or paper.
    */
@@ -1368,7 +1383,7 @@ export class Routes {
    * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
    * records, proven.
    */
-  transaction(key: string): Promise<{ 'calls'?: number; 'events'?: Array<{ 'actor'?: string; 'height'?: number; 'key'?: string; 'kind'?: string; 'operation'?: string; 'outcome'?: string; 'proof'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'more'?: boolean; 'proof'?: string; 'receipts'?: Array<{ 'contract'?: string; 'member'?: string; 'method'?: string; 'refusal'?: string }> }>;
+  transaction(key: string, parameters?: { 'kind'?: string; 'record'?: string }): Promise<{ 'calls'?: number; 'events'?: Array<{ 'actor'?: string; 'height'?: number; 'key'?: string; 'kind'?: string; 'operation'?: string; 'outcome'?: string; 'proof'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'more'?: boolean; 'proof'?: string; 'receipts'?: Array<{ 'contract'?: string; 'member'?: string; 'method'?: string; 'refusal'?: string }> }>;
   /**
    * POST /v1/votes/{key}. Casts the vote of the member's organisation. It is final; repeating
    * is safe.

@@ -236,6 +236,10 @@ export class Routes {
     return this.#caller.json('GET', 'authorisation/{key}/trail', { key });
   }
 
+  bankProfiles() {
+    return this.#caller.json('GET', 'bankProfiles', {  });
+  }
+
   block(key) {
     return this.#caller.json('GET', 'blocks/{key}', { key });
   }
@@ -394,6 +398,10 @@ export class Routes {
 
   claimPass(key, fields, idempotencyKey) {
     return this.#caller.json('POST', 'claim/{key}/pass', { key, fields, idempotencyKey, once: true });
+  }
+
+  claimPayer(key, fields) {
+    return this.#caller.json('POST', 'claim/{key}/payer', { key, fields });
   }
 
   claimPost(key, fields, idempotencyKey) {
@@ -1160,6 +1168,10 @@ export class Routes {
     return this.#caller.json('POST', 'statement/{key}/withdraw', { key, fields, parameters, idempotencyKey, once: true });
   }
 
+  storeBankProfile(key, fields) {
+    return this.#caller.json('POST', 'bankProfiles/{key}', { key, fields });
+  }
+
   tablePreview(key, file, parameters) {
     return this.#caller.json('POST', 'tables/{key}', { key, file, parameters });
   }
@@ -1168,8 +1180,8 @@ export class Routes {
     return this.#caller.json('GET', 'todos', {  });
   }
 
-  transaction(key) {
-    return this.#caller.json('GET', 'transactions/{key}', { key });
+  transaction(key, parameters) {
+    return this.#caller.json('GET', 'transactions/{key}', { key, parameters });
   }
 
   vote(key, fields) {

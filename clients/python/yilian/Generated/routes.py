@@ -287,6 +287,11 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "authorisation/{key}/trail", key=key)
 
+    def bank_profiles(self) -> dict:
+        """GET /v1/bankProfiles. The formats of bank files with their elements, and each bank's
+        stored profile."""
+        return self._caller.json("GET", "bankProfiles")
+
     def block(self, key: str) -> dict:
         """GET /v1/blocks/{key}. The header of a height, and its first events of records. Each is
         proven."""
@@ -457,8 +462,8 @@ class Routes:
         return self._caller.json("GET", "lists/claim.person/{key}", key=key)
 
     def claim_make(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
-        """POST /v1/claim/{key}/make. Makes the calculated claim, enters its payee, accepts and
-        assesses it."""
+        """POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
+        returned one. Then enters its payee, accepts and assesses it."""
         return self._caller.json("POST", "claim/{key}/make", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def claim_name_payee(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
@@ -480,6 +485,11 @@ class Routes:
         """POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
         reviews the claim."""
         return self._caller.json("POST", "claim/{key}/pass", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
+    def claim_payer(self, key: str, fields: dict) -> dict:
+        """POST /v1/claim/{key}/payer. Opens a person's invoices for a new claim, and gives their
+        name and insurance."""
+        return self._caller.json("POST", "claim/{key}/payer", key=key, fields=fields)
 
     def claim_post(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/post. Posts a decided claim and completes its approval, as the flow
@@ -1391,6 +1401,11 @@ class Routes:
         proven receipt."""
         return self._caller.json("POST", "statement/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
+    def store_bank_profile(self, key: str, fields: dict) -> dict:
+        """POST /v1/bankProfiles/{key}. Stores the profile of a bank's organisation. Without
+        `profile` it removes that."""
+        return self._caller.json("POST", "bankProfiles/{key}", key=key, fields=fields)
+
     def table_preview(self, key: str, file: bytes, parameters: dict | None = None) -> dict:
         """POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key
         is its kind: claim, account, payees, answer, catalogue, policy or paper."""
@@ -1400,10 +1415,10 @@ class Routes:
         """GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven."""
         return self._caller.json("GET", "todos")
 
-    def transaction(self, key: str) -> dict:
+    def transaction(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
         records, proven."""
-        return self._caller.json("GET", "transactions/{key}", key=key)
+        return self._caller.json("GET", "transactions/{key}", key=key, parameters=parameters)
 
     def vote(self, key: str, fields: dict) -> dict:
         """POST /v1/votes/{key}. Casts the vote of the member's organisation. It is final;

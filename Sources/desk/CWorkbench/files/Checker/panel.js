@@ -81,7 +81,8 @@ export class Panel {
         else if (turn === 0) await this.takeGenesis(bytes, name);
         else this.takeOther(bytes, name);
         // A later file's success must not hide a failure.
-        if (turn > 0 && GRAVITY.includes((await this.verdict()).tone)) break;
+        const isProven = found && this.checked?.blindings.length;
+        if (turn > 0 && !isProven && GRAVITY.includes((await this.verdict()).tone)) break;
       }
     });
   }
@@ -109,10 +110,12 @@ export class Panel {
         (sheet ? verdicts.ofSheet(sheet, checked) : sentence(facts, checked.records));
     } catch (error) {
       if (!(error instanceof NotProven)) throw error;
-      const { fault } = /** @type {any} */ (error);
+      const { fault, chain } = /** @type {any} */ (error);
       const [absent] = fault === 'absenceNotShown' ? await absentIfLegacy(bundle) : [];
-      this.verdict = () =>
-        (absent ? verdicts.onlyIfLegacy(name, absent) : verdicts.refused(name, fault));
+      this.verdict = () => {
+        if (fault === 'otherChain') return verdicts.ofOtherChain(name, chain, Boolean(this.trust));
+        return absent ? verdicts.onlyIfLegacy(name, absent) : verdicts.refused(name, fault);
+      };
     }
   }
 

@@ -6,8 +6,9 @@ import { factsOf, member, rowsOf, statusOf } from '../kinds.js';
 import { badge, note, pairs, recorded, section, signedBy, table } from '../parts.js';
 import { chain } from '../Proofs/ledger.js';
 import { decode } from '../Proofs/schemas.js';
-import { counted, happened, t, time, word } from '../words.js';
+import { counted, duration, happened, t, time, word } from '../words.js';
 import { legacyInvoice } from './legacy.js';
+import { moneyBox, moneyOf } from './money.js';
 import { publicKey } from './sheet.js';
 
 /** The proof of a list may have a thousand records, and a trail many more events. */
@@ -45,8 +46,9 @@ function trailWords({ events: { length }, complete }) {
 /** @param {any[]} facts @param {any[]} records */
 export function sentence(facts, records) {
   const [{ proof }] = facts;
-  const asOf = t(`截至 ${time(proof.timeMs)}，${signedBy(proof)}。`,
-    `As of ${time(proof.timeMs)}; ${signedBy(proof)}.`);
+  const age = duration(Date.now() - proof.timeMs);
+  const asOf = t(`截至 ${time(proof.timeMs)}（${age}前），${signedBy(proof)}。`,
+    `As of ${time(proof.timeMs)}, ${age} ago; ${signedBy(proof)}.`);
   const [record] = records;
   if (records.length !== 1) {
     const title = t(`证明有效，含 ${records.length} 条记录。`,
@@ -58,7 +60,7 @@ export function sentence(facts, records) {
     return { tone: 'wait', title, answer: [nameOf(record), t('。', '. '), asOf] };
   }
   return {
-    tone: ENDED.includes(record.value.status) ? 'wait' : 'ok',
+    tone: ENDED.includes(record.value.status) || moneyOf(record)?.isWary ? 'wait' : 'ok',
     title: [t('记录确在账本中，', 'The record is on the ledger; '), h('wbr'), trailWords(record),
       t('。', '.')],
     answer: [nameOf(record), t('，', ', '), h('strong', statusOf(record)), t('。', '. '), asOf],
@@ -72,8 +74,9 @@ function recordSections(record) {
   const rows = events.slice(-EVENTS_MAX).reverse().map((/** @type {any} */ event) => [
     happened(event.operation, kind), time(Number(event.timeMs)), member(event.actor),
   ]);
+  const money = moneyOf(record);
   return [
-    section(nameOf(record), badge('proven', undefined), pairs([
+    section(nameOf(record), badge('proven', undefined), money && moneyBox(money), pairs([
       [word('status'), statusOf(record)], ...rowsOf(factsOf(kind), value.facts ?? {}),
       value.head && [word('owner'), member(value.head.owner)],
       !publicKey(record.key) && [t('是谁的', 'Whose'), t('本页不能说明', 'This page cannot tell')],

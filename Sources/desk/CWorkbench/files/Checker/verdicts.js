@@ -5,6 +5,7 @@ import { recorded } from '../parts.js';
 import { isOriginal } from '../Proofs/commitment.js';
 import { chain } from '../Proofs/ledger.js';
 import { t } from '../words.js';
+import { moneyOf } from './money.js';
 import { kindOf, nameOf } from './report.js';
 
 /** @typedef {{ tone: string, title: string, answer: any }} Verdict */
@@ -15,16 +16,27 @@ const verdict = (tone, title, ...answer) => ({ tone, title, answer });
 /** @param {string} name */
 const named = (name) => [recorded(name), t('：', ': ')];
 
+/** A true original of a reimbursed invoice is no leave to pay. */
+const toneOf = (/** @type {any} */ record) => (moneyOf(record)?.isWary ? 'wait' : 'ok');
+
 export const invitation = () => verdict('', t('这份证明是真的吗？', 'Is this proof genuine?'),
   t('核验在您的浏览器里完成，文件不会上传。', 'Your browser does the checking; nothing is uploaded.'));
 
 /** @param {string} name @param {string} fault */
 export const refused = (name, fault) => verdict('bad',
   t('没有通过核验。不要采信。', 'It does not verify. Do not rely on it.'), named(name),
-  fault === 'otherChain'
-    ? t('证明不属于下面这条链：它出自另一条链，或被改过。', 'The proof is not of the chain below, or was altered.')
-    : t('证明被改过或已损坏。请向出具单位重新索取。', 'The proof was altered or damaged. Ask for it again.'),
+  t('证明被改过或已损坏。请向出具单位重新索取。', 'The proof was altered or damaged. Ask for it again.'),
   ' ', h('code', fault));
+
+/** @param {string} name @param {string} id @param {boolean} takesGenesis */
+export const ofOtherChain = (name, id, takesGenesis) => verdict('wait',
+  t('这份证明写的是另一条链，在这里核验不了。', 'This proof names another chain, and cannot be checked here.'),
+  named(name), t('它的链指纹以 ', 'The fingerprint of its chain begins with '), h('code', id.slice(0, 16)),
+  t(' 开头。', '. '), takesGenesis
+    ? t('请把那条链的创世文件和证明一起拖到这里；核验之前不要采信。',
+      "Drop that chain's genesis file here with the proof. Do not rely on it before.")
+    : t('请打开“核验证明”，把那条链的创世文件和证明一起拖进去；核验之前不要采信。',
+      "Open \"Check a proof\", and drop that chain's genesis file with the proof. Do not rely on it before."));
 
 /** @param {string} name @param {string} asset */
 export const onlyIfLegacy = (name, asset) => verdict('wait',
@@ -60,7 +72,7 @@ export async function ofOriginal({ records, blindings }, bytes, name) {
   const [record] = records.filter(({ value }) => value);
   for (const blinding of record ? blindings : []) {
     if (!await isOriginal(record, bytes, blinding)) continue;
-    return verdict('ok', t('文件与登记时的原件逐字节相同。', 'The file is byte for byte the recorded one.'),
+    return verdict(toneOf(record), t('文件与登记时的原件逐字节相同。', 'The file is byte for byte the recorded one.'),
       named(name), nameOf(record), t(' 的原件。', '.'));
   }
   return verdict('bad', t('文件不是这条记录的原件。不要采信。', "The file is not this record's original."),
@@ -103,7 +115,7 @@ export function ofSheet(sheet, checked) {
   }
   const compare = t('纸上的文字请与下面的内容逐项比对。', 'Compare its words with the facts below.');
   return height === sheet.height
-    ? verdict('ok', t('纸件的二维码与这份证明相符。', "The sheet's code names this proof."), compare)
+    ? verdict(toneOf(record), t('纸件的二维码与这份证明相符。', "The sheet's code names this proof."), compare)
     : verdict('wait', t('是同一条记录，但纸件出自另一时间。', 'The same record, but the sheet is of another time.'),
       claim, compare);
 }

@@ -34,7 +34,7 @@ const hasCheckDigit = (text) =>
 
 export const identityControl = () => textControl('person', word('person'), '', { class: 'masked' });
 
-async function lookUp(who) {
+export async function lookUp(who) {
   const { account: key } = await call('POST', '/persons', who);
   if (!holders.has(key)) holders.set(key, { key, who, handle: `~${randomName().slice(0, 12)}` });
   return go(addressOf({ kind: kindNamed('account'), key }));
@@ -184,7 +184,7 @@ function title(key) {
 
 export const account = {
   words: {
-    account: ['账户'], open: ['开户', 'Opened'], close: ['注销', 'Close account'],
+    account: ['账户'], 'account.open': ['开户', 'Opened'], close: ['注销', 'Close account'],
     addTag: ['关联标识'], endTag: ['解除标识'], standing: ['身份与待遇'],
     checkIdentity: ['柜台核验', 'Check at the counter'], recordCheck: ['机构核验', 'Check by a provider'],
     adoptFiling: ['接收异地备案', 'Enter a filing'], sendFiling: ['发送异地备案', 'Send a filing'],

@@ -9,6 +9,7 @@ import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { amount, DAY_MS, listed, t, time, word, yuan } from '../words.js';
 import { isIdentityNumber } from './account.js';
+import { endingOf, shares } from './shares.js';
 
 const named = (code, number) => ({ kind: kindNamed('invoice'), key: `${code}:${number}` });
 const isOurs = ({ unit, chain }) => unit === desk.organisation && !chain;
@@ -16,19 +17,6 @@ const unitOf = ({ unit, chain }) =>
   (chain ? unit + t('（他链）', ' (another chain)') : organisation(unit));
 const stranger = () => t('他链单位', 'a unit of another chain');
 const holdOf = ({ value: { hold }, proof }) => (hold?.expiresMs > proof.timeMs ? hold : null);
-
-// As in contracts/invoices/State.swift. A copy also knows what was posted on its own chain.
-function shares({ facts, link, postings, use, upload, otherFundsFen = 0 }) {
-  const all = (share) => (share?.pooledFen ?? 0) + (share?.otherFundsFen ?? 0);
-  const stated = Math.max(0, facts.settled?.pooledFen ?? 0) + otherFundsFen;
-  const reserved = Math.max(link?.reserved ? all(link) : 0, all(upload), stated);
-  const fund = Math.min(Math.max(0, facts.settled?.pooledFen || link?.pooledFen || 0, reserved),
-    Math.max(0, facts.amountFen));
-  const here = postings.reduce((sum, posting) => sum + posting.amountFen, 0);
-  const posted = Math.max(here, use?.postedFen ?? 0);
-  const left = Math.max(0, facts.amountFen - fund - posted);
-  return { fund, posted, left, elsewhere: posted - here };
-}
 
 /** How much was posted, and by whom, as a sentence. */
 function reimbursed(value) {
@@ -40,18 +28,16 @@ function reimbursed(value) {
 }
 
 /** Why nothing at all can be paid on it, if that is so. */
-function ending({ facts, status, relatedCode, relatedNumber, link, use }) {
-  const related = relatedNumber && linkTo(named(relatedCode, relatedNumber));
-  const ended = (brief, tone, ...more) =>
-    ({ brief, tone, answer: [brief, t('，不能使用。', '; it cannot be used. '), more] });
-  if (status === 'ANNULLED' || use?.annulled) return ended(word('ANNULLED'), 'bad');
-  if (status === 'REVERSED' || use?.redNumber) {
-    return ended(word('REVERSED'), 'bad', related && [t('红票：', 'Red invoice: '), related]);
-  }
-  if (facts.amountFen < 0 || (facts.amountFen === 0 && related)) {
-    return ended(t('红票', 'Red invoice'), '', related && [t('冲销：', 'It reverses '), related]);
-  }
-  return link?.ended ? ended(t('结算已撤销', 'Settlement ended'), 'bad') : null;
+function ending(value) {
+  const related = value.relatedNumber && linkTo(named(value.relatedCode, value.relatedNumber));
+  const cause = endingOf(value);
+  if (!cause) return null;
+  const more = related
+    && { reversed: t('红票：', 'Red invoice: '), red: t('冲销：', 'It reverses ') }[cause.name];
+  return {
+    brief: cause.brief, tone: cause.name === 'red' ? '' : 'bad',
+    answer: [cause.brief, t('，不能使用。', '; it cannot be used. '), more && [more, related]],
+  };
 }
 
 function verdict(record) {

@@ -1,7 +1,7 @@
 // A batch of payments, from its reviews to the bank's answer.
 
 import { call, fromBase64, pathOf } from '../api.js';
-import { download, h, joined } from '../dom.js';
+import { download, fill, h, joined } from '../dom.js';
 import { control, form } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, linkTo, organisation, statusOf } from '../kinds.js';
 import { absence, factsSection, proofSection } from '../Pages/record.js';
@@ -13,10 +13,11 @@ import {
 import { worksAs } from '../posts.js';
 import { list, read } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
-import { stepButtons, stepDialog, take } from '../steps.js';
+import { isPermitted, stepButtons, stepDialog, take } from '../steps.js';
 import { timeline } from '../timeline.js';
 import { button, heading, us } from '../typed.js';
 import { amount, counted, day, listed, t, word, yuan } from '../words.js';
+import { formatControl, readProfiles } from './profiles.js';
 import { stageStrip } from './stages.js';
 import { ask, goOn, hasHandled, mainButton, run } from './work.js';
 
@@ -107,15 +108,21 @@ function strip(record) {
 }
 
 /** @param {Proven} record */
-function orderDialog(record) {
+async function orderDialog(record) {
   const { count, fen } = dueOf(record);
   const { account, head, facts, status } = record.value;
-  const choices = [{ name: 'text', title: t('文本', 'Text') }, { name: 'xml', title: 'XML' }];
+  const { formats, profiles } = await readProfiles();
+  const stored = profiles[facts.bank]?.format;
+  const format = formatControl(formats, stored ?? 'text');
+  const warning = h('div', { 'aria-live': 'polite' });
+  format.element.addEventListener('input', () => fill(warning, !['text', stored].includes(format.read())
+    && message('wait', t('这个格式没有银行参数，银行可能拒收或当作代发工资。管理岗在“规则”页保存参数。',
+      'This format has no bank profile: the bank may refuse the file, or take it for salaries. '
+      + 'A manager stores one on the page Rules.'))));
   const controls = [
     !account && control({ name: 'account', type: 'string', required: true,
       title: t('付款账号', 'Paying account') }, ''),
-    control({ name: 'format', type: 'string', title: t('文件格式', 'Format'), required: true, choices },
-      localStorage.orderFormat ?? 'text'),
+    format, { name: 'warning', element: warning, read: () => undefined },
   ].flatMap((one) => (one ? [one] : []));
   const question = [organisation(facts.bank),
     t(`付出 ${count} 笔，${yuan(fen)}？`, ` is to pay ${counted(count, 'payment')}, ${yuan(fen)}?`)];
@@ -123,8 +130,7 @@ function orderDialog(record) {
   ask(orderTitle(record), question, async (values, say) => {
     const body = { account, ...values, version: isAgain ? undefined : head.version };
     const { file } = await run(record, 'orderFile', body, isAgain ? 'write' : 'order', say);
-    localStorage.orderFormat = values.format;
-    download(`${record.key}.${values.format === 'xml' ? 'xml' : 'txt'}`, fromBase64(file));
+    download(`${record.key}.${values.format === 'text' ? 'txt' : 'xml'}`, fromBase64(file));
     document.querySelector('dialog')?.close();
     await redraw();
   }, {
@@ -205,8 +211,22 @@ function resultOf(payment) {
       t('更正账号并重付', 'Correct the account, and pay again')))];
 }
 
-/** @type {(payments: { records: Proven[], proof: any, unseen: number }, opened: any) => unknown} */
-function paymentSection(payments, opened) {
+/** @type {(batch: Proven, payment: Proven) => unknown} */
+function stopButton(batch, { key, value }) {
+  const isOpen = ['GENERATED', 'APPROVED', ...Object.keys(REVIEWS)].includes(batch.value.status);
+  if (!isOpen || value.status !== 'WAITING' || !isPermitted(batch.kind, 'stop')) return null;
+  const reason = () => control({ name: 'reason', type: 'string', title: word('reason') }, '');
+  const question = [recorded(key), t(`：不付这 ${yuan(value.facts.amountFen)}？`,
+    `: do not pay these ${yuan(value.facts.amountFen)}?`)];
+  return button(word('stop'), () => ask(word('stop'), question, async (values, say) => {
+    await take(batch, 'stop', { ...values, payments: [key] }, say);
+    document.querySelector('dialog')?.close();
+    await redraw();
+  }, { controls: [reason()] }), { look: 'plain' });
+}
+
+/** @type {(batch: Proven, payments: { records: Proven[], proof: any, unseen: number }, opened: any) => unknown} */
+function paymentSection(batch, payments, opened) {
   /** @type {Map<string, any>} */
   const payees = new Map((opened?.payees ?? [])
     .map((/** @type {any} */ one) => [one.payment.replace(/^\d+:/, ''), one]));
@@ -229,11 +249,12 @@ function paymentSection(payments, opened) {
     table([word('claim'), ...payees.size > 0 ? [t('收款人', 'Payee')] : [], word('status'),
       { right: t('金额（元）', 'Amount (¥)') }],
     shown.map(({ payment, payee }) => [
-      claimsOf(payment.value.facts.claims),
+      [claimsOf(payment.value.facts.claims), h('small', word('payment'), ' ', recorded(payment.key))],
       ...payees.size > 0 ? [payee && [recorded(payee.name),
-        h('small', t('尾号 ', 'ending in '), payee.account.slice(-4)), h('small.wait',
+        h('small', t('尾号 ', 'ending in '), payee.account.slice(-4), ' ',
+          recorded(`${payee.bank} ${payee.city}`.trim())), h('small.wait',
           listed(payee.marks.map((/** @type {string} */ mark) => t(...MARKS[mark]))))]] : [],
-      resultOf(payment), amount(payment.value.facts.amountFen),
+      [resultOf(payment), ' ', stopButton(batch, payment)], amount(payment.value.facts.amountFen),
     ])),
     payees.size > 0 && note(t('金额已证明；户名和账号由工作台解密，并与报销单核对。',
       'Amounts are proven. The desk opened names and accounts, and compared them with the claims.')),
@@ -283,6 +304,6 @@ export async function batchPage(kind, { key, state, every }) {
         'Some payments must not be made. The bank stops them, and the treasurer saves a new file; '
         + 'a bank that has taken the file reports them as failed.')),
     strip(record),
-    columns([payments instanceof Error ? failure(payments) : paymentSection(payments, opened || null),
+    columns([payments instanceof Error ? failure(payments) : paymentSection(record, payments, opened || null),
       timeline(record)], [proofSection(record), factsSection(record)]));
 }

@@ -4,8 +4,8 @@ import { call, hasRole, pathOf } from '../api.js';
 import { layoutPreview, openButton } from '../contents.js';
 import { fill, h, joined } from '../dom.js';
 import { qrCode } from '../Domains/qr.js';
-import { control } from '../forms.js';
-import { factsOf, insuranceOf, kindNamed, linkTo, shown, statusOf } from '../kinds.js';
+import { control, form } from '../forms.js';
+import { addressOf, factsOf, insuranceOf, kindNamed, linkTo, shown, statusOf } from '../kinds.js';
 import { absence, factsSection, proofSection } from '../Pages/record.js';
 import {
   ageWarning, badge, columns, dialog, failure, message, note, pairs, payNothing, printButton,
@@ -13,7 +13,7 @@ import {
 } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { read } from '../Proofs/ledger.js';
-import { redraw } from '../router.js';
+import { go, redraw } from '../router.js';
 import { stepButtons, stepDialog, take } from '../steps.js';
 import { detailsOf, timeline } from '../timeline.js';
 import { button, heading, us } from '../typed.js';
@@ -23,6 +23,8 @@ import { correctButton } from './corrections.js';
 import { counterPage } from './counter.js';
 import { askForPayee, checkedPayee, payeeSection } from './payee.js';
 import { causesOf, lateNote, setOffOf } from './debts.js';
+import { statedControls } from './entries.js';
+import { BY_HAND } from './grant.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
 import { noteMessages, visitTables } from './visits.js';
@@ -125,8 +127,8 @@ function strip(record) {
   ], isDecided(record) || isStopped ? -1 : current, Boolean(dueStep(record)));
 }
 
-/** @type {(record: Proven, papers: any) => unknown} */
-function dueButton(record, papers) {
+/** @type {(record: Proven, papers: any, stated?: object) => unknown} */
+function dueButton(record, papers, stated) {
   const { version } = record.value.head;
   const step = dueStep(record);
   const sum = yuan(grantedOf(record) ?? 0);
@@ -169,28 +171,57 @@ function dueButton(record, papers) {
     return mainButton(t('入账并完成终审', 'Post and complete'), (say) =>
       run(record, 'post', {}, 'complete', say).then(() => redraw()));
   }
-  if (step === 'grant' && papers.calculation) return grantButton(record, papers.calculation);
+  if (step === 'grant' && papers.payers?.length > 0) {
+    const canGrant = papers.calculation || BY_HAND.includes(papers.problem?.code);
+    const isStated = papers.problem || stated;
+    return [
+      papers.applicant && !record.value.facts.corrects
+        && button(word('claim.update'), () => go(`${addressOf(record)}?correct`), { key: 'E' }),
+      isStated && button(t('补充说明', 'Further facts'), () => statementDialog(stated)),
+      canGrant && grantButton(record, papers.calculation?.grantedFen, stated),
+    ];
+  }
   const name = step === 'grant' ? (record.value.status === 'SUBMITTED' ? 'accept' : 'assess') : step;
   const plain = named(name);
   if (plain) return mainButton(word(`claim.${name}`), () => stepDialog(record, plain));
   return step === 'pay' && h('a.button', { href: '/payable' }, t('去生成批次', 'Make a batch'));
 }
 
-/** @type {(record: Proven, calculation: { grantedFen: number }) => unknown} */
-function grantButton(record, { grantedFen }) {
-  const title = t('核定并送审', 'Assess and send for review');
+/** The page is calculated again with the handler's statements. */
+const statementDialog = (stated = {}) => dialog(t('补充说明', 'Further facts'),
+  form(Object.values(statedControls(stated)), t('再试算', 'Calculate'), (/** @type {object} */ values) => {
+    document.querySelector('dialog')?.close();
+    return redraw({ stated: values });
+  }));
+
+/** @type {(record: Proven, grantedFen?: number, stated?: object) => unknown} */
+function grantButton(record, grantedFen, stated) {
+  const isByHand = grantedFen === undefined;
+  const title = isByHand ? t('手工核定并送审', 'Assess by hand') : t('核定并送审', 'Assess and send for review');
   const controls = () => [
     control({ name: 'grantedFen', type: 'sint64', title: t('核定支付', 'Granted'), required: true },
       grantedFen),
-    control({ name: 'reason', type: 'string', title: t('改金额的理由', 'Reason for a change') }, ''),
+    control({ name: 'reason', type: 'string', required: isByHand,
+      title: isByHand ? t('理由', 'Reason') : t('改金额的理由', 'Reason for a change') }, ''),
   ];
-  return mainButton(title, () => ask(title,
-    t(`按目录和政策应付 ${yuan(grantedFen)}。`, `Catalogue and policy give ${yuan(grantedFen)}.`),
-    async (values, say) => {
-      await run(record, 'grant', { ...values, version: record.value.head.version }, 'assess', say);
-      document.querySelector('dialog')?.close();
-      await redraw();
-    }, { controls: controls() }));
+  const question = isByHand ? t('算不出金额。审核岗会看到提示。', 'Nothing is calculated. The reviewers see a mark.')
+    : t(`按目录和政策应付 ${yuan(grantedFen)}。`, `Catalogue and policy give ${yuan(grantedFen)}.`);
+  return mainButton(title, () => ask(title, question, async (values, say) => {
+    await run(record, 'grant', { ...stated, ...values, version: record.value.head.version }, 'assess', say);
+    document.querySelector('dialog')?.close();
+    await redraw({});
+  }, { controls: controls() }));
+}
+
+/**
+ * The counter's page, filled in with a returned claim.
+ * @type {(record: Proven, papers: any, visit: import('./work.js').Visit) => unknown}
+ */
+function correctionPage(record, { applicant, region, relation }, visit) {
+  const { facts: { invoices, insurance }, head: { version } } = record.value;
+  const typed = { person: applicant.identityNumber, name: applicant.name, insurance, region, relation };
+  return counterPage(record.kind, visit,
+    { key: record.key, version, invoices: [...invoices], typed, note: returnNote(record) });
 }
 
 /** @type {(record: Proven, papers: any, stored: any) => unknown} */
@@ -204,12 +235,16 @@ function calculationSection(record, { calculation, problem }, stored) {
   if (invoices.length === 0) return stored.visits?.length > 0 && section(title, badge('reported'), steps);
   const differs = !isOpen && calculation && calculation.grantedFen !== assessment?.grantedFen
     && ['ASSESSED', 'REVIEWED'].includes(record.value.status);
+  const isUncalculated = !isOpen && BY_HAND.includes(problem?.code);
+  const isByHand = !isOpen && assessment && (!assessment.catalogue || isUncalculated);
   return section(title,
     badge(figures === calculation ? 'reported' : 'proven'),
+    isByHand && payNothing('wait', t('这是手工核定的。请对照费用清单原件；理由见轨迹。',
+      'This was assessed by hand. Compare it with the original fee list; the history has the reason.')),
     differs && payNothing('wait', t(`按现行目录和政策应付 ${yuan(calculation.grantedFen)}。改动的理由见轨迹。`,
       `Today's catalogue and policy give ${yuan(calculation.grantedFen)}. The history has the reason.`)),
     figures ? calculationList(figures, calculation) : note(t('还没有核定。', 'Not assessed yet.')),
-    steps, problem && refusal(problem));
+    steps, problem && !isUncalculated && refusal(problem));
 }
 
 /** @type {(invoice: Proven, claim: Proven, state: any, isShown: boolean) => unknown} */
@@ -266,8 +301,9 @@ export async function claimPage(kind, visit) {
   const isCalculated = us.rulesVersion > 2 && !head.origin && !facts.institution && facts.assessment
     && (worksAs('handler') || worksAs('reviewer'));
   const [invoices, papers, stored] = await Promise.all([readAll('invoice', facts.invoices),
-    opens ? call('POST', `${pathOf(kind, key)}/papers`, {}).catch((problem) => ({ problem })) : {},
+    opens ? call('POST', `${pathOf(kind, key)}/papers`, state.stated ?? {}).catch((problem) => ({ problem })) : {},
     isCalculated ? call('GET', `${pathOf(kind, key)}/calculation`).catch(() => ({})) : /** @type {any} */ ({})]);
+  if ('correct' in visit.query && papers.applicant) return correctionPage(record, papers, visit);
   if (isDecided(record)) {
     every(REFRESH_MS, async () => {
       if ((await read(kind, key)).value?.status !== status) await redraw();
@@ -288,7 +324,7 @@ export async function claimPage(kind, visit) {
         mayOpen && !opens && facts.invoices.length > 0
           && button(t('查看材料', 'Show the papers'), () => redraw({ opens: true }), { key: 'O' }),
         facts.invoices.length === 0 && head.contents.length > 0 && openButton(record, null, 'O'),
-        stored.visits?.length > 0 && correctButton(record), stepButtons(record), dueButton(record, papers),
+        stored.visits?.length > 0 && correctButton(record), stepButtons(record), dueButton(record, papers, state.stated),
       ],
     }),
     state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',

@@ -1,9 +1,11 @@
-// A new claim on one page. The desk fetches the invoices, and picks catalogue and policy.
+// A new claim, or the correction of a returned one, on one page. The desk fetches the invoices, and
+// picks catalogue and policy.
 
 import { call, hasRole, pathOf } from '../api.js';
 import { fill, h, joined } from '../dom.js';
+import { lookUp as openAccount } from '../Domains/account.js';
 import { invoiceIn } from '../Domains/invoice.js';
-import { control, form, valuesOf } from '../forms.js';
+import { control, form, markField, valuesOf } from '../forms.js';
 import { addressOf, kindNamed, linkTo } from '../kinds.js';
 import { droppedFiles } from '../Pages/dropped.js';
 import { attempt, badge, chooseFiles, message, note, recorded, section } from '../parts.js';
@@ -11,46 +13,26 @@ import { worksAs } from '../posts.js';
 import { read } from '../Proofs/ledger.js';
 import { go } from '../router.js';
 import { button, heading, us } from '../typed.js';
-import { day, dayAt, duration, glossary, t, yuan } from '../words.js';
+import { day, dayAt, duration, t, word, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
-import { CARE } from './papers.js';
+import { draftOf, entryControls, keepDraft, statedControls } from './entries.js';
+import { BY_HAND, grantForm } from './grant.js';
 import { refusal } from './refusals.js';
 import { newName, run } from './work.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/**
+ * @typedef {import('./work.js').Proven} Proven
+ * @typedef {import('./entries.js').Draft & { version: number, note: unknown }} Returned
+ */
 
 const INVOICES_MAX = 32;
 /** Typing has paused, or another chain may have answered. */
 const PAUSE_MS = 700;
 /** The refusals that a handler's statement ends. */
-const ASKS = ['claim.no_care', 'claim.no_grade', 'application.ambiguous'];
-
-/** @param {Record<string, string>} typed */
-function controlsOf(typed) {
-  /** @type {(name: string, title: string, more?: object, attributes?: object) => any} */
-  const field = (name, title, more, attributes) =>
-    control({ name, title, type: 'string', required: true, attributes, ...more }, typed[name]);
-  const choices = Object.keys(glossary).filter((name) => /^\d{3}$/.test(name))
-    .map((name) => ({ name }));
-  /** @type {(pattern: string) => object} */
-  const digits = (pattern) => ({ inputmode: 'numeric', pattern });
-  const optional = { required: false };
-  return {
-    person: field('person', t('身份证号', 'Identity number'), {}, { class: 'masked', minlength: 5 }),
-    name: field('name', t('姓名', 'Name')),
-    insurance: field('insurance', t('险种', 'Insurance'), { choices }),
-    region: field('region', t('参保地区划代码', 'Region code of the insurance'), {}, digits('\\d{6}')),
-    care: field('care', t('医疗类别（票据没写时）', 'Kind of care, if the invoice has none'),
-      { ...optional, choices: CARE.map((name) => ({ name, title: name })) }),
-    grade: field('grade', t('医院等级（链上没有时）', "Institution's grade, if the ledger has none"), optional),
-    policy: field('policy', t('适用政策（有多个时）', 'Policy, if several fit'), optional),
-    account: field('account', t('收款账号', 'Account'), {}, digits('[\\d ]{10,39}')),
-    holder: field('holder', t('户名（是本人的不用填）', "Holder, unless it is the person's"), optional),
-    phone: field('phone', t('本人实名手机号（调取外省票据或他人代领时，接收验证码）',
-      "The person's phone, for a code: another province's invoice or a proxy needs it"), optional,
-    digits('\\d{11}')),
-  };
-}
+const ASKS = ['claim.no_care', 'claim.no_grade', 'application.ambiguous', 'application.no_catalogue',
+  'claim.no_breakdown', 'claim.open_return'];
+/** @type {Record<string, string>} */
+const INPUTS = { 'applicant.identityNumber': 'person', payee: 'account' };
 
 /** @type {(record: Proven | undefined, key: string, remove: () => void) => Element} */
 function invoiceRow(record, key, remove) {
@@ -71,24 +53,31 @@ async function accountOf(person) {
   return read(kind, (await call('POST', '/persons', { person })).account);
 }
 
-/** @type {(kind: any, visit: import('./work.js').Visit) => unknown} */
-export function counterPage(kind, { state }) {
+/** @type {(kind: any, visit: import('./work.js').Visit, returned?: Returned) => unknown} */
+export function counterPage(kind, { state, query }, returned) {
   if (!worksAs('handler')) {
     return heading({ title: t('新建报销由受理岗办理。', "The handler's post makes claims.") });
   }
   // In the visit's state, so that the entries outlast a change of language.
-  state.key ??= newName('LX');
-  state.typed ??= { region: us.region };
+  const draft = draftOf(returned ? `${returned.key}@${returned.version}` : query.draft) ?? returned;
+  state.key ??= returned?.key ?? draft?.key ?? newName('LX');
+  state.typed ??= draft?.typed ?? { region: us.region };
   /** @type {string[]} */
-  const keys = state.invoices ??= [];
+  const keys = state.invoices ??= draft?.invoices ?? [];
   /** @type {Map<string, Proven>} */
   const known = new Map();
-  const claim = { kind, key: state.key };
-  const fields = controlsOf(state.typed);
+  const claim = { kind, key: state.key, isNew: true };
+  const [fields, stated] = [entryControls(state.typed, Boolean(returned)), statedControls(state.typed)];
+  const controls = [...Object.values(fields), ...Object.values(stated)];
+  const inputOf = (/** @type {any} */ { element }) => element.querySelector('input, select');
+  const action = returned ? t('补正并送审', 'Correct and send for review')
+    : t('受理并送审', 'Accept and send for review');
   const [list, standing] = [h('ul.invoices'), h('div', { 'aria-live': 'polite' })];
   const result = h('div', { 'aria-live': 'polite' });
   const scan = h('input', { name: 'invoice', autocomplete: 'off', onkeydown: takeTyped });
   let [round, timer, askedMs] = [0, 0, 0];
+  /** The name that the invoice gave, which goes when the person changes. */
+  let proposedName = '';
   /** The provider's check counts for exactly the application that it was made for. */
   let checked = { text: '', check: undefined };
 
@@ -97,7 +86,7 @@ export function counterPage(kind, { state }) {
     if (keys.includes(key) || keys.length >= INVOICES_MAX) return;
     keys.push(key);
     changed();
-    await readInvoices([key]);
+    await Promise.all([readInvoices([key]), propose()]);
   }
 
   /** @param {string[]} some */
@@ -144,17 +133,23 @@ export function counterPage(kind, { state }) {
 
   /** The application as the desk takes it; nothing while an entry is missing. */
   function application() {
-    const isValid = Object.values(fields)
-      .every(({ element }) => element.querySelector('input, select').validity.valid);
-    const { person, name, insurance, region, account, holder } = state.typed;
-    return isValid && keys.length > 0 && {
+    const { person, name, insurance, region, account, relation, holder, bank, city } = state.typed;
+    return controls.every((one) => inputOf(one).validity.valid) && keys.length > 0 && {
       applicant: { name, identityNumber: person.toUpperCase() }, region, insurance,
-      invoices: [...keys], payee: { name: holder ?? name, account: account.replaceAll(' ', '') },
+      invoices: [...keys], version: returned?.version,
+      payee: account && { name: relation ? holder : name, account: account.replaceAll(' ', ''), bank, city },
     };
   }
 
   function changed() {
-    state.typed = valuesOf(Object.values(fields));
+    state.typed = valuesOf(controls);
+    const { relation, account } = state.typed;
+    fields.holder.element.hidden = !relation;
+    inputOf(fields.holder).required = Boolean(relation && account);
+    const key = returned ? `${claim.key}@${returned.version}` : claim.key;
+    const address = keepDraft({ key, invoices: keys, typed: state.typed });
+    if (!returned && page.isConnected) history.replaceState(null, '', address);
+    markField(page);
     [round, askedMs] = [round + 1, 0];
     clearTimeout(timer);
     fill(result, note(application() ? t('正在试算…', 'Calculating…')
@@ -166,13 +161,12 @@ export function counterPage(kind, { state }) {
   async function calculate(mine) {
     const body = application();
     if (!body || !page.isConnected) return;
-    const { phone } = state.typed;
-    const { care, grade, policy } = state.typed;
-    const stated = { care, grade, policy };
+    const { phone, relation } = state.typed;
+    const facts = valuesOf(Object.values(stated));
     const text = JSON.stringify(body);
     const proof = { check: checked.text === text ? checked.check : undefined };
     const path = `${pathOf(kind, claim.key)}/calculate`;
-    let answer = await call('POST', path, { ...body, ...stated, ...proof })
+    let answer = await call('POST', path, { ...body, ...facts, ...proof })
       .catch((problem) => ({ problem }));
     const needsCheck = answer.problem?.code === 'application.no_check'
       && answer.problem.field === 'invoices';
@@ -180,12 +174,29 @@ export function counterPage(kind, { state }) {
       .catch((problem) => { answer = { problem }; });
     if (mine !== round) return;
     if (ASKS.includes(answer.problem?.code)) statements.setAttribute('open', '');
+    markField(page, INPUTS[answer.problem?.field] ?? answer.problem?.field);
+    /** @type {import('./grant.js').Send} */
+    async function send(grant, say) {
+      const entries = { ...body, ...facts, relation, check: answer.check, ...grant };
+      await run(claim, 'make', entries, 'assess', say).catch((problem) => {
+        if (problem.code === 'application.other_amount') changed();
+        throw problem.code === 'claim.sums_differ' ? problem.saying(t('这个金额不能核定。', 'This amount cannot be granted.'),
+          t('不能是负数，也不能超过政策范围内、基金尚未支付的部分。',
+            'Grant no less than 0, and no more than the eligible costs that no fund has paid.')) : problem;
+      });
+      sessionStorage.removeItem('draft');
+      await go(addressOf(claim), { isNew: true });
+    }
+    const lacksCode = relation === 'proxy' && !returned && !answer.check;
     if (answer.problem?.code === 'application.waiting') {
       askedMs ||= Date.now();
       const waited = duration(Date.now() - askedMs);
       fill(result, message('wait', t(`正在向开票链调取票据和结算，已等 ${waited}。不用重复提交。`,
         `Asking the other chain for invoice and settlement, for ${waited} now.`)));
       timer = setTimeout(calculate, PAUSE_MS, mine);
+    } else if (needsCheck && !body.payee) {
+      fill(result, message('wait', t('票据在其他链上。短信要向本人出示收款账户，请重新填写账号。',
+        'The invoice is on another chain. The SMS shows the person the account, so type that again.')));
     } else if (needsCheck && !phone) {
       fill(result, message('wait', t('票据在其他链上。请填本人实名的手机号，核验通过后才能调取。',
         "The invoice is on another chain. Give the person's phone: it is released after a check.")));
@@ -193,14 +204,33 @@ export function counterPage(kind, { state }) {
       fill(result, message('wait', t('票据在其他链上，本人报出短信验证码后才能调取。',
         'The invoice is on another chain. It is released once the person gives a code from an SMS.')),
       smsCheck(body, path));
+    } else if (answer.problem && !BY_HAND.includes(answer.problem.code)) {
+      fill(result, refusal(answer.problem), h('div.actions', waysOn(answer.problem)));
+    } else if (lacksCode) {
+      fill(result, message('wait', us.hasProvider
+        ? t('代领须本人用短信验证码指定户名和账号。请填本人实名的手机号。',
+          "The person names a proxy's account with a code by SMS. Give the person's own phone.")
+        : t('本单位没有接入短信核验，不能代领。请付给本人。', 'This desk sends no SMS, so it takes no proxy. Pay the patient.')),
+      phone && smsCheck(body, path));
     } else if (answer.problem) {
-      fill(result, refusal(answer.problem), button(t('再试一次', 'Try again'), changed));
+      fill(result, refusal(answer.problem), grantForm(undefined, action, send));
     } else {
-      const mayBeProxy = us.hasProvider && !answer.check && body.payee.name !== body.applicant.name;
-      fill(result, mayBeProxy && [note(t('代领须本人用短信验证码同意；监护人、继承人向审核岗出示原件。',
-        "A proxy needs the person's code from an SMS. A guardian or heir shows the reviewer originals.")),
-      phone && smsCheck(body, path)], decision(answer, { ...body, ...stated, check: answer.check }));
+      fill(result, decision(answer, body), grantForm(answer.calculation.grantedFen, action, send));
     }
+  }
+
+  /** @param {{ code: string, value: string }} problem */
+  function waysOn({ code, value }) {
+    const { person, name } = state.typed;
+    const back = location.pathname + location.search;
+    const missing = keys.find((key) => key === value) ?? keys.find((key) => !known.get(key)?.value);
+    const [invoiceCode, number] = missing?.split(':') ?? [];
+    return [
+      ['application.unknown_invoice', 'application.no_channel'].includes(code) && us.rulesVersion > 2
+        && button(t('是纸质票据：照原件录入', 'It is on paper: enter it'),
+          () => go('/paper', { typed: { code: invoiceCode, number, person, name }, back })),
+      button(t('再试一次', 'Try again'), changed),
+    ];
   }
 
   /**
@@ -229,44 +259,40 @@ export function counterPage(kind, { state }) {
 
   /** @type {(answer: any, body: any) => unknown} */
   function decision({ calculation, payers, insurance }, body) {
-    const own = [
-      control({ name: 'grantedFen', type: 'sint64', title: t('改为', 'Grant instead') }, undefined),
-      control({ name: 'reason', type: 'string', title: t('理由', 'Reason') }, undefined),
-    ];
-    const label = (/** @type {number} */ fen) =>
-      t(`受理并送审 ${yuan(fen)}`, `Accept and send for review: ${yuan(fen)}`);
-    /** @type {(values: any, say: import('./work.js').Say) => Promise<void>} */
-    async function send({ grantedFen = calculation.grantedFen, reason }, say) {
-      await run(claim, 'make', { ...body, grantedFen, reason }, 'assess', say);
-      await go(addressOf(claim), { isNew: true });
-    }
-    const sending = form(own, label(calculation.grantedFen), send);
-    sending.prepend(h('details', h('summary', t('改金额', 'Change the amount')),
-      own.map(({ element }) => element)));
-    sending.addEventListener('input', () => {
-      const fen = own[0].read();
-      own[1].element.querySelector('input')?.toggleAttribute('required', fen !== undefined);
-      fill(sending.querySelector('.main'),
-        label(Number.isInteger(fen) ? fen : calculation.grantedFen));
-    });
-    const isOthers = payers.some((/** @type {string} */ payer) => payer !== body.payee.name);
+    const { relation } = state.typed;
+    const isOthers = !relation && body.payee && payers.some((/** @type {string} */ payer) =>
+      !/[*＊]/.test(payer) && payer !== body.payee.name);
     return [
       calculationList(calculation, calculation),
       insurance && insurance !== body.insurance
         && button(t(`改按票据的险种 ${insurance} 试算`, `Use the invoice's insurance, ${insurance}`), () => {
-          fields.insurance.element.querySelector('select').value = insurance;
+          inputOf(fields.insurance).value = insurance;
           changed();
         }),
-      note(t('目录 ', 'Catalogue '), recorded(calculation.catalogue), t('，政策 ', ', policy '),
-        recorded(calculation.policy)),
+      note(joined([calculation.catalogue && [t('目录 ', 'Catalogue '), recorded(calculation.catalogue)],
+        [t('政策 ', 'Policy '), recorded(calculation.policy)]])),
+      relation && relation !== 'proxy' && message('wait', t('收款人须向初审岗出示身份和关系的原件。',
+        'The holder must show the first reviewer the originals of identity and relation.')),
       isOthers && message('wait', t('户名与票据上的交款人不同，审核岗会看到。交款人：',
         "The holder is not the invoice's payer, and reviewers will see that. Payer: "),
       joined([...new Set(payers)].map(recorded))),
       calculation.grantedFen + calculation.setOffFen === 0 && message('wait', us.rulesVersion > 2
         ? t('没有可报的金额。审核通过后计入本年起付线。', "Nothing is granted. Once approved, it counts towards the year's deductible.")
         : t('没有可报的金额。送审后只能不予支付。', 'Nothing is granted, so a reviewer can only refuse this claim.')),
-      sending,
     ];
+  }
+
+  /** Takes name and insurance from the person's own invoices, unless the handler typed them. */
+  async function propose() {
+    const { person, name, insurance } = state.typed;
+    if (!person || keys.length === 0 || (name && insurance)) return;
+    const found = await call('POST', `${pathOf(kind, claim.key)}/payer`,
+      { identityNumber: person.toUpperCase(), invoices: keys }).catch(() => ({}));
+    const open = [fields.name, fields.insurance].filter((one) => found[one.name] && !inputOf(one).value);
+    if (person !== state.typed.person || open.length === 0) return;
+    for (const one of open) inputOf(one).value = found[one.name];
+    if (open.includes(fields.name)) proposedName = found.name;
+    changed();
   }
 
   /** Says whether the person is in order, and proposes the one insurance that the account has. */
@@ -276,24 +302,35 @@ export function counterPage(kind, { state }) {
     if (!person || !hasRole('keeper')) return;
     const account = await accountOf(person.toUpperCase()).catch(() => null);
     if (!account || person !== state.typed.person) return;
-    if (!account.value) return fill(standing, note(t('还没有账户，也没有参保登记。', 'No account, and so no enrolment.')));
+    const more = button(word('account'), () => openAccount({ person: person.toUpperCase() }), { look: 'plain' });
+    if (!account.value) {
+      return fill(standing, note(t('还没有账户，也没有参保登记。', 'No account, and so no enrolment.'), ' ', more));
+    }
     const { tone, answer } = account.kind.verdict(account);
-    fill(standing, tone ? message(tone, answer) : note(badge('proven'), ' ', answer));
+    fill(standing, tone ? message(tone, answer, ' ', more) : note(badge('proven'), ' ', answer, ' ', more));
     const today = dayAt(Date.now());
     const enrolled = account.value.standings.filter((/** @type {any} */ one) =>
       one.kind === 'ENROLMENT' && one.status === 'IN_FORCE' && (one.untilDate || today) >= today);
-    if (enrolled.length !== 1 || state.typed.insurance) return;
-    fields.insurance.element.querySelector('select').value = enrolled[0].scope;
-    fields.region.element.querySelector('input').value = enrolled[0].place;
+    if (enrolled.length !== 1 || (state.typed.insurance ?? enrolled[0].scope) !== enrolled[0].scope) return;
+    inputOf(fields.insurance).value = enrolled[0].scope;
+    if (state.typed.region === us.region) inputOf(fields.region).value = enrolled[0].place;
     changed();
   }
 
-  fields.person.element.addEventListener('change', lookUp);
+  fields.person.element.addEventListener('change', () => {
+    if (proposedName && state.typed.name === proposedName) {
+      inputOf(fields.name).value = '';
+      changed();
+    }
+    lookUp();
+    propose();
+  });
   const dropped = h('div', { 'aria-live': 'polite' });
   const entries = (/** @type {{ element: Element }[]} */ ...some) =>
     h('div.entries', { oninput: changed }, some.map(({ element }) => element));
-  const statements = h('details', h('summary', t('补充说明', 'Further facts')),
-    entries(fields.care, fields.grade, fields.policy));
+  const statements = h('details', { open: Object.keys(stated).some((name) => name in state.typed) },
+    h('summary', t('补充说明', 'Further facts')),
+    entries(...Object.values(stated)));
   /** @param {DragEvent} event */
   function ondrop(event) {
     event.preventDefault();
@@ -301,8 +338,11 @@ export function counterPage(kind, { state }) {
     attempt(async () => takeFiles(await files));
   }
   const page = h('div.intake', { ondrop },
-    heading({ title: t('新建报销', 'New claim'), below: t('先扫票据。单号、目录和政策由工作台确定。',
-      'Scan the invoices first. The desk draws the number, and picks catalogue and policy.') }),
+    heading(returned ? { above: word('claim.update'), title: recorded(claim.key) } : {
+      title: t('新建报销', 'New claim'), below: t('先扫票据，再填身份证号。单号、目录和政策由工作台确定。',
+        'Scan the invoices, then type the identity number. The desk picks number, catalogue and policy.'),
+    }),
+    returned?.note,
     h('div.halves', h('div',
       section(t('票据', 'Invoices'), button(t('选择文件', 'Choose files'),
         () => chooseFiles(takeFiles, { multiple: true }), { look: 'plain' }), list, dropped,
@@ -311,14 +351,14 @@ export function counterPage(kind, { state }) {
         scan))),
       section(t('参保人', 'The insured person'), null,
         entries(fields.person, fields.name, fields.insurance, fields.region), standing, statements),
-      section(t('收款', 'Payee'), null, entries(fields.account, fields.holder,
-        ...us.hasProvider ? [fields.phone] : []))),
+      section(t('收款', 'Payee'), null, entries(fields.relation, fields.holder, fields.account,
+        fields.bank, fields.city, ...us.hasProvider ? [fields.phone] : []))),
     h('div', section(t('试算', 'Calculation'), badge('reported'), result))));
   addEventListener('scan', function onscan(event) {
     if (!page.isConnected) removeEventListener('scan', onscan);
     else if (takeText(/** @type {CustomEvent} */ (event).detail)) event.preventDefault();
   });
   changed();
-  attempt(() => readInvoices([...keys]));
+  attempt(() => Promise.all([readInvoices([...keys]), lookUp()]));
   return page;
 }

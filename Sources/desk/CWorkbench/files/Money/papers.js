@@ -5,10 +5,10 @@ import { download, h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { tableControl } from '../Pages/tables.js';
 import { chooseFiles, dialog, message, note, recorded, section } from '../parts.js';
+import { go } from '../router.js';
 import { button, heading } from '../typed.js';
 import { amount, t } from '../words.js';
-
-export const CARE = ['门诊', '住院', '慢特病', '购药', '生育'];
+import { careChoices } from './entries.js';
 
 /**
  * The table's columns, each with its English name and the name of its field.
@@ -18,7 +18,7 @@ const COLUMNS = [
   ['票据代码', 'Code', 'code'], ['票据号码', 'Number', 'number'],
   ['开票日期', 'Day of issue', 'issueDate', { type: 'uint32' }],
   ['就诊日期', 'Day of care', 'careDate', { type: 'uint32' }],
-  ['医疗类别', 'Kind of care', 'care', { choices: CARE.map((name) => ({ name, title: name })) }],
+  ['医疗类别', 'Kind of care', 'care'],
   ['医疗机构', "Institution's code", 'institution'], ['医疗机构名称', "Institution's name", 'institutionName'],
   ['就医地', "Region code, unless the institution's code has it", 'region', { required: false }],
   ['身份证号', 'Identity number', 'person', { attributes: { class: 'masked' } }], ['姓名', 'Name', 'name'],
@@ -54,9 +54,12 @@ async function enter(table, scan, choices = {}) {
     message(refusal ? 'bad' : '', recorded(invoice), sentences[entry] ?? ` ${refusal}`));
 }
 
-export function paperPage() {
-  const controls = COLUMNS.map(([chinese, english, name, more]) =>
-    control({ name, title: t(chinese, english), type: 'string', required: true, ...more }, undefined));
+/** @type {(kind: any, visit: import('./work.js').Visit) => unknown} */
+export function paperPage(_, { state }) {
+  const controls = COLUMNS.map(([chinese, english, name, more]) => control({
+    name, title: t(chinese, english), type: 'string', required: true, ...more,
+    choices: name === 'care' ? careChoices() : undefined,
+  }, state.typed?.[name]));
   const scan = /** @type {HTMLInputElement} */ (h('input', { type: 'file' }));
   const scanned = h('label', h('span', t('扫描件（第二次录入时）', 'A scan, with the second entry')), scan);
   const imported = h('div', { 'aria-live': 'polite' });
@@ -75,7 +78,8 @@ export function paperPage() {
   return [
     heading({
       title: t('录入纸质票据', 'Enter a paper invoice'),
-      actions: [button(t('下载模板', 'Template'), saveTemplate),
+      actions: [state.back && button(t('回到报销单', 'Back to the claim'), () => go(state.back)),
+        button(t('下载模板', 'Template'), saveTemplate),
         button(t('导入表格', 'Import a table'), () => chooseFiles(takeTable, {}))],
     }),
     imported,

@@ -11,6 +11,7 @@ import { go } from '../router.js';
 import { button, heading, search, us } from '../typed.js';
 import { amount, counted, day, t, word, yuan } from '../words.js';
 import { dueStep, grantedOf } from './claim.js';
+import { banks } from './profiles.js';
 import { ask, newName, run } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
@@ -23,17 +24,32 @@ const CLAIMS_MAX = 1000;
  */
 async function termControls(kind) {
   const [last] = (await search(kind, { limit: 1 })).records;
-  const banks = [...new Set(Object.keys(us.members)
-    .filter((id) => us.memberRoles[id]?.includes('bank')).map((id) => us.members[id]))];
-  const choices = banks.map((name) => ({ name, title: us.organisations[name] }));
+  const choices = banks().map((name) => ({ name, title: us.organisations[name] }));
   return [
     control({ name: 'bank', type: 'string', title: word('bank'), required: true, choices },
-      banks.length === 1 ? banks[0] : last?.value.facts.bank),
+      choices.length === 1 ? choices[0].name : last?.value.facts.bank),
     control({
       name: 'account', type: 'string', title: t('付款账号', 'Paying account'), required: true,
       attributes: { inputmode: 'numeric', pattern: '\\d{10,32}' },
     }, last?.value.account),
   ];
+}
+
+/**
+ * An order with a bank profile needs each payee's bank, which not every claim names.
+ * @type {(claims: string[], pick: (banks: object[], say: import('./work.js').Say) => Promise<void>) => void}
+ */
+function askForBanks(claims, pick) {
+  const rows = claims.map((claim) => {
+    const inner = [['bank', t('开户行', "Payee's bank")], ['city', t('开户地', "That bank's city")]]
+      .map(([name, title]) => control({ name, title, type: 'string', required: name === 'bank' }, ''));
+    const element = h('fieldset', h('legend', recorded(claim)), inner.map((one) => one.element));
+    return { name: claim, element, read: () => ({ claim, ...valuesOf(inner) }) };
+  });
+  ask(t('收款人的开户行', "The payees' banks"),
+    t('银行文件要写明每笔的开户行；跨行的还要开户地。批次的审核岗会看到。',
+      "The bank's file names each payee's bank, and the city of another bank. The batch's reviewers see them."),
+    (values, say) => pick(Object.values(values), say), { controls: rows });
 }
 
 /** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
@@ -89,8 +105,16 @@ export async function payablePage(kind, { query, state }) {
   const [everything, boxes] = [box(claims, t('全选', 'All')), claims.map((one) => box([one], one.key))];
   const making = form(terms, '', async (/** @type {object} */ _, /** @type {any} */ say) => {
     const body = { ...valuesOf(terms), claims: ticked().map(({ key }) => key) };
-    await run(batch, 'pick', body, 'add', say);
-    await go(addressOf(batch));
+    /** @type {(banks: object[], tell: import('./work.js').Say) => Promise<void>} */
+    async function pick(banks, tell) {
+      await run(batch, 'pick', { ...body, banks }, 'add', tell);
+      await go(addressOf(batch));
+    }
+    await pick([], say).catch((problem) => {
+      if (problem.code !== 'payment.no_bank') throw problem;
+      say();
+      askForBanks(problem.field === 'banks' ? problem.value.split(' ') : body.claims, pick);
+    });
   });
   function count() {
     const some = ticked();

@@ -2,18 +2,20 @@
 
 import { h, joined } from '../dom.js';
 import { control } from '../forms.js';
+import { tourCard } from '../Pages/trial.js';
 import { badge, note, pairs, payNothing, recorded, section } from '../parts.js';
+import { us } from '../typed.js';
 import { t } from '../words.js';
+import { relationWord } from './entries.js';
 import { ask } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 
-const relations = () => [
-  { name: 'proxy', title: t('代领人：本人已用短信验证码指定', 'Proxy: the patient named them, by SMS code') },
-  { name: 'guardian', title: t('监护人：已验原件', 'Guardian: I saw the originals') },
-  { name: 'heir', title: t('继承人：已验原件', 'Heir: I saw the originals') },
-  { name: 'carer', title: t('本人无法办理的代办人：已验原件', 'Acts for a patient who cannot: I saw the originals') },
-];
+const relations = () => us.choices.relation.map((/** @type {string} */ name) => ({
+  name,
+  title: relationWord(name) + (name === 'proxy' ? t('：本人已用短信验证码指定', ': the patient named them, by SMS code')
+    : t('：已验原件', ': I saw the originals')),
+}));
 
 /**
  * Whether an invoice names another payer. A masked name fits any holder.
@@ -38,10 +40,10 @@ export function checkedPayee({ payee, payers, withoutPatient }) {
 /**
  * Has the reviewer type the payee from the patient's papers.
  * @param {string} title
- * @param {{ payers?: string[] }} papers
+ * @param {{ payers?: string[], relation?: string }} papers
  * @param {(payee: object, say: import('./work.js').Say) => Promise<unknown>} confirm
  */
-export function askForPayee(title, { payers }, confirm) {
+export function askForPayee(title, { payers, relation: stated }, confirm) {
   /** @type {(name: string, title: string, more: object) => any} */
   const field = (name, title, more) => control({ name, title, type: 'string', ...more }, undefined);
   const holder = field('holder', t('户名', 'Holder'), { required: true });
@@ -55,11 +57,15 @@ export function askForPayee(title, { payers }, confirm) {
     t('请照本人的银行卡或材料原件录入，不要用受理岗给的抄件、扫描件或表格。',
       "Type it from the patient's bank card or original papers, not from the handler's copy."),
     (values, say) => confirm({ ...values, account: values.account.replaceAll(' ', '') }, say),
-    { controls: [holder, account, relation] });
+    {
+      controls: [holder, account, relation],
+      above: [stated && note(t('受理岗登记的收款人：', 'The handler states the holder: '), relationWord(stated)),
+        tourCard()],
+    });
 }
 
 /** @type {(record: Proven, papers: any) => unknown} */
-export function payeeSection(record, { payee, payers = [], withoutPatient }) {
+export function payeeSection(record, { payee, payers = [], withoutPatient, relation }) {
   const known = record.value.payee;
   if (!known?.enteredBy) return null;
   return section(t('付给谁', 'Who is paid'),
@@ -73,6 +79,7 @@ export function payeeSection(record, { payee, payers = [], withoutPatient }) {
     pairs([
       [t('票据上的交款人', 'Payer on the invoice'),
         payers.length > 0 && joined([...new Set(payers)].map(recorded))],
+      relation && [t('付给', 'Paid to'), relationWord(relation)],
       payee && [t('户名', 'Holder'), recorded(payee.name)],
       payee && [t('收款账号', 'Account'), payee.account.replace(/\d{4}(?=\d)/g, '$& ')],
     ]),

@@ -5,6 +5,7 @@ import { h, joined } from '../dom.js';
 import { control, form, valuesOf } from '../forms.js';
 import { organisation, pluralOf } from '../kinds.js';
 import { otherChainOf } from '../messages.js';
+import { profilesSection } from '../Money/profiles.js';
 import { announce, heading, note, pairs, recorded, section } from '../parts.js';
 import { redraw } from '../router.js';
 import { listed, t, word } from '../words.js';
@@ -15,15 +16,28 @@ export async function readRules() {
   return desk.rules;
 }
 
+const flowWord = (name) => ({
+  attribute: t('收录票据并归户', 'adopts invoices and links them to persons'),
+  compare: t('票据与结算核对', 'compares invoices with settlements'),
+  sync: t('上传结算', 'uploads settlements'), feedback: t('反馈入账', 'reports postings'),
+  queries: t('答复查询', 'answers queries'), filings: t('传送备案', 'exchanges filings'),
+  postings: t('终审后入账', 'posts decided claims'), applications: t('受理异地申请', 'takes in applications'),
+  batches: t('受理批次', 'accepts batches'), results: t('反馈支付结果', 'reports payments'),
+  releases: t('按申请提供票据', 'releases invoices for applications'), passing: t('转交文件', 'passes documents on'),
+})[name] ?? name;
+
 export function rulesInWords() {
-  const { answerUses, registrars, linkLate, adopt, index, feedback } = desk.rules;
+  const { answerUses, registrars, linkLate, adopt, index, flows, partners } = desk.rules;
+  const feedback = desk.rules.feedback ?? (flows.includes('feedback') && partners.finance);
+  const adopted = [...new Set([...adopt, ...flows.includes('attribute') ? ['invoice'] : []])];
   const [on, off] = [t('自动', 'on'), t('关闭', 'off')];
   const kinds = (names) => listed(names.map((name) => pluralOf({ name }))) || off;
   return pairs([
+    [t('业务流程', 'Flows'), listed(flows.map(flowWord))],
     [word('answerUses'), answerUses ? on : t('逐件由人决定', 'a person decides')],
     [word('registrars'), registrars.length > 0 && joined(registrars.map(organisation))],
-    [word('linkLate'), linkLate ? on : off],
-    [t('收录他链转来的记录', 'Adopt from other chains'), kinds(adopt)],
+    [word('linkLate'), linkLate || flows.includes('compare') ? on : off],
+    [t('收录他链转来的记录', 'Adopt from other chains'), kinds(adopted)],
     [word('index'), kinds(index)],
     [word('feedback'), feedback
       ? t([`告知${otherChainOf(feedback.channel)}的 `, recorded(feedback.member)],
@@ -102,5 +116,6 @@ export async function rulesPage() {
     }),
     section(t('规则', 'Rules'), null, hasRole('manager')
       ? form(controls(), t('保存', 'Save'), save)
-      : [rulesInWords(), note(t('管理岗可以修改。', "The manager's post can change them."))]));
+      : [rulesInWords(), note(t('管理岗可以修改。', "The manager's post can change them."))]),
+    await profilesSection());
 }

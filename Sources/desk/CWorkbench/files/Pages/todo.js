@@ -126,8 +126,10 @@ export async function todoPage({ query, every }) {
   const [health, work] = await Promise.all([
     readHealth(), Promise.all([readTasks(), latest(), readRules()]).catch((error) => error),
   ]);
+  const isStopped = health.tone === 'bad';
   const top = (more) => heading({
-    title: [health.sentence, more], below: health.detail, tone: health.tone === 'bad' ? 'bad' : '',
+    title: isStopped || !more ? health.sentence : more, below: isStopped && health.detail,
+    tone: isStopped ? 'bad' : '',
     actions: worksAs('handler') && kindNamed('claim')
       && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
   });
@@ -141,8 +143,8 @@ export async function todoPage({ query, every }) {
     }
   });
   return [
-    top(tasks.length === 0 ? t('没有等您的事。', ' Nothing waits for you.')
-      : t(`有 ${tasks.length} 件事等您。`, ` You have ${counted(tasks.length, 'thing')} to do.`)),
+    top(tasks.length === 0 ? t('没有等您的事。', 'Nothing waits for you.')
+      : t(`有 ${tasks.length} 件事等您。`, `You have ${counted(tasks.length, 'thing')} to do.`)),
     columns([
       await queue(tasks, query),
       changes,

@@ -73,8 +73,10 @@ export async function readingsPage(redraw) {
   ];
   const count = new Set(read.map(({ reader }) => reader)).size;
   return [
-    h('h1', count === 0 ? t('没有人看过您的记录。', 'Nobody read your records.')
-      : t(`${count} 家单位看过您的记录。`, `Organisations that read your records: ${count}`)),
+    h('h1', count === 0 ? t('在本链上，没有人看过您的记录。', 'Nobody read your records on this chain.')
+      : t(`在本链上，${count} 家单位看过您的记录。`, `Organisations that read your records on this chain: ${count}`)),
+    note(t('就医地和开票的财政部门各有自己的链，在那里的调阅不在此列。',
+      "The region of care and the invoice's issuer have chains of their own, whose readings are not listed here.")),
     given.map((one) =>
       consentSection(one, read.filter(({ consent }) => consent === one.number), redraw)),
     attempts.length > 0 && h('section', h('h2', t('没有看成的', 'Refused attempts')), rows(attempts)),

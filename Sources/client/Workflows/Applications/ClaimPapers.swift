@@ -1,0 +1,54 @@
+internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+
+extension Session {
+  /// One person's looks at one claim on one day are one reading.
+  /// - Parameter sealed: The claim's contents. A reading does not cover those of a later update.
+  func open(papers records: [AssetID], of claim: String, sealed: [RecordContent], by person: String)
+    async throws -> AssetID
+  {
+    // The blinding is secret, so no stranger can use the name up beforehand.
+    let secret = try await ledger.blindIndex(for: identity).payeeBlinding(ofClaim: claim).hex
+    let lines =
+      [identity.member, person, secret, "\(today.number)"] + sealed.map(\.attachment.octets.hex)
+    let use = Digest(ofLines: lines + records.map { "\($0)" }).hex.prefix(32)
+    return try await ledger.open(
+      records, because: AuthorisationReason("报销审核 \(claim)", by: person), named: String(use),
+      by: identity)
+  }
+
+  func visit(_ asset: AssetID, under use: AssetID, readBy parser: InvoiceParser)
+    async throws -> (Invoice, InvoiceVisit)
+  {
+    let files = try await ledger.invoiceFiles(
+      of: asset, under: use, by: identity, timeMs: clock.nowMs())
+    return try await onThread {
+      Result { (try files.invoice(readBy: parser), InvoiceVisit(of: files.original)) }
+    }.get()
+  }
+
+  /// The claims of this chain that name an invoice and have not ended, by its person's lists.
+  package func claims(naming invoice: String) async throws -> [String] {
+    guard let value = try await ledger.value(of: InvoiceRelease.asset(invoice)).fact else {
+      return []
+    }
+    let tags = (value.subjects?.subjects ?? []).compactMap { Digest($0.tag.octets) }
+    let last = today.number / 10_000
+    let first = min(
+      last, max(last - 29, try ledger.invoiceState(value.value).facts.issueDate / 10_000))
+    let listed = try await ledger.records(of: [Claims.name], in: first...last, concerning: tags)
+    return listed.filter { value in
+      guard let claim = BuiltinContracts.record(value.value, in: Claims.name) as? ClaimState
+      else { return false }
+      return claim.facts.invoices.contains(invoice)
+        && ![.refused, .withdrawn, .annulled, .recovered].contains(claim.status)
+    }.map(\.asset.key)
+  }
+}

@@ -1,0 +1,44 @@
+// The counter's last step: the amount that goes to the reviewers.
+
+import { fill, h } from '../dom.js';
+import { control, form } from '../forms.js';
+import { note } from '../parts.js';
+import { t, yuan } from '../words.js';
+
+/** @typedef {(grant: { grantedFen: number, reason?: string }, say: import('./work.js').Say) => Promise<void>} Send */
+
+/** The failures of a calculation after which the handler may type the amount. */
+export const BY_HAND = [
+  'application.no_catalogue', 'application.no_policy', 'application.ambiguous', 'claim.no_breakdown',
+  'claim.open_return', 'claim.no_parts', 'claim.no_place', 'claim.no_group', 'claim.year_open',
+  'claim.like_paper',
+];
+
+/**
+ * Sends the calculated amount, or another one with a reason.
+ * @param {number | undefined} calculatedFen Without it the amount must be typed.
+ * @param {string} action
+ * @param {Send} send
+ */
+export function grantForm(calculatedFen, action, send) {
+  const isByHand = calculatedFen === undefined;
+  const own = [
+    control({ name: 'grantedFen', type: 'sint64', required: isByHand,
+      title: isByHand ? t('核定支付', 'Granted') : t('改为', 'Grant instead') }, undefined),
+    control({ name: 'reason', type: 'string', title: t('理由', 'Reason'), required: isByHand }, undefined),
+  ];
+  const label = (/** @type {number | undefined} */ fen) =>
+    (fen === undefined ? action : `${action}${t(' ', ': ')}${yuan(fen)}`);
+  const sending = form(own, label(calculatedFen), (/** @type {any} */ values, /** @type {any} */ say) =>
+    send({ grantedFen: calculatedFen, ...values }, say));
+  sending.prepend(isByHand
+    ? note(t('手工核定：写明金额和理由，审核岗会看到提示。',
+      'Assess by hand: give the amount and a reason. The reviewers see a mark.'))
+    : h('details', h('summary', t('改金额', 'Change the amount')), own.map(({ element }) => element)));
+  sending.addEventListener('input', () => {
+    const fen = own[0].read();
+    own[1].element.querySelector('input')?.toggleAttribute('required', isByHand || fen !== undefined);
+    fill(sending.querySelector('.main'), label(Number.isInteger(fen) ? fen : calculatedFen));
+  });
+  return sending;
+}
