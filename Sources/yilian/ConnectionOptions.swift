@@ -18,8 +18,8 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
     name: .customLong("node"),
     help: .connecting(
       help: """
-        Address of a node, e.g. http://127.0.0.1:7100 (with --genesis). Repeat it for others, which \
-        are asked when one cannot answer.
+        Address of a node, e.g. http://127.0.0.1:7100 (with --genesis). Repeat it for others, \
+        which are asked when one cannot answer.
         """))
   var nodes: [String] = []
 

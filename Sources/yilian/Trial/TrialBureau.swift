@@ -49,7 +49,8 @@ struct TrialBureau: Sendable {
     if let patient = paidVisit?.patient, let address = desk.patientPage?.address {
       Terminal.print(
         "Patient",
-        "\(address) as \(patient.name), \(patient.identityNumber), \(patient.phone), code \(StandInSMS.code)"
+        "\(address) as \(patient.name), \(patient.identityNumber), \(patient.phone), "
+          + "code \(StandInSMS.code)"
       )
     }
     Terminal.print("Logins", "\(StartHint.command(dir: dir))")

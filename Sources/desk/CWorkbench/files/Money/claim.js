@@ -283,7 +283,7 @@ async function receipt(record) {
 /** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
 export async function claimPage(kind, visit) {
   const { key, state, every } = visit;
-  if (key === 'new') return counterPage(kind, visit);
+  if (key === 'new') return counterPage(kind, visit, undefined);
   /** @type {Proven} */
   const record = await read(kind, key);
   if (!record.value) return absence(record);
@@ -303,7 +303,7 @@ export async function claimPage(kind, visit) {
   const [invoices, papers, stored] = await Promise.all([readAll('invoice', facts.invoices),
     opens ? call('POST', `${pathOf(kind, key)}/papers`, state.stated ?? {}).catch((problem) => ({ problem })) : {},
     isCalculated ? call('GET', `${pathOf(kind, key)}/calculation`).catch(() => ({})) : /** @type {any} */ ({})]);
-  if ('correct' in visit.query && papers.applicant) return correctionPage(record, papers, visit);
+  if ('correct' in visit.query && 'applicant' in papers) return correctionPage(record, papers, visit);
   if (isDecided(record)) {
     every(REFRESH_MS, async () => {
       if ((await read(kind, key)).value?.status !== status) await redraw();
